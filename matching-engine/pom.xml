@@ -82,6 +82,25 @@
 
   <build>
     <plugins>
+      <!-- What the tests of sites use too. -->
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>build-helper-maven-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>test-fixtures</id>
+            <phase>validate</phase>
+            <goals>
+              <goal>add-test-source</goal>
+            </goals>
+            <configuration>
+              <sources>
+                <source>src/testFixtures/java</source>
+              </sources>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <!-- Many of the tests wait for processes and disks. -->
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>

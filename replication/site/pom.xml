@@ -55,6 +55,7 @@
             <configuration>
               <sources combine.children="append">
                 <source>../client/src/testFixtures/java</source>
+                <source>../../matching-engine/src/testFixtures/java</source>
               </sources>
             </configuration>
           </execution>

@@ -18,8 +18,14 @@ import io.everbook.journal.JournalCycle;
 import io.everbook.journal.JournalReader;
 import io.everbook.journal.RecordView;
 import io.everbook.protocol.InstrumentState;
+import io.everbook.protocol.OrderExecutedDecoder;
+import io.everbook.protocol.OrderExpiredDecoder;
+import io.everbook.protocol.OrderTriggeredDecoder;
+import io.everbook.protocol.UncrossedDecoder;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.HashSet;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import org.agrona.collections.LongArrayList;
@@ -48,6 +54,7 @@ class EveryEventTest {
     private final EventListener everyone =
         Heard.by((template, session, number) -> told.addLong(code(template, session, number)));
     private final EventListener[] ears = new EventListener[SESSIONS];
+    private final Set<Integer> templates = new HashSet<>();
     private EmbeddedExchange exchange;
     private TradingSession operator;
     private long nowNs = 1_700_000_000_000_000_000L;
@@ -66,6 +73,8 @@ class EveryEventTest {
             live(durability);
             check();
         }
+        assertThat(templates).contains(OrderExecutedDecoder.TEMPLATE_ID, OrderExpiredDecoder.TEMPLATE_ID,
+            OrderTriggeredDecoder.TEMPLATE_ID, UncrossedDecoder.TEMPLATE_ID);
         try (JournalReader reader = JournalReader.open(directory.resolve("journal"))) {
             assertThat(reader.firstSequence()).as("the first record left").isGreaterThan(1);
         }
@@ -130,7 +139,7 @@ class EveryEventTest {
     }
 
     private void callAuction() {
-        operator.submit(new ChangeInstrumentState().instrument(1).state(InstrumentState.PRE_OPEN));
+        operator.submit(new ChangeInstrumentState().instrument(1).state(InstrumentState.OPENING_AUCTION));
         operator.submit(new ScheduleInstrumentState().instrument(1).state(InstrumentState.CONTINUOUS)
             .atNs(nowNs + random.nextInt(3_000)));
     }
@@ -149,6 +158,7 @@ class EveryEventTest {
         final long[] last = new long[SESSIONS];
         final EventListener reading = Heard.by((template, session, number) -> {
             recorded.addLong(code(template, session, number));
+            templates.add(template);
             if (number > 0 && session >= FIRST) {
                 last[session - FIRST] = number;
             }

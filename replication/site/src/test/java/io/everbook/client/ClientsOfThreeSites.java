@@ -5,6 +5,7 @@ import io.aeron.driver.ThreadingMode;
 import io.everbook.api.DefineInstrument;
 import io.everbook.api.DefineParticipant;
 import io.everbook.api.DefineSession;
+import io.everbook.api.EventListener;
 import io.everbook.api.NewOrder;
 import io.everbook.journal.JournalReader;
 import io.everbook.journal.RecordView;
@@ -76,7 +77,7 @@ final class ClientsOfThreeSites implements AutoCloseable {
         closeClients();
     }
 
-    ClientConfig config(final int session, final EventTape tape) {
+    ClientConfig config(final int session, final EventListener tape) {
         final ClientConfig config = new ClientConfig();
         for (int i = 0; i < TestCluster.NAMES.size(); i++) {
             config.member(i, "127.0.0.1:" + (basePort + i * PORTS_A_SITE), sites.inquiryEndpoint(i));
@@ -99,6 +100,11 @@ final class ClientsOfThreeSites implements AutoCloseable {
     ExchangeClient add(final ExchangeClient client) {
         clients.add(client);
         return client;
+    }
+
+    void close(final ExchangeClient client) {
+        clients.remove(client);
+        client.close();
     }
 
     void closeClients() {

@@ -22,7 +22,7 @@ import java.util.random.RandomGenerator;
  * Random commands of a trader on one instrument, of every kind; some are refused. Names go up, and the newest are
  * meant again.
  */
-final class AnyCommand {
+public final class AnyCommand {
     private static final int INSTRUMENT = 1;
     private static final long MIDDLE = 100;
     private static final int NEWEST = 20;
@@ -31,12 +31,19 @@ final class AnyCommand {
     private final LongSupplier clock;
     private long name;
 
-    AnyCommand(final RandomGenerator random, final LongSupplier clock) {
+    /**
+     * Creates them.
+     *
+     * @param random chooses.
+     * @param clock  orders with an expiry end within microseconds of what it says.
+     */
+    public AnyCommand(final RandomGenerator random, final LongSupplier clock) {
         this.random = random;
         this.clock = clock;
     }
 
-    Command<?> next() {
+    /** {@return a command for instrument 1} */
+    public Command<?> next() {
         final int dice = random.nextInt(100);
         final Command<?> command = dice < 50 ? newOrder()
             : dice < 65 ? special()

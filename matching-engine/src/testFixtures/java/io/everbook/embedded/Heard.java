@@ -10,15 +10,16 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.ObjIntConsumer;
 import org.agrona.DirectBuffer;
 
 /**
  * Hears every event, whatever its kind.
  */
-final class Heard implements InvocationHandler {
+public final class Heard implements InvocationHandler {
     private final Map<Class<?>, Method[]> decoders = new HashMap<>();
     private final EventHeaderDecoder header = new EventHeaderDecoder();
-    private final To to;
+    private final ObjIntConsumer<EventHeaderDecoder> to;
 
     /**
      * Told of an event.
@@ -28,11 +29,21 @@ final class Heard implements InvocationHandler {
         void event(int template, int session, long number);
     }
 
-    private Heard(final To to) {
+    private Heard(final ObjIntConsumer<EventHeaderDecoder> to) {
         this.to = to;
     }
 
     static EventListener by(final To to) {
+        return whole((header, template) -> to.event(template, header.session(), header.eventNumber()));
+    }
+
+    /**
+     * Hears whole events.
+     *
+     * @param to takes each one's header, in the buffer that holds all of it, and its template.
+     * @return the listener.
+     */
+    public static EventListener whole(final ObjIntConsumer<EventHeaderDecoder> to) {
         return (EventListener) Proxy.newProxyInstance(
             EventListener.class.getClassLoader(), new Class<?>[] {EventListener.class}, new Heard(to));
     }
@@ -58,7 +69,7 @@ final class Heard implements InvocationHandler {
         final Object decoder = arguments[0];
         final Method[] parts = decoders.computeIfAbsent(decoder.getClass(), Heard::parts);
         header.wrap((DirectBuffer) parts[0].invoke(decoder), (int) parts[1].invoke(decoder));
-        to.event((int) parts[2].invoke(decoder), header.session(), header.eventNumber());
+        to.accept(header, (int) parts[2].invoke(decoder));
         return null;
     }
 
