@@ -1,13 +1,14 @@
 package io.everbook.journal;
 
 import io.everbook.journal.JournalException.Finding;
+import java.io.File;
+import net.openhft.chronicle.bytes.MappedBytes;
 import net.openhft.chronicle.queue.ExcerptTailer;
 import net.openhft.chronicle.queue.RollCycle;
 import net.openhft.chronicle.queue.impl.single.SingleChronicleQueue;
 import net.openhft.chronicle.queue.impl.single.SingleChronicleQueueStore;
 import net.openhft.chronicle.wire.DocumentContext;
-
-import java.io.File;
+import org.agrona.BitUtil;
 
 /**
  * Finds the last record of a journal's file, and sees to it that the file goes as far as its header tells.
@@ -50,11 +51,7 @@ final class LastRecord {
     private long index(final int cycle) {
         final long headerPosition = headerPosition(cycle);
         requireFileReaches(headerPosition);
-        long index = rollCycle.toIndex(cycle, Math.max(1, tailer.excerptsInCycle(cycle)) - 1);
-        if (!isPresent(index)) {
-            throw fault("the file's index tells of " + (rollCycle.toSequenceNumber(index) + 1)
-                + " records, and the last of them is not there", null);
-        }
+        long index = indexAt(cycle, headerPosition);
         while (isPresent(index + 1)) {
             index++;
             if (position > headerPosition && headerPosition(cycle) > headerPosition) {
@@ -65,8 +62,36 @@ final class LastRecord {
         return index;
     }
 
+    /**
+     * Of the record that the header tells of, by the sequence in it. The queue's own count walks to the very end, for
+     * as long as a writer stays ahead of it: that is asked only where header and record don't agree.
+     */
+    private long indexAt(final int cycle, final long headerPosition) {
+        final long record = BitUtil.align(headerPosition, Integer.BYTES) + Integer.BYTES;
+        if (headerPosition <= 0 || record + Long.BYTES > file.length()) {
+            return counted(cycle);
+        }
+        try (SingleChronicleQueueStore store = store(cycle); MappedBytes bytes = store.bytes()) {
+            final long index = rollCycle.toIndex(cycle, bytes.readVolatileLong(record) - firstSequence);
+            return isPresent(index) && position == record ? index : counted(cycle);
+        }
+    }
+
+    private long counted(final int cycle) {
+        final long index = rollCycle.toIndex(cycle, Math.max(1, tailer.excerptsInCycle(cycle)) - 1);
+        if (!isPresent(index)) {
+            throw fault("the file's index tells of " + (rollCycle.toSequenceNumber(index) + 1)
+                + " records, and the last of them is not there", null);
+        }
+        return index;
+    }
+
+    private SingleChronicleQueueStore store(final int cycle) {
+        return queue.storeForCycle(cycle, queue.epoch(), false, null);
+    }
+
     private long headerPosition(final int cycle) {
-        try (SingleChronicleQueueStore store = queue.storeForCycle(cycle, queue.epoch(), false, null)) {
+        try (SingleChronicleQueueStore store = store(cycle)) {
             return store.writePosition();
         }
     }
