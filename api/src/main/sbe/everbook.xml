@@ -231,7 +231,7 @@
       <validValue name="WRONG_PARTITION">6</validValue>
       <validValue name="UNKNOWN_SESSION">10</validValue>
       <validValue name="NOT_LOGGED_ON" description="No logon of this session on this connection, or a later one elsewhere fenced it.">11</validValue>
-      <validValue name="WRONG_CREDENTIALS" description="The connection belongs to another participant.">12</validValue>
+      <validValue name="WRONG_CREDENTIALS" description="The connection belongs to another participant, or its key doesn't open the session.">12</validValue>
       <validValue name="SEQUENCE_GAP" description="A go-back signal: send again from the expected number.">13</validValue>
       <validValue name="SEQUENCE_REUSED" description="A decided number came again with other content.">14</validValue>
       <validValue name="DECIDED_QUERY" description="Decided, but older than the window: ask the outcome store.">15</validValue>
@@ -272,6 +272,9 @@
       <validValue name="NO_REFERENCE" sinceVersion="2" description="There is no price to peg or to protect by.">58</validValue>
       <validValue name="RISK_REFUSED" sinceVersion="2" description="By the integrator's risk policy.">59</validValue>
       <validValue name="QUARANTINED" description="It broke an invariant, and the operators of all sites agreed to skip it.">60</validValue>
+      <validValue name="AWAITS_APPROVAL" sinceVersion="2" description="It is carried out when a second person sends the same within an hour.">61</validValue>
+      <validValue name="UNKNOWN_KEY" sinceVersion="2" description="The participant has no key of that name.">62</validValue>
+      <validValue name="WOULD_LOCK_OUT" sinceVersion="2" description="It would end the sender's own key, or leave too few keys that can define others.">63</validValue>
     </enum>
     <composite name="feedHeader" description="Opens the block of every market data message about an instrument.">
       <type name="instrumentSequence" primitiveType="int64" description="Counts the instrument's messages on the channel from 1; in a snapshot: of the last one it holds, on each message."/>
@@ -299,6 +302,19 @@
       <validValue name="ALLOCATION">3</validValue>
     </enum>
     <type name="policyName" primitiveType="char" length="32" characterEncoding="US-ASCII" description="As the engine's configuration names it, cut to 32 characters."/>
+    <type name="keyName" primitiveType="char" length="32" characterEncoding="US-ASCII" description="Of the person or the program that holds a key: letters, digits and . _ @ -, a letter or digit first."/>
+    <type name="keyText" primitiveType="char" length="128" characterEncoding="US-ASCII"/>
+    <type name="keySessions" primitiveType="int32" length="16"/>
+    <type name="explanation" primitiveType="char" length="256" characterEncoding="UTF-8"/>
+    <set name="KeyRights" encodingType="uint8" description="What a key opens. The first four are Roles: it opens no session that has a role which it lacks.">
+      <choice name="trader">0</choice>
+      <choice name="risk">1</choice>
+      <choice name="marketOps">2</choice>
+      <choice name="system">3</choice>
+      <choice name="dropCopy">4</choice>
+      <choice name="status">5</choice>
+      <choice name="gateway" description="Sessions of every participant.">6</choice>
+    </set>
     <enum name="AuctionStage" encodingType="uint8" description="What a FeedAuction tells.">
       <validValue name="INDICATIVE" description="What the call would do if it ended now.">1</validValue>
       <validValue name="UNCROSSED" description="What it did when it ended; its trades follow.">2</validValue>
@@ -537,7 +553,7 @@
     <field name="header" id="1" type="commandHeader"/>
     <field name="connection" id="2" type="id64"/>
     <field name="participant" id="3" type="id32" description="As which the connection authenticated."/>
-    <field name="pad1" id="4" type="pad32"/>
+    <field name="pad1" id="4" type="pad32" description="The number of the key that it showed; 0: one of the configuration. Padding in the first release, whose name it keeps."/>
   </sbe:message>
   <sbe:message name="ConnectionClosed" id="31" semanticType="LOG">
     <field name="header" id="1" type="commandHeader"/>
@@ -625,6 +641,52 @@
     <field name="pad1" id="4" type="pad8"/>
     <field name="pad2" id="5" type="pad16"/>
     <field name="pad3" id="6" type="pad32"/>
+  </sbe:message>
+  <sbe:message name="DefineKey" id="48" semanticType="SYSTEM" sinceVersion="2" description="Since logic version 3, as all up to 54: a participant's key, in place of one of the same name.">
+    <field name="header" id="1" type="commandHeader"/>
+    <field name="name" id="2" type="keyName"/>
+    <field name="proof" id="3" type="keyText" description="ed25519:PUBLIC, or pbkdf2:ITERATIONS:SALT:HASH; bytes in hexadecimal."/>
+    <field name="networks" id="4" type="keyText" description="From where it is taken: ADDRESS or ADDRESS/BITS, between commas. Empty: anywhere."/>
+    <field name="sessions" id="5" type="keySessions" description="That it opens; all 0: every one."/>
+    <field name="expireTimeNs" id="6" type="timeNs" description="From when on it opens nothing; 0: never."/>
+    <field name="participant" id="7" type="id32"/>
+    <field name="rights" id="8" type="KeyRights"/>
+    <field name="pad1" id="9" type="pad8"/>
+    <field name="pad2" id="10" type="pad16"/>
+  </sbe:message>
+  <sbe:message name="RevokeKey" id="49" semanticType="SYSTEM" sinceVersion="2" description="Ends a key and its connections.">
+    <field name="header" id="1" type="commandHeader"/>
+    <field name="name" id="2" type="keyName" description="'auth': what the sites' configurations have for the participant."/>
+    <field name="participant" id="3" type="id32"/>
+    <field name="pad1" id="4" type="pad32"/>
+  </sbe:message>
+  <sbe:message name="LogOutParticipant" id="50" semanticType="MARKET_OPS SYSTEM" sinceVersion="2" description="Ends a participant's connections, but for the sender's.">
+    <field name="header" id="1" type="commandHeader"/>
+    <field name="participant" id="2" type="id32"/>
+    <field name="pad1" id="3" type="pad32"/>
+  </sbe:message>
+  <sbe:message name="SetQuota" id="51" semanticType="SYSTEM" sinceVersion="2" description="What a participant may ask of the sites; 0: no limit.">
+    <field name="header" id="1" type="commandHeader"/>
+    <field name="participant" id="2" type="id32"/>
+    <field name="connections" id="3" type="count32" description="At once."/>
+    <field name="messages" id="4" type="count32" description="A second."/>
+    <field name="questions" id="5" type="count32" description="A second."/>
+  </sbe:message>
+  <sbe:message name="RequireApproval" id="52" semanticType="SYSTEM" sinceVersion="2" description="Whether a command takes two persons.">
+    <field name="header" id="1" type="commandHeader"/>
+    <field name="commandTemplate" id="2" type="templateNumber"/>
+    <field name="required" id="3" type="pad8" description="1 or 0."/>
+    <field name="pad1" id="4" type="pad8"/>
+    <field name="pad2" id="5" type="pad32"/>
+  </sbe:message>
+  <sbe:message name="Explain" id="53" semanticType="RISK MARKET_OPS SYSTEM" sinceVersion="2" description="Why the session sends the commands that follow on this connection. Changes nothing.">
+    <field name="header" id="1" type="commandHeader"/>
+    <field name="text" id="2" type="explanation"/>
+  </sbe:message>
+  <sbe:message name="MoveLeader" id="54" semanticType="SYSTEM" sinceVersion="2" description="A person asks for a planned move of the leadership. Changes no state.">
+    <field name="header" id="1" type="commandHeader"/>
+    <field name="target" id="2" type="id32" description="The member that is to lead."/>
+    <field name="pad1" id="3" type="pad32"/>
   </sbe:message>
   <sbe:message name="CommandBatch" id="46" semanticType="ANY" sinceVersion="2" description="Opens a message of several commands, whose layout CommandBatchWriter draws. A site takes it apart; to the engine it is an unknown template.">
     <field name="header" id="1" type="commandHeader" description="The partition; zeros else."/>
@@ -1014,6 +1076,21 @@
     <field name="pad2" id="6" type="pad16"/>
     <field name="pad3" id="7" type="pad32"/>
   </sbe:message>
+  <sbe:message name="CommandAccepted" id="154" sinceVersion="2" description="The terminal response of a command that has nothing more to tell.">
+    <field name="header" id="1" type="eventHeader"/>
+    <field name="commandNumber" id="2" type="count64"/>
+    <field name="commandTemplate" id="3" type="templateNumber"/>
+    <field name="pad1" id="4" type="pad16"/>
+    <field name="pad2" id="5" type="pad32"/>
+  </sbe:message>
+  <sbe:message name="CommandAttributed" id="155" sinceVersion="2" description="Whose key a command that administers came by; before its other events.">
+    <field name="header" id="1" type="eventHeader"/>
+    <field name="commandNumber" id="2" type="count64"/>
+    <field name="name" id="3" type="keyName"/>
+    <field name="proposer" id="4" type="keyName" description="Who sent the same before, where it takes two; else empty."/>
+    <field name="participant" id="5" type="id32" description="Of the sender's key."/>
+    <field name="pad1" id="6" type="pad32"/>
+  </sbe:message>
 
   <!-- Snapshot records, in this order (SiteVersion after SnapshotStart); the file is framed and hashed as EngineSnapshot's Javadoc draws -->
   <sbe:message name="SnapshotStart" id="200">
@@ -1187,7 +1264,7 @@
   </sbe:message>
 
   <!-- Inquiries to a site, outside the log -->
-  <sbe:message name="SiteStatusRequest" id="300">
+  <sbe:message name="SiteStatusRequest" id="300" description="Since logic version 3 whoever is answered elsewhere than at a site puts a ReturnAddress behind it, for the credentials.">
     <field name="correlationId" id="1" type="id64"/>
     <field name="responseStream" id="2" type="id32"/>
     <field name="pad1" id="3" type="pad32"/>

@@ -4,6 +4,8 @@ import io.everbook.protocol.AccountChangedDecoder;
 import io.everbook.protocol.AccountDefinedDecoder;
 import io.everbook.protocol.AlreadyDecidedDecoder;
 import io.everbook.protocol.BalanceAdjustedDecoder;
+import io.everbook.protocol.CommandAcceptedDecoder;
+import io.everbook.protocol.CommandAttributedDecoder;
 import io.everbook.protocol.CommandRefusedDecoder;
 import io.everbook.protocol.CommandRejectedDecoder;
 import io.everbook.protocol.DeadMansSwitchSetDecoder;
@@ -94,6 +96,8 @@ public final class EventDispatcher {
     private final FillSettledDecoder fillSettled = new FillSettledDecoder();
     private final PolicyFailedDecoder policyFailed = new PolicyFailedDecoder();
     private final PolicyChangedDecoder policyChanged = new PolicyChangedDecoder();
+    private final CommandAcceptedDecoder commandAccepted = new CommandAcceptedDecoder();
+    private final CommandAttributedDecoder commandAttributed = new CommandAttributedDecoder();
 
     /**
      * Creates a dispatcher.
@@ -281,6 +285,10 @@ public final class EventDispatcher {
                 listener.onPolicyFailed(policyFailed.wrapAndApplyHeader(buffer, offset, header));
             case PolicyChangedDecoder.TEMPLATE_ID ->
                 listener.onPolicyChanged(policyChanged.wrapAndApplyHeader(buffer, offset, header));
+            case CommandAcceptedDecoder.TEMPLATE_ID ->
+                listener.onCommandAccepted(commandAccepted.wrapAndApplyHeader(buffer, offset, header));
+            case CommandAttributedDecoder.TEMPLATE_ID ->
+                listener.onCommandAttributed(commandAttributed.wrapAndApplyHeader(buffer, offset, header));
             default -> {
             }
         }

@@ -4,6 +4,8 @@ import io.everbook.protocol.AccountChangedDecoder;
 import io.everbook.protocol.AccountDefinedDecoder;
 import io.everbook.protocol.AlreadyDecidedDecoder;
 import io.everbook.protocol.BalanceAdjustedDecoder;
+import io.everbook.protocol.CommandAcceptedDecoder;
+import io.everbook.protocol.CommandAttributedDecoder;
 import io.everbook.protocol.CommandRefusedDecoder;
 import io.everbook.protocol.CommandRejectedDecoder;
 import io.everbook.protocol.DeadMansSwitchSetDecoder;
@@ -350,6 +352,22 @@ public interface EventListener {
      * @param event valid during the call.
      */
     default void onPolicyChanged(final PolicyChangedDecoder event) {
+    }
+
+    /**
+     * The terminal response of a command that has nothing more to tell, such as one about keys.
+     *
+     * @param event valid during the call.
+     */
+    default void onCommandAccepted(final CommandAcceptedDecoder event) {
+    }
+
+    /**
+     * Whose key a command that administers came by; before its other events.
+     *
+     * @param event valid during the call.
+     */
+    default void onCommandAttributed(final CommandAttributedDecoder event) {
     }
 
     /**

@@ -1,5 +1,8 @@
 package io.everbook.api;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import io.everbook.protocol.AmendOrderDecoder;
 import io.everbook.protocol.CancelOrderDecoder;
 import io.everbook.protocol.ChangeInstrumentStateDecoder;
@@ -9,6 +12,7 @@ import io.everbook.protocol.CommandHeaderDecoder;
 import io.everbook.protocol.DefineInstrumentDecoder;
 import io.everbook.protocol.DefineParticipantDecoder;
 import io.everbook.protocol.DefineSessionDecoder;
+import io.everbook.protocol.ExplainDecoder;
 import io.everbook.protocol.InstrumentState;
 import io.everbook.protocol.MassCancelDecoder;
 import io.everbook.protocol.MessageHeaderDecoder;
@@ -17,16 +21,13 @@ import io.everbook.protocol.OrderType;
 import io.everbook.protocol.PolicyKind;
 import io.everbook.protocol.Side;
 import io.everbook.protocol.TimeInForce;
+import java.util.Arrays;
+import java.util.stream.Stream;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-
-import java.util.Arrays;
-import java.util.stream.Stream;
-
-import static org.assertj.core.api.Assertions.assertThat;
 
 class CommandTest {
     private static final int OFFSET = 24;
@@ -40,7 +41,9 @@ class CommandTest {
             new SetMarketMakerProtection(), new DefineParticipant(), new DefineSession(), new ChangeSession(),
             new DefineAccount(), new ChangeAccount(), new AdjustBalance(), new SetFees(), new DefineInstrument(),
             new ChangeInstrument(), new ChangeInstrumentRules(), new RemoveInstrument(), new ChangeInstrumentState(),
-            new ScheduleInstrumentState(), new BustTrade(), new ChangePolicy(), new ChangeLogicVersion());
+            new ScheduleInstrumentState(), new BustTrade(), new ChangePolicy(), new ChangeLogicVersion(),
+            new DefineKey().name("a").sessions(1, 2), new RevokeKey(), new LogOutParticipant(), new SetQuota(),
+            new RequireApproval(), new Explain().text("why"), new MoveLeader());
     }
 
     @Test
@@ -80,6 +83,16 @@ class CommandTest {
         for (int i = 0; i < length; i++) {
             assertThat(buffer.getByte(OFFSET + i)).as("byte %d", i).isEqualTo(clean.getByte(i));
         }
+    }
+
+    @Test
+    void shouldRefuseWhatAFieldWouldCutOrGarble() {
+        assertThatThrownBy(() -> new DefineKey().name("Zoë")).hasMessageContaining("printable ASCII");
+        assertThatThrownBy(() -> new RevokeKey().name("x".repeat(33))).hasMessageContaining("at most 32");
+        assertThatThrownBy(() -> new DefineKey().sessions(new int[17])).hasMessageContaining("at most 16");
+        assertThatThrownBy(() -> new Explain().text("ë".repeat(129))).hasMessageContaining("not 258");
+        assertThat(decode(new Explain().text("ë".repeat(128)), new ExplainDecoder()::wrapAndApplyHeader).text())
+            .isEqualTo("ë".repeat(128));
     }
 
     @Test

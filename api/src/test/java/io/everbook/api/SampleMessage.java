@@ -88,9 +88,12 @@ final class SampleMessage {
             encoder.getClass().getMethod(field, String.class).invoke(encoder, field);
             return;
         }
-        for (int i = 0; i < constant(encoder.getClass(), field + "Length"); i++) {
-            encoder.getClass().getMethod(field, int.class, long.class)
-                .invoke(encoder, i, value(long.class, encoder.getClass(), field, place + i));
+        final int length = constant(encoder.getClass(), field + "Length");
+        final Class<?> type =
+            constant(encoder.getClass(), field + "EncodingLength") == length * Long.BYTES ? long.class : int.class;
+        for (int i = 0; i < length; i++) {
+            encoder.getClass().getMethod(field, int.class, type)
+                .invoke(encoder, i, value(type, encoder.getClass(), field, place + i));
         }
     }
 

@@ -49,8 +49,20 @@ public final class LogCommands {
      * @return the command's length.
      */
     public int opened(final long connection, final int participant) {
+        return opened(connection, participant, 0);
+    }
+
+    /**
+     * A connection is open, by a key that the log has defined.
+     *
+     * @param connection  its id.
+     * @param participant as which it authenticated.
+     * @param key         the id of the key that it showed; 0: one of the configuration.
+     * @return the length.
+     */
+    public int opened(final long connection, final int participant, final int key) {
         clear(ConnectionOpenedEncoder.BLOCK_LENGTH);
-        opened.wrapAndApplyHeader(buffer, 0, messageHeader).connection(connection).participant(participant);
+        opened.wrapAndApplyHeader(buffer, 0, messageHeader).connection(connection).participant(participant).pad1(key);
         return complete(opened.header(), ConnectionOpenedEncoder.BLOCK_LENGTH);
     }
 

@@ -7,6 +7,7 @@ import io.everbook.engine.admin.LedgerCommands;
 import io.everbook.engine.admin.PolicyDesk;
 import io.everbook.engine.admin.SiteCommands;
 import io.everbook.engine.command.IncomingCommand;
+import io.everbook.engine.event.AccessPublisher;
 import io.everbook.engine.event.AccountPublisher;
 import io.everbook.engine.event.DefinitionPublisher;
 import io.everbook.engine.event.EventFrame;
@@ -18,7 +19,9 @@ import io.everbook.engine.event.SpecialPublisher;
 import io.everbook.engine.gate.AbsentSessions;
 import io.everbook.engine.gate.Authority;
 import io.everbook.engine.gate.CommandGate;
+import io.everbook.engine.gate.KeyCommands;
 import io.everbook.engine.gate.Logons;
+import io.everbook.engine.gate.Oversight;
 import io.everbook.engine.order.Activations;
 import io.everbook.engine.order.AmountQuantity;
 import io.everbook.engine.order.Cover;
@@ -64,6 +67,8 @@ final class Assembly {
     final Authority authority;
     final AbsentSessions absentSessions;
     final Logons logons;
+    final Oversight oversight;
+    final KeyCommands keys;
     final Phases phases;
     final DueWork dueWork;
     final Definitions definitions;
@@ -86,6 +91,7 @@ final class Assembly {
         final QuotePublisher quoteEvents = new QuotePublisher(frame);
         final AccountPublisher accountEvents = new AccountPublisher(frame);
         final DefinitionPublisher definitionEvents = new DefinitionPublisher(frame);
+        final AccessPublisher accessEvents = new AccessPublisher(frame);
 
         // trade: how orders run against the book, what their trades bring about, and how they end.
         final Reserves reserves = new Reserves(state);
@@ -119,6 +125,8 @@ final class Assembly {
         authority = new Authority(state, massCancelling);
         absentSessions = new AbsentSessions(state, withdrawals, accountEvents);
         logons = new Logons(state, gate, orderEvents, absentSessions);
+        oversight = new Oversight(state, accessEvents);
+        keys = new KeyCommands(state, absentSessions, accessEvents);
 
         // phase: what the trading day and the clock bring.
         final Auctions auctions =

@@ -10,6 +10,8 @@ import io.everbook.engine.command.IncomingCommand;
 import io.everbook.engine.command.Templates;
 import io.everbook.engine.gate.AbsentSessions;
 import io.everbook.engine.gate.Authority;
+import io.everbook.engine.gate.KeyCommands;
+import io.everbook.engine.gate.Oversight;
 import io.everbook.engine.order.ListEntry;
 import io.everbook.engine.order.MassCancelling;
 import io.everbook.engine.order.OrderAmend;
@@ -18,6 +20,7 @@ import io.everbook.engine.order.OrderEntry;
 import io.everbook.engine.order.QuoteEntry;
 import io.everbook.engine.partition.EngineState;
 import io.everbook.engine.phase.Phases;
+import io.everbook.engine.session.Role;
 import io.everbook.engine.trade.QuoteProtection;
 import io.everbook.protocol.AdjustBalanceDecoder;
 import io.everbook.protocol.AmendOrderDecoder;
@@ -33,19 +36,26 @@ import io.everbook.protocol.ChangePolicyDecoder;
 import io.everbook.protocol.ChangeSessionDecoder;
 import io.everbook.protocol.DefineAccountDecoder;
 import io.everbook.protocol.DefineInstrumentDecoder;
+import io.everbook.protocol.DefineKeyDecoder;
 import io.everbook.protocol.DefineParticipantDecoder;
 import io.everbook.protocol.DefineSessionDecoder;
+import io.everbook.protocol.ExplainDecoder;
+import io.everbook.protocol.LogOutParticipantDecoder;
 import io.everbook.protocol.MassCancelDecoder;
 import io.everbook.protocol.MassQuoteDecoder;
+import io.everbook.protocol.MoveLeaderDecoder;
 import io.everbook.protocol.NewOrderDecoder;
 import io.everbook.protocol.NewOrderListDecoder;
 import io.everbook.protocol.NewSpecialOrderDecoder;
 import io.everbook.protocol.Reason;
 import io.everbook.protocol.RemoveInstrumentDecoder;
+import io.everbook.protocol.RequireApprovalDecoder;
+import io.everbook.protocol.RevokeKeyDecoder;
 import io.everbook.protocol.ScheduleInstrumentStateDecoder;
 import io.everbook.protocol.SetDeadMansSwitchDecoder;
 import io.everbook.protocol.SetFeesDecoder;
 import io.everbook.protocol.SetMarketMakerProtectionDecoder;
+import io.everbook.protocol.SetQuotaDecoder;
 
 /**
  * Decides a session's next command: whether the session may send it and in time, then by what the command is.
@@ -54,6 +64,8 @@ final class Decisions {
     private final EngineState state;
     private final IncomingCommand command;
     private final Authority authority;
+    private final Oversight oversight;
+    private final KeyCommands keys;
     private final OrderEntry orderEntry;
     private final ListEntry listEntry;
     private final QuoteEntry quoteEntry;
@@ -74,6 +86,8 @@ final class Decisions {
         this.state = state;
         command = parts.command;
         authority = parts.authority;
+        oversight = parts.oversight;
+        keys = parts.keys;
         orderEntry = parts.orderEntry;
         listEntry = parts.listEntry;
         quoteEntry = parts.quoteEntry;
@@ -93,8 +107,16 @@ final class Decisions {
 
     /** Answers the command if it is accepted; otherwise gives the reason, and nothing has changed. */
     Reason decide() {
-        final Reason reason = admissionFault();
+        final Reason fault = admissionFault();
+        final Reason reason = isOverseen() ? oversight.judge(command, fault) : fault;
         return reason == Reason.NONE ? carryOut() : reason;
+    }
+
+    /** What a trader can't send; and a mass cancel, which may be of others' orders, from who is more than that. */
+    private boolean isOverseen() {
+        final int template = command.templateId();
+        return command.session().roles() != Role.TRADER
+            && (Templates.administers(template) || template == MassCancelDecoder.TEMPLATE_ID);
     }
 
     private Reason admissionFault() {
@@ -142,6 +164,12 @@ final class Decisions {
             case ScheduleInstrumentStateDecoder.TEMPLATE_ID -> phases.schedule(command);
             case ChangePolicyDecoder.TEMPLATE_ID -> policies.change(command);
             case ChangeLogicVersionDecoder.TEMPLATE_ID -> siteCommands.changeLogicVersion(command);
+            case DefineKeyDecoder.TEMPLATE_ID -> keys.define(command);
+            case RevokeKeyDecoder.TEMPLATE_ID -> keys.revoke(command);
+            case LogOutParticipantDecoder.TEMPLATE_ID -> keys.logOut(command);
+            case SetQuotaDecoder.TEMPLATE_ID -> keys.setQuota(command);
+            case RequireApprovalDecoder.TEMPLATE_ID -> keys.requireApproval(command);
+            case ExplainDecoder.TEMPLATE_ID, MoveLeaderDecoder.TEMPLATE_ID -> keys.note(command);
             default -> throw new IllegalStateException("no handler for template " + command.templateId());
         };
     }

@@ -369,6 +369,35 @@ public final class MatchingEngine {
     }
 
     /**
+     * Whether a connection counts: the log has opened it, and neither closed it nor ended its key.
+     *
+     * @param connection its id.
+     * @return true if so.
+     */
+    public boolean isOpen(final long connection) {
+        return state.connections().isOpen(connection);
+    }
+
+    /**
+     * Tells cheaply whether {@link #access()} is worth a look.
+     *
+     * @return a number that grows whenever that changes or the engine ends connections; 0 while keys are no state.
+     */
+    public long accessChanges() {
+        return state.areKeysState()
+            ? state.access().changes() + state.participants().count() + state.sessions().count() : 0;
+    }
+
+    /**
+     * Who may come in. Allocates.
+     *
+     * @return a copy.
+     */
+    public AccessView access() {
+        return state.areKeysState() ? AccessView.of(state) : AccessView.NONE;
+    }
+
+    /**
      * A live view of an instrument's book.
      *
      * @param instrument the instrument's id.

@@ -6,6 +6,7 @@ import io.everbook.api.JournalRecord;
 import io.everbook.protocol.AccountChangedDecoder;
 import io.everbook.protocol.AccountDefinedDecoder;
 import io.everbook.protocol.BalanceAdjustedDecoder;
+import io.everbook.protocol.CommandAcceptedDecoder;
 import io.everbook.protocol.CommandRejectedDecoder;
 import io.everbook.protocol.DeadMansSwitchSetDecoder;
 import io.everbook.protocol.EventHeaderDecoder;
@@ -30,6 +31,7 @@ import io.everbook.protocol.OrderExpiredDecoder;
 import io.everbook.protocol.OrderTriggeredDecoder;
 import io.everbook.protocol.OutcomeStatus;
 import io.everbook.protocol.ParticipantDefinedDecoder;
+import io.everbook.protocol.PolicyChangedDecoder;
 import io.everbook.protocol.SessionChangedDecoder;
 import io.everbook.protocol.SessionDefinedDecoder;
 import io.everbook.protocol.TradeBustedDecoder;
@@ -215,6 +217,16 @@ final class RecordApplier {
         }
 
         /** A command that concerns no single order. */
+        @Override
+        public void onPolicyChanged(final PolicyChangedDecoder event) {
+            done(event.header(), event.commandNumber());
+        }
+
+        @Override
+        public void onCommandAccepted(final CommandAcceptedDecoder event) {
+            done(event.header(), event.commandNumber());
+        }
+
         private void done(final EventHeaderDecoder header, final long commandNumber) {
             decided(header, commandNumber, 0, OutcomeStatus.DONE);
         }

@@ -1,5 +1,11 @@
 package io.everbook.engine;
 
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
+import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+
 import com.tngtech.archunit.core.domain.AccessTarget.CodeUnitCallTarget;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
@@ -9,15 +15,8 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.lang.ArchCondition;
 import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
-import org.junit.jupiter.api.Test;
-
 import java.util.Set;
-
-import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
-import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
-import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
-import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
-import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+import org.junit.jupiter.api.Test;
 
 /**
  * What the byte code of this module may reach: the engine nothing that would make two sites differ, and packages one
@@ -101,6 +100,7 @@ class EngineArchitectureTest {
             .layer("match").definedBy("io.everbook.engine.match..")
             .layer("risk").definedBy("io.everbook.engine.risk..")
             .layer("book").definedBy("io.everbook.engine.book..")
+            .layer("access").definedBy("io.everbook.engine.access..")
             .layer("session").definedBy("io.everbook.engine.session..")
             .layer("state").definedBy("io.everbook.engine.state..")
             .whereLayer("engine").mayNotBeAccessedByAnyLayer()
@@ -111,12 +111,13 @@ class EngineArchitectureTest {
             .whereLayer("order").mayOnlyBeAccessedByLayers("engine", "phase", "gate")
             .whereLayer("trade").mayOnlyBeAccessedByLayers("engine", "admin", "phase", "gate", "order")
             .whereLayer("event").mayOnlyBeAccessedByLayers("engine", "admin", "phase", "gate", "order", "trade")
-            .whereLayer("partition").mayOnlyAccessLayers("policy", "risk", "book", "session", "state")
+            .whereLayer("partition").mayOnlyAccessLayers("policy", "risk", "book", "access", "session", "state")
             .whereLayer("policy").mayOnlyAccessLayers("risk", "book", "state")
             .whereLayer("command").mayOnlyAccessLayers("book", "session", "state")
             .whereLayer("match").mayOnlyAccessLayers("book")
             .whereLayer("risk").mayOnlyAccessLayers("session", "state")
             .whereLayer("book").mayOnlyAccessLayers("state")
+            .whereLayer("access").mayOnlyAccessLayers("session", "state")
             .whereLayer("session").mayOnlyAccessLayers("state")
             .whereLayer("state").mayNotAccessAnyLayer()
             .check(CLASSES);

@@ -142,8 +142,12 @@ final class EngineRig {
     }
 
     List<String> open(final long connection, final int participant) {
+        return open(connection, participant, 0);
+    }
+
+    List<String> open(final long connection, final int participant, final int key) {
         new ConnectionOpenedEncoder().wrapAndApplyHeader(blank(), 0, new MessageHeaderEncoder())
-            .connection(connection).participant(participant).header().partition(1);
+            .connection(connection).participant(participant).pad1(key).header().partition(1);
         return raw(0, 8 + ConnectionOpenedEncoder.BLOCK_LENGTH);
     }
 

@@ -8,6 +8,8 @@ import io.everbook.protocol.AccountDefinedDecoder;
 import io.everbook.protocol.AlreadyDecidedDecoder;
 import io.everbook.protocol.BalanceAdjustedDecoder;
 import io.everbook.protocol.ClientOrderIdDecoder;
+import io.everbook.protocol.CommandAcceptedDecoder;
+import io.everbook.protocol.CommandAttributedDecoder;
 import io.everbook.protocol.CommandRefusedDecoder;
 import io.everbook.protocol.CommandRejectedDecoder;
 import io.everbook.protocol.DeadMansSwitchSetDecoder;
@@ -36,7 +38,6 @@ import io.everbook.protocol.SessionChangedDecoder;
 import io.everbook.protocol.SessionDefinedDecoder;
 import io.everbook.protocol.TestResponseDecoder;
 import io.everbook.protocol.TradeBustedDecoder;
-
 import java.util.ArrayList;
 import java.util.List;
 
@@ -254,6 +255,16 @@ final class EventText implements EventListener {
     public void onFillSettled(final FillSettledDecoder event) {
         add(event.header(), "SETTLED t" + event.tradeId() + " " + order(event.orderId()) + " fee " + event.fee() + " a"
             + event.account() + " asset " + event.asset());
+    }
+
+    @Override
+    public void onCommandAccepted(final CommandAcceptedDecoder event) {
+        add(event.header(), "DONE #" + event.commandNumber() + " template " + event.commandTemplate());
+    }
+
+    @Override
+    public void onCommandAttributed(final CommandAttributedDecoder event) {
+        add(event.header(), ("BY " + event.participant() + " " + event.name() + " " + event.proposer()).trim());
     }
 
     @Override

@@ -1,18 +1,19 @@
 package io.everbook.engine;
 
-import io.everbook.api.ChangeLogicVersion;
-import io.everbook.api.Command;
-import io.everbook.api.DefineAccount;
-import io.everbook.engine.SentCommands.Whom;
-import io.everbook.engine.reference.CommandBytes;
-import io.everbook.protocol.Side;
-
-import java.util.List;
-import java.util.function.Function;
-
 import static io.everbook.engine.EngineRig.OPERATOR;
 import static io.everbook.engine.EngineRig.limit;
 import static org.assertj.core.api.Assertions.assertThat;
+
+import io.everbook.api.ChangeLogicVersion;
+import io.everbook.api.Command;
+import io.everbook.api.DefineAccount;
+import io.everbook.api.Explain;
+import io.everbook.engine.SentCommands.Whom;
+import io.everbook.engine.reference.CommandBytes;
+import io.everbook.protocol.ChangePolicyDecoder;
+import io.everbook.protocol.Side;
+import java.util.List;
+import java.util.function.Function;
 
 /**
  * Whom a role alone reaches with a command, found out by sending it, each time to an exchange that has heard nothing of
@@ -55,7 +56,11 @@ final class Reach {
         if (SentCommands.MARKET.containsKey(command)) {
             return passes(SentCommands.MARKET.get(command)) ? ALL : NOBODY;
         }
+        if (SentCommands.OF_SITES.containsKey(command)) {
+            return passes(SentCommands.OF_SITES.get(command)) ? ALL : NOBODY;
+        }
         return switch (command) {
+            case "Explain" -> passes(new Explain().text("why")) ? OWN : NOBODY;
             case "ChangeLogicVersion" ->
                 passes(new ChangeLogicVersion().logicVersion(logicVersion + 1)) ? ALL : NOBODY;
             case "Logon" -> isTaken(exchange().logon(SENDER, SENDER)) ? OWN : NOBODY;
@@ -108,7 +113,9 @@ final class Reach {
     private EngineRig exchange() {
         final EngineConfig config = EngineConfig.builder().logicVersion(logicVersion).maxOrders(64).maxSessions(16)
             .laterFees("LATER", (rate, notional) -> 0).conclude();
-        final EngineRig rig = new EngineRig(VersionedEngine.create(config, logicVersion + 1)).readyToTrade();
+        final EngineRig rig = new EngineRig(VersionedEngine.create(
+            template > ChangePolicyDecoder.TEMPLATE_ID ? config.amongSites() : config, logicVersion + 1))
+            .readyToTrade();
         rig.open(SITES, Genesis.SITES);
         for (int member = 0; member < 3; member++) {
             rig.report(SITES, member, logicVersion + 1);

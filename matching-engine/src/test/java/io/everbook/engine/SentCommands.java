@@ -14,21 +14,27 @@ import io.everbook.api.ChangeSession;
 import io.everbook.api.Command;
 import io.everbook.api.DefineAccount;
 import io.everbook.api.DefineInstrument;
+import io.everbook.api.DefineKey;
 import io.everbook.api.DefineParticipant;
 import io.everbook.api.DefineSession;
+import io.everbook.api.LogOutParticipant;
 import io.everbook.api.MassCancel;
 import io.everbook.api.MassQuote;
+import io.everbook.api.MoveLeader;
 import io.everbook.api.NewOrderList;
 import io.everbook.api.NewSpecialOrder;
 import io.everbook.api.OrderLeg;
+import io.everbook.api.ParticipantKey;
 import io.everbook.api.RemoveInstrument;
+import io.everbook.api.RequireApproval;
+import io.everbook.api.RevokeKey;
 import io.everbook.api.ScheduleInstrumentState;
 import io.everbook.api.SetDeadMansSwitch;
 import io.everbook.api.SetFees;
 import io.everbook.api.SetMarketMakerProtection;
+import io.everbook.api.SetQuota;
 import io.everbook.protocol.InstrumentState;
 import io.everbook.protocol.Side;
-
 import java.util.Map;
 import java.util.function.Function;
 
@@ -82,6 +88,15 @@ final class SentCommands {
         new ScheduleInstrumentState().instrument(INSTRUMENT).state(InstrumentState.HALTED).atNs(9_000),
         "BustTrade", new BustTrade().instrument(INSTRUMENT).bust(1),
         "ChangePolicy", new ChangePolicy().fees("LATER"));
+
+    /** What sites alone know, for everybody. */
+    static final Map<String, Command<?>> OF_SITES = Map.of(
+        "DefineKey", new DefineKey().participant(20).name("desk").proof("ed25519:" + "ab".repeat(32)),
+        "RevokeKey", new RevokeKey().participant(20).name(ParticipantKey.CONFIGURED),
+        "LogOutParticipant", new LogOutParticipant().participant(20),
+        "SetQuota", new SetQuota().participant(20).messages(1),
+        "RequireApproval", new RequireApproval().commandTemplate(new BustTrade().templateId()).required(false),
+        "MoveLeader", new MoveLeader().target(1));
 
     private SentCommands() {
     }

@@ -1,17 +1,19 @@
 package io.everbook.outcome;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.everbook.api.ChangePolicy;
+import io.everbook.api.EventListener;
 import io.everbook.embedded.EmbeddedExchange;
+import io.everbook.engine.EngineConfig;
 import io.everbook.engine.rules.Rule;
 import io.everbook.protocol.OutcomeStatus;
+import java.nio.file.Path;
+import java.util.concurrent.atomic.AtomicLong;
 import org.agrona.concurrent.AgentRunner;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-
-import java.nio.file.Path;
-import java.util.concurrent.atomic.AtomicLong;
-
-import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * The store against the journal: every outcome, order, name and trade of random flow.
@@ -74,6 +76,19 @@ class OutcomeStoreTest {
             final StoreCheck check = StoreCheck.run(config);
             assertThat(check.forgottenOrders()).isGreaterThan(100);
             assertThat(check.count(OutcomeStatus.FILLED)).isGreaterThan(check.forgottenOrders() / 10);
+        }
+    }
+
+    @Test
+    void shouldKnowOfAChangeOfPolicy() {
+        final EngineConfig engine = EngineConfig.builder().maxOrders(64).laterFees("FREE", (rate, sum) -> 0).conclude();
+        try (EmbeddedExchange exchange = EmbeddedExchange.open(rig.exchange().engine(engine).conclude());
+             OutcomeStore store = new OutcomeStore(rig.store().conclude());
+             OutcomeReader reader = OutcomeReader.open(rig.storeDirectory())) {
+            exchange.logon(1, new EventListener() { }).submit(new ChangePolicy().fees("FREE"));
+            StoreRig.follow(store, exchange.sequence());
+
+            assertThat(reader.outcome(1, 1, 0, 0).status()).isEqualTo(OutcomeStatus.DONE);
         }
     }
 }

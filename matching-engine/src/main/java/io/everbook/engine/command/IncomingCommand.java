@@ -187,6 +187,16 @@ public final class IncomingCommand {
         return CommandDigest.of(block - MessageHeaderDecoder.ENCODED_LENGTH, length);
     }
 
+    /** {@return its template, instrument and fields: what is the same whoever sends it, and whenever} */
+    public long[] content() {
+        final long[] words = new long[1 + (length - HEADERS_LENGTH) / Long.BYTES];
+        words[0] = (long) instrument() << Integer.SIZE | templateId;
+        for (int i = 1; i < words.length; i++) {
+            words[i] = longAt(CommandHeaderDecoder.ENCODED_LENGTH + (i - 1) * Long.BYTES);
+        }
+        return words;
+    }
+
     /** {@return the exchange order id that a cancel or an amend names; 0: none} */
     public long namedOrderId() {
         return namesOrder() ? longAt(CancelOrderDecoder.orderIdEncodingOffset()) : 0;

@@ -17,20 +17,27 @@ import io.everbook.protocol.ConnectionClosedDecoder;
 import io.everbook.protocol.ConnectionOpenedDecoder;
 import io.everbook.protocol.DefineAccountDecoder;
 import io.everbook.protocol.DefineInstrumentDecoder;
+import io.everbook.protocol.DefineKeyDecoder;
 import io.everbook.protocol.DefineParticipantDecoder;
 import io.everbook.protocol.DefineSessionDecoder;
+import io.everbook.protocol.ExplainDecoder;
 import io.everbook.protocol.LeaderMoveDecoder;
+import io.everbook.protocol.LogOutParticipantDecoder;
 import io.everbook.protocol.LogonDecoder;
 import io.everbook.protocol.MassCancelDecoder;
 import io.everbook.protocol.MassQuoteDecoder;
+import io.everbook.protocol.MoveLeaderDecoder;
 import io.everbook.protocol.NewOrderDecoder;
 import io.everbook.protocol.NewOrderListDecoder;
 import io.everbook.protocol.NewSpecialOrderDecoder;
 import io.everbook.protocol.RemoveInstrumentDecoder;
+import io.everbook.protocol.RequireApprovalDecoder;
+import io.everbook.protocol.RevokeKeyDecoder;
 import io.everbook.protocol.ScheduleInstrumentStateDecoder;
 import io.everbook.protocol.SetDeadMansSwitchDecoder;
 import io.everbook.protocol.SetFeesDecoder;
 import io.everbook.protocol.SetMarketMakerProtectionDecoder;
+import io.everbook.protocol.SetQuotaDecoder;
 import io.everbook.protocol.SiteReportDecoder;
 import io.everbook.protocol.TermStartedDecoder;
 import io.everbook.protocol.TestRequestDecoder;
@@ -108,6 +115,15 @@ public final class Templates {
         add(SetFeesDecoder.TEMPLATE_ID, SetFeesDecoder.BLOCK_LENGTH, new SetFeesDecoder().sbeSemanticType());
         add(SetMarketMakerProtectionDecoder.TEMPLATE_ID, SetMarketMakerProtectionDecoder.BLOCK_LENGTH,
             new SetMarketMakerProtectionDecoder().sbeSemanticType());
+        add(DefineKeyDecoder.TEMPLATE_ID, DefineKeyDecoder.BLOCK_LENGTH, new DefineKeyDecoder().sbeSemanticType());
+        add(RevokeKeyDecoder.TEMPLATE_ID, RevokeKeyDecoder.BLOCK_LENGTH, new RevokeKeyDecoder().sbeSemanticType());
+        add(LogOutParticipantDecoder.TEMPLATE_ID, LogOutParticipantDecoder.BLOCK_LENGTH,
+            new LogOutParticipantDecoder().sbeSemanticType());
+        add(SetQuotaDecoder.TEMPLATE_ID, SetQuotaDecoder.BLOCK_LENGTH, new SetQuotaDecoder().sbeSemanticType());
+        add(RequireApprovalDecoder.TEMPLATE_ID, RequireApprovalDecoder.BLOCK_LENGTH,
+            new RequireApprovalDecoder().sbeSemanticType());
+        add(ExplainDecoder.TEMPLATE_ID, ExplainDecoder.BLOCK_LENGTH, new ExplainDecoder().sbeSemanticType());
+        add(MoveLeaderDecoder.TEMPLATE_ID, MoveLeaderDecoder.BLOCK_LENGTH, new MoveLeaderDecoder().sbeSemanticType());
     }
 
     private Templates() {
@@ -129,6 +145,11 @@ public final class Templates {
     /** {@return the bits of the roles that may send it; 0: only log or sites may} */
     public static int roles(final int templateId) {
         return ROLES[templateId];
+    }
+
+    /** Whether sessions send it to administer: no trader may. */
+    public static boolean administers(final int templateId) {
+        return isKnown(templateId) && ROLES[templateId] != 0 && (ROLES[templateId] & Role.TRADER) == 0;
     }
 
     /** Whether the log alone may bring it. */

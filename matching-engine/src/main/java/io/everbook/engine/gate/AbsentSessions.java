@@ -4,6 +4,7 @@ import io.everbook.engine.command.IncomingCommand;
 import io.everbook.engine.event.AccountPublisher;
 import io.everbook.engine.partition.EngineState;
 import io.everbook.engine.partition.Timer;
+import io.everbook.engine.session.Connections;
 import io.everbook.engine.session.Session;
 import io.everbook.engine.state.DueTimes;
 import io.everbook.engine.trade.Withdrawals;
@@ -12,6 +13,7 @@ import io.everbook.protocol.DisconnectPolicy;
 import io.everbook.protocol.EndReason;
 import io.everbook.protocol.Reason;
 import io.everbook.protocol.SetDeadMansSwitchDecoder;
+import java.util.function.IntPredicate;
 
 /**
  * What becomes of a session's orders when nobody answers for them any more: its connection is lost (COD-1), or its
@@ -33,8 +35,34 @@ public final class AbsentSessions {
         this.publisher = publisher;
     }
 
+    /** A key was revoked or has expired: its connections end, and what it has proposed. */
+    public void keyEnded(final int key) {
+        state.timers().set(Timer.KEY.of(key), DueTimes.NEVER);
+        state.access().approvals().withdraw(key);
+        dismiss(place -> state.connections().keyAt(place) == key);
+    }
+
+    /** Ends connections, chosen by their places. Nothing of them counts from here on, whenever a site closes them. */
+    void dismiss(final IntPredicate chosen) {
+        final Connections connections = state.connections();
+        for (int place = connections.count() - 1; place >= 0; place--) {
+            if (chosen.test(place)) {
+                final long connection = connections.idAt(place);
+                connections.close(connection);
+                unbind(connection, CloseReason.SERVICE_ACTION);
+            }
+        }
+        state.access().changed();
+        withdrawals.tell();
+    }
+
     /** Unbinds the sessions that were logged on from a connection. */
     void disconnected(final long connection, final CloseReason reason) {
+        unbind(connection, reason);
+        withdrawals.tell();
+    }
+
+    private void unbind(final long connection, final CloseReason reason) {
         for (int i = 0; i < state.sessions().count(); i++) {
             final Session session = state.sessions().at(i);
             if (session.isBoundTo(connection)) {
@@ -42,7 +70,6 @@ public final class AbsentSessions {
                 leave(session, reason == CloseReason.TIMEOUT && !session.isHeardSince(state.termSequence()));
             }
         }
-        withdrawals.tell();
     }
 
     private void leave(final Session session, final boolean afterColdStart) {

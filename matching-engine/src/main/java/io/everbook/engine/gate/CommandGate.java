@@ -132,14 +132,18 @@ public class CommandGate {
     private Reason formFault(final IncomingCommand command) {
         final int block = Templates.blockLength(command.templateId(), command.version());
         final int length = command.length() - MessageHeaderDecoder.ENCODED_LENGTH;
-        return length == block && command.blockLength() == block && block > 0 && !isUnknownChange(command)
+        return length == block && command.blockLength() == block && block > 0 && !isUnknownYet(command)
             ? fields.fault(command)
             : lengthFault(command, Math.min(length, command.blockLength()) < block);
     }
 
-    /** To older rules, and where there is no other policy, its change is unknown, as it is to older binaries. */
-    private boolean isUnknownChange(final IncomingCommand command) {
-        return command.templateId() == ChangePolicyDecoder.TEMPLATE_ID && !canChangePolicies();
+    /** To older rules, and where it has no use, a later command is unknown, as it is to older binaries. */
+    private boolean isUnknownYet(final IncomingCommand command) {
+        return command.templateId() >= ChangePolicyDecoder.TEMPLATE_ID && !isKnownByNow(command.templateId());
+    }
+
+    private boolean isKnownByNow(final int template) {
+        return template == ChangePolicyDecoder.TEMPLATE_ID ? canChangePolicies() : state.areKeysState();
     }
 
     /** What sites have is known from the log alone. */
@@ -151,7 +155,7 @@ public class CommandGate {
         if (command.length() > IncomingCommand.MAX_LENGTH) {
             return Reason.MESSAGE_TOO_LONG;
         }
-        if (!Templates.isKnown(command.templateId()) || isUnknownChange(command)) {
+        if (!Templates.isKnown(command.templateId()) || isUnknownYet(command)) {
             return Reason.UNKNOWN_TEMPLATE;
         }
         return isShort ? Reason.MESSAGE_TOO_SHORT : Reason.MESSAGE_TOO_LONG;

@@ -39,7 +39,7 @@ public final class Logons {
     public void logon(final IncomingCommand command) {
         if (command.session() == null) {
             publisher.refused(command, Reason.UNKNOWN_SESSION);
-        } else if (!connections.isOpenAs(command.connection(), command.session().participant())) {
+        } else if (!state.access().opens(connections, command.connection(), command.session())) {
             publisher.refused(command, Reason.WRONG_CREDENTIALS);
         } else {
             command.session().connection(command.connection());
@@ -55,11 +55,15 @@ public final class Logons {
         }
     }
 
-    /** 0 is the log's own and is never open; a connection beyond the bound stays unknown, so that no logon is on it. */
+    /**
+     * 0 is the log's own and is never open. A connection beyond the bound stays unknown, so that no logon is on it; so
+     * does one whose key has ended since the leader looked at it.
+     */
     public void connectionOpened(final IncomingCommand command) {
         opened.wrap(command.buffer(), command.bodyOffset(), ConnectionOpenedDecoder.BLOCK_LENGTH, 1);
-        if (opened.connection() != 0) {
-            connections.open(opened.connection(), opened.participant());
+        final int key = state.areKeysState() ? opened.pad1() : 0;
+        if (opened.connection() != 0 && state.access().admits(opened.participant(), key, state.timeNs())) {
+            connections.open(opened.connection(), opened.participant(), key);
         }
     }
 

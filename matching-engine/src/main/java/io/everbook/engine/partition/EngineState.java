@@ -1,6 +1,7 @@
 package io.everbook.engine.partition;
 
 import io.everbook.api.FeePolicy;
+import io.everbook.engine.access.Access;
 import io.everbook.engine.book.Instruments;
 import io.everbook.engine.book.OrderId;
 import io.everbook.engine.book.OrderSlab;
@@ -26,11 +27,12 @@ import io.everbook.engine.state.DueTimes;
  */
 public class EngineState {
     /** The newest version of the rules that this binary knows. */
-    public static final int LOGIC_VERSION = 2;
+    public static final int LOGIC_VERSION = 3;
 
     /** As hash and snapshot count it, whatever version an exchange began with. */
     public static final int FIRST_LOGIC_VERSION = 1;
     private static final int STRICT_RIGHTS = 2;
+    private static final int KEYS = 3;
 
     private final Bounds bounds;
     private final int partition;
@@ -47,6 +49,7 @@ public class EngineState {
     private final OpenQuantities open;
     private final SiteVersions siteVersions = new SiteVersions();
     private final SitePolicies sitePolicies = new SitePolicies();
+    private final Access access = new Access();
     private final DueTimes expiries = new DueTimes();
     private final DueTimes timers = new DueTimes();
     private final WithdrawnOrders withdrawn = new WithdrawnOrders();
@@ -172,12 +175,17 @@ public class EngineState {
         return sitePolicies;
     }
 
+    /** {@return keys, quotas and approvals} */
+    public Access access() {
+        return access;
+    }
+
     /** When orders expire, inclusive, by order id: made from the orders. */
     public DueTimes expiries() {
         return expiries;
     }
 
-    /** When timers are due, by {@link Timer#of(int)}: made from sessions and instruments. */
+    /** When timers are due, by {@link Timer#of(int)}: made from sessions, instruments and keys. */
     public DueTimes timers() {
         return timers;
     }
@@ -226,6 +234,11 @@ public class EngineState {
     /** Whether money, and the exchange's switches and throttles, are beyond a firm's RISK. */
     public boolean areRightsStrict() {
         return logicVersion >= STRICT_RIGHTS;
+    }
+
+    /** Whether the log says who comes in: among sites, since nobody shows credentials to an embedded exchange. */
+    public boolean areKeysState() {
+        return logicVersion >= KEYS && bounds.amongSites();
     }
 
     /**

@@ -11,7 +11,9 @@ public enum Timer {
     /** An instrument moves to its scheduled state (STA-2). */
     SCHEDULE,
     /** A call tells its indicative price (AUC-3). */
-    INDICATIVE;
+    INDICATIVE,
+    /** A key expires, and its connections end. */
+    KEY;
 
     private static final Timer[] ALL = values();
 

@@ -80,6 +80,7 @@ public final class DueWork {
             case DEAD_MANS_SWITCH -> absent.countdownEnded(state.sessions().find(id));
             case SCHEDULE -> phases.moveScheduled(state.instruments().find(id));
             case INDICATIVE -> tellIndicative(state.instruments().find(id));
+            case KEY -> absent.keyEnded(id);
             default -> throw new IllegalStateException("no such timer: " + key);
         }
     }

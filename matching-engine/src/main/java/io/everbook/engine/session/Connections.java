@@ -13,6 +13,7 @@ public final class Connections {
     private final IdIndex index = new IdIndex();
     private final long[] ids;
     private final int[] participants;
+    private final int[] keys;
     private int count;
 
     /**
@@ -23,6 +24,7 @@ public final class Connections {
     public Connections(final int bound) {
         ids = new long[bound];
         participants = new int[bound];
+        keys = new int[bound];
     }
 
     /**
@@ -64,6 +66,37 @@ public final class Connections {
     }
 
     /**
+     * The key that the connection of a place showed.
+     *
+     * @param place below the count.
+     * @return its id; 0: one of the configuration.
+     */
+    public int keyAt(final int place) {
+        return keys[place];
+    }
+
+    /**
+     * Sets that, from a snapshot.
+     *
+     * @param place below the count.
+     * @param key   its id.
+     */
+    public void keyAt(final int place, final int key) {
+        keys[place] = key;
+    }
+
+    /**
+     * The key that a connection showed.
+     *
+     * @param id of the connection.
+     * @return the key's id; 0: one of the configuration, or the connection isn't open.
+     */
+    public int keyOf(final long id) {
+        final int place = index.find(id);
+        return place == IdIndex.MISSING ? 0 : keys[place];
+    }
+
+    /**
      * Tells whether a connection is open.
      *
      * @param id of the connection.
@@ -90,11 +123,13 @@ public final class Connections {
      *
      * @param id          of the connection.
      * @param participant it authenticated as.
+     * @param key         that it showed; 0: one of the configuration.
      */
-    public void open(final long id, final int participant) {
+    public void open(final long id, final int participant, final int key) {
         if (!isFull() && !isOpen(id)) {
             ids[count] = id;
             participants[count] = participant;
+            keys[count] = key;
             index.put(id, count);
             count++;
         }
@@ -113,6 +148,7 @@ public final class Connections {
             if (place < count) {
                 ids[place] = ids[count];
                 participants[place] = participants[count];
+                keys[place] = keys[count];
                 index.put(ids[place], place);
             }
         }

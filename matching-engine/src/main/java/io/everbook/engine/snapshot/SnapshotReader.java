@@ -1,5 +1,6 @@
 package io.everbook.engine.snapshot;
 
+import io.everbook.api.ParticipantKey;
 import io.everbook.engine.command.FieldCheck;
 import io.everbook.engine.partition.Bounds;
 import io.everbook.engine.partition.Dealings;
@@ -35,6 +36,7 @@ public final class SnapshotReader {
     private final DecidedStateDecoder decided = new DecidedStateDecoder();
     private boolean policiesNamed;
     private boolean policiesTold;
+    private boolean accessUsed;
 
     /** Reads into a blank state, without genesis, whose bounds must be the snapshot's. */
     public SnapshotReader(final EngineState blank, final SnapshotCursor cursor) {
@@ -82,7 +84,26 @@ public final class SnapshotReader {
         if (policiesTold) {
             state.sitePolicies().read(words);
         }
+        if (accessUsed) {
+            readAccess(words);
+        }
         words.end();
+        checkLogons();
+    }
+
+    private void readAccess(final SnapshotWords.Reader words) {
+        state.access().read(words, state.connections());
+        for (final ParticipantKey key : state.access().keys().all()) {
+            setTimer(Timer.KEY.of(key.id()), key.isExpired(state.timeNs()) ? 0 : key.expireTimeNs());
+        }
+    }
+
+    private void checkLogons() {
+        for (int i = 0; i < state.sessions().count(); i++) {
+            final Session read = state.sessions().at(i);
+            cursor.check(read.connection() == 0 || state.access().opens(state.connections(), read.connection(), read),
+                "a session is logged on, and its connection is not open");
+        }
     }
 
     private void readDealings(final SnapshotWords.Reader words) {
@@ -103,8 +124,9 @@ public final class SnapshotReader {
         cursor.check(start.sequence() >= 0 && start.nextExecutionId() >= 1, "a counter is out of range");
         policiesNamed = (start.logicVersion() & SnapshotWriter.POLICIES_NAMED) != 0;
         policiesTold = (start.logicVersion() & SnapshotWriter.POLICIES_TOLD) != 0;
-        final int counted =
-            start.logicVersion() & ~(SnapshotWriter.POLICIES_NAMED | SnapshotWriter.POLICIES_TOLD);
+        accessUsed = (start.logicVersion() & SnapshotWriter.ACCESS) != 0;
+        final int counted = start.logicVersion()
+            & ~(SnapshotWriter.POLICIES_NAMED | SnapshotWriter.POLICIES_TOLD | SnapshotWriter.ACCESS);
         final int logicVersion = counted - EngineState.FIRST_LOGIC_VERSION + bounds.logicVersion();
         cursor.check(counted >= EngineState.FIRST_LOGIC_VERSION
             && logicVersion <= state.maxLogicVersion(), "it is of logic version " + logicVersion
@@ -146,7 +168,7 @@ public final class SnapshotReader {
             cursor.check(!state.connections().isFull(), "more connections than maxConnections");
             cursor.check(decoder.connection() != 0, "the connection is 0");
             cursor.check(!state.connections().isOpen(decoder.connection()), "the connection is there twice");
-            state.connections().open(decoder.connection(), decoder.participant());
+            state.connections().open(decoder.connection(), decoder.participant(), 0);
         }
     }
 
@@ -179,9 +201,6 @@ public final class SnapshotReader {
             session.lastCommandNumber() >= 0 && session.lastCommandNumber() < Long.MAX_VALUE
                 && session.lastEventNumber() >= 0,
             "a counter is out of range");
-        cursor.check(
-            session.connection() == 0 || state.connections().isOpenAs(session.connection(), session.participant()),
-            "its connection is not open");
     }
 
     private void readDecided(final DecidedWindow window, final long number) {

@@ -27,6 +27,8 @@ public final class SnapshotWriter {
     static final int POLICIES_NAMED = 1 << 16;
     /** The same for those that sites have. */
     static final int POLICIES_TOLD = 1 << 17;
+    /** The same for keys, quotas and approvals. */
+    static final int ACCESS = 1 << 18;
 
     private final EngineState state;
     private final OrderSlab slab;
@@ -73,6 +75,9 @@ public final class SnapshotWriter {
         if (!state.sitePolicies().isEmpty()) {
             state.sitePolicies().write(words);
         }
+        if (state.access().isUsed()) {
+            state.access().write(words, state.connections());
+        }
         words.end();
     }
 
@@ -98,7 +103,7 @@ public final class SnapshotWriter {
             .freeSlots(slab.free())
             .slotsUsed(slab.used())
             .logicVersion(state.countedLogicVersion() | (state.policies().areNamed() ? POLICIES_NAMED : 0)
-                | (state.sitePolicies().isEmpty() ? 0 : POLICIES_TOLD))
+                | (state.sitePolicies().isEmpty() ? 0 : POLICIES_TOLD) | (state.access().isUsed() ? ACCESS : 0))
             .members(state.siteVersions().voting())
             .siteVersions(state.siteVersions().count())
             .withdrawn(state.withdrawn().count())

@@ -60,6 +60,9 @@ public final class StateHash {
         if (!state.sitePolicies().isEmpty()) {
             state.sitePolicies().write(words);
         }
+        if (state.access().isUsed()) {
+            state.access().write(words, state.connections());
+        }
         return hasher.value();
     }
 

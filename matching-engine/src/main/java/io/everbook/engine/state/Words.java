@@ -1,5 +1,6 @@
 package io.everbook.engine.state;
 
+import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 
 /**
@@ -38,5 +39,41 @@ public final class Words {
         final long word = in.getAsLong();
         Invariant.atLeast(what, least, word);
         return word;
+    }
+
+    /**
+     * Writes a text of ASCII, eight characters a word.
+     *
+     * @param out  takes the words.
+     * @param text any.
+     */
+    public static void writeText(final LongConsumer out, final String text) {
+        out.accept(text.length());
+        for (int from = 0; from < text.length(); from += Long.BYTES) {
+            long word = 0;
+            for (int i = Math.min(text.length(), from + Long.BYTES) - 1; i >= from; i--) {
+                word = word << Byte.SIZE | text.charAt(i);
+            }
+            out.accept(word);
+        }
+    }
+
+    /**
+     * Reads what {@link #writeText} wrote.
+     *
+     * @param what      it is, for the message.
+     * @param in        gives the words.
+     * @param maxLength in characters.
+     * @return the text.
+     * @throws IllegalStateException if it is longer.
+     */
+    public static String text(final String what, final LongSupplier in, final int maxLength) {
+        final char[] text = new char[within(what, in, 0, maxLength)];
+        long word = 0;
+        for (int i = 0; i < text.length; i++) {
+            word = i % Long.BYTES == 0 ? in.getAsLong() : word >>> Byte.SIZE;
+            text[i] = (char) Byte.toUnsignedInt((byte) word);
+        }
+        return new String(text);
     }
 }

@@ -31,9 +31,11 @@ enum Family {
     BALANCES("AdjustBalance SetFees BustTrade", "BalanceAdjusted FeesSet TradeBusted FillSettled",
         "UNKNOWN_TRADE INSUFFICIENT_BALANCE RISK_REFUSED"),
     /** What policies of an integrator bring about, of which the reference has none. */
-    POLICIES("", "PolicyFailed", "");
+    POLICIES("", "PolicyFailed", ""),
+    /** Who comes in at the doors of sites, which the reference doesn't stand behind. */
+    KEYS("", "", "AWAITS_APPROVAL UNKNOWN_KEY WOULD_LOCK_OUT");
 
-    static final Set<Family> ALL = EnumSet.complementOf(EnumSet.of(POLICIES));
+    static final Set<Family> ALL = EnumSet.complementOf(EnumSet.of(POLICIES, KEYS));
     /** What is sent to the engine: everything, or {@code -Deverbook.families=PHASES,LISTS} to look at some alone. */
     static final Set<Family> OF_ENGINE = chosen(System.getProperty("everbook.families"));
 

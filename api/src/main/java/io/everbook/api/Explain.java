@@ -1,0 +1,57 @@
+package io.everbook.api;
+
+import io.everbook.protocol.CommandHeaderEncoder;
+import io.everbook.protocol.ExplainEncoder;
+import io.everbook.protocol.MessageHeaderEncoder;
+import org.agrona.MutableDirectBuffer;
+
+/**
+ * Puts into the log why the session sends the commands that follow on its connection; an audit shows it with each.
+ *
+ * <p>Answered by CommandAccepted or CommandRejected. Needs several sites on logic version 3, and
+ * another role than TRADER.
+ */
+public final class Explain extends Command<Explain> {
+    private final MessageHeaderEncoder messageHeader = new MessageHeaderEncoder();
+    private final ExplainEncoder encoder = new ExplainEncoder();
+    private byte[] text = new byte[ExplainEncoder.textLength()];
+
+    /**
+     * Creates the command with every field at its default.
+     */
+    public Explain() {
+    }
+
+    /**
+     * Sets the reason.
+     *
+     * @param text up to 256 bytes of UTF-8.
+     * @return this.
+     * @throws EverbookException if it is longer.
+     */
+    public Explain text(final String text) {
+        this.text = FieldText.utf8("a reason", text, ExplainEncoder.textLength());
+        return this;
+    }
+
+    @Override
+    public int templateId() {
+        return ExplainEncoder.TEMPLATE_ID;
+    }
+
+    @Override
+    int blockLength() {
+        return ExplainEncoder.BLOCK_LENGTH;
+    }
+
+    @Override
+    CommandHeaderEncoder encodeBody(final MutableDirectBuffer buffer, final int offset) {
+        encoder.wrapAndApplyHeader(buffer, offset, messageHeader).putText(text, 0);
+        return encoder.header();
+    }
+
+    @Override
+    Explain self() {
+        return this;
+    }
+}

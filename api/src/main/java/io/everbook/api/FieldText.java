@@ -1,0 +1,28 @@
+package io.everbook.api;
+
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+
+/**
+ * Refuses a text that a field of fixed length would cut or garble.
+ */
+final class FieldText {
+    private FieldText() {
+    }
+
+    static String ascii(final String what, final String text, final int length) {
+        if (text.length() > length || !text.chars().allMatch(code -> code >= ' ' && code <= '~')) {
+            throw new EverbookException(what + " has at most " + length + " characters, all printable ASCII");
+        }
+        return text;
+    }
+
+    /** With zeros up to the field's length. */
+    static byte[] utf8(final String what, final String text, final int length) {
+        final byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
+        if (bytes.length > length) {
+            throw new EverbookException(what + " has at most " + length + " bytes of UTF-8, not " + bytes.length);
+        }
+        return Arrays.copyOf(bytes, length);
+    }
+}

@@ -1,0 +1,140 @@
+package io.everbook.engine.access;
+
+import io.everbook.api.ParticipantKey;
+import io.everbook.api.Quota;
+import io.everbook.engine.session.Connections;
+import io.everbook.engine.session.Session;
+import io.everbook.engine.state.IdIndex;
+import io.everbook.engine.state.Words;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.LongConsumer;
+import java.util.function.LongSupplier;
+
+/**
+ * All that decides who comes in: keys, what is set for each participant, and approvals. Until a command has changed it,
+ * it has no part in hash and snapshot, which are those of older binaries so long.
+ */
+public final class Access {
+    private final Keys keys = new Keys();
+    private final Approvals approvals = new Approvals();
+    private final IdIndex index = new IdIndex();
+    private final List<Terms> terms = new ArrayList<>();
+    private long changes;
+
+    private record Terms(int participant, boolean isConfiguredRevoked, Quota quota) {
+    }
+
+    /** {@return the keys that the log has defined} */
+    public Keys keys() {
+        return keys;
+    }
+
+    /** {@return what takes two persons} */
+    public Approvals approvals() {
+        return approvals;
+    }
+
+    /** Whether anything was ever set. */
+    public boolean isUsed() {
+        return changes > 0;
+    }
+
+    /** {@return how often something was set, or connections were ended} */
+    public long changes() {
+        return changes;
+    }
+
+    /** Counts a change. */
+    public void changed() {
+        changes++;
+    }
+
+    /** Whether a key, or with 0 that of the configuration, lets a participant in at a time. */
+    public boolean admits(final int participant, final int id, final long timeNs) {
+        if (id == 0) {
+            return !isConfiguredRevoked(participant);
+        }
+        final ParticipantKey key = keys.find(id);
+        return key != null && key.participant() == participant && !key.isExpired(timeNs);
+    }
+
+    /** Whether a session may be logged on from a connection. */
+    public boolean opens(final Connections connections, final long connection, final Session session) {
+        final ParticipantKey key = keys.find(connections.keyOf(connection));
+        return key == null ? connections.isOpenAs(connection, session.participant())
+            : key.opens(session.id(), session.participant(), session.roles());
+    }
+
+    /** Whether what the sites' configurations have for a participant opens nothing any more. */
+    public boolean isConfiguredRevoked(final int participant) {
+        final int place = index.find(participant);
+        return place != IdIndex.MISSING && terms.get(place).isConfiguredRevoked();
+    }
+
+    /** Has it open nothing, for good. */
+    public void revokeConfigured(final int participant) {
+        put(new Terms(participant, true, quota(participant)));
+    }
+
+    /** {@return what a participant may ask of the sites} */
+    public Quota quota(final int participant) {
+        final int place = index.find(participant);
+        return place == IdIndex.MISSING ? Quota.NONE : terms.get(place).quota();
+    }
+
+    /** Sets that. */
+    public void quota(final int participant, final Quota quota) {
+        put(new Terms(participant, isConfiguredRevoked(participant), quota));
+    }
+
+    private void put(final Terms next) {
+        final int place = index.find(next.participant());
+        if (place == IdIndex.MISSING) {
+            index.put(next.participant(), terms.size());
+            terms.add(next);
+        } else {
+            terms.set(place, next);
+        }
+    }
+
+    /** Writes everything of it, and which key each connection showed. */
+    public void write(final LongConsumer out, final Connections connections) {
+        out.accept(changes);
+        keys.write(out);
+        approvals.write(out);
+        out.accept(terms.size());
+        for (int i = 0; i < terms.size(); i++) {
+            write(terms.get(i), out);
+        }
+        for (int place = 0; place < connections.count(); place++) {
+            out.accept(connections.keyAt(place));
+        }
+    }
+
+    private static void write(final Terms set, final LongConsumer out) {
+        out.accept(set.participant());
+        out.accept(set.isConfiguredRevoked() ? 1 : 0);
+        out.accept(set.quota().connections());
+        out.accept(set.quota().messages());
+        out.accept(set.quota().questions());
+    }
+
+    /** Reads what {@link #write} wrote, once the connections are there. */
+    public void read(final LongSupplier in, final Connections connections) {
+        changes = Words.atLeast("the changes of keys", in, 1);
+        keys.read(in);
+        approvals.read(in);
+        for (long left = in.getAsLong(); left > 0; left--) {
+            put(new Terms(Words.within("a quota's participant", in, 1, Integer.MAX_VALUE),
+                Words.within("whether a key is revoked", in, 0, 1) == 1, new Quota(limit(in), limit(in), limit(in))));
+        }
+        for (int place = 0; place < connections.count(); place++) {
+            connections.keyAt(place, Words.within("a connection's key", in, 0, keys.nextId() - 1));
+        }
+    }
+
+    private static int limit(final LongSupplier in) {
+        return Words.within("a quota", in, 0, Integer.MAX_VALUE);
+    }
+}

@@ -1,0 +1,114 @@
+package io.everbook.engine.access;
+
+import io.everbook.api.Command;
+import io.everbook.engine.state.DueTimes;
+import io.everbook.engine.state.Words;
+import io.everbook.protocol.DefineKeyDecoder;
+import io.everbook.protocol.RequireApprovalDecoder;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.LongConsumer;
+import java.util.function.LongSupplier;
+
+/**
+ * Which commands take two persons, and those that one has sent. A proposal is kept word for word: a digest of 64 bits
+ * would let the second person make up another command that matches it.
+ */
+public final class Approvals {
+    private static final int TEMPLATES = 100;
+    private static final int BOUND = 256;
+    private static final int WORDS_MAX = Command.MAX_ENCODED_LENGTH / Long.BYTES;
+    private static final long PATIENCE_NS = 3_600_000_000_000L;
+
+    private final boolean[] required = new boolean[TEMPLATES];
+    private final List<Proposal> proposals = new ArrayList<>();
+    private int count;
+
+    private record Proposal(int key, long untilNs, long[] content) {
+    }
+
+    /** Whether any command takes two. */
+    public boolean isAnyRequired() {
+        return count > 0;
+    }
+
+    /** Whether a command takes two. Who could make keys or lift the rule alone would need nobody else. */
+    public boolean isRequired(final int template) {
+        return count > 0 && (required[template]
+            || template == DefineKeyDecoder.TEMPLATE_ID || template == RequireApprovalDecoder.TEMPLATE_ID);
+    }
+
+    /** {@return the templates that take two, in ascending order} */
+    public List<Integer> required() {
+        final List<Integer> templates = new ArrayList<>();
+        for (int template = 0; template < TEMPLATES; template++) {
+            if (isRequired(template)) {
+                templates.add(template);
+            }
+        }
+        return List.copyOf(templates);
+    }
+
+    /** Sets whether a command takes two. */
+    public void require(final int template, final boolean isRequired) {
+        count += Boolean.compare(isRequired, required[template]);
+        required[template] = isRequired;
+    }
+
+    /** {@return the key that has proposed this within the hour, whose proposal is gone then; 0: none has} */
+    public int take(final long[] content, final long timeNs) {
+        proposals.removeIf(proposal -> proposal.untilNs() < timeNs);
+        for (int i = 0; i < proposals.size(); i++) {
+            if (Arrays.equals(proposals.get(i).content(), content)) {
+                return proposals.remove(i).key();
+            }
+        }
+        return 0;
+    }
+
+    /** Keeps a command for an hour; false if too many wait. */
+    public boolean propose(final int key, final long[] content, final long timeNs) {
+        return proposals.size() < BOUND
+            && proposals.add(new Proposal(key, DueTimes.after(timeNs, PATIENCE_NS), content));
+    }
+
+    /** Forgets what a key has proposed. */
+    public void withdraw(final int key) {
+        proposals.removeIf(proposal -> proposal.key() == key);
+    }
+
+    void write(final LongConsumer out) {
+        out.accept(count);
+        for (int template = 0; template < TEMPLATES; template++) {
+            if (required[template]) {
+                out.accept(template);
+            }
+        }
+        out.accept(proposals.size());
+        for (int i = 0; i < proposals.size(); i++) {
+            write(proposals.get(i), out);
+        }
+    }
+
+    private static void write(final Proposal proposal, final LongConsumer out) {
+        out.accept(proposal.key());
+        out.accept(proposal.untilNs());
+        out.accept(proposal.content().length);
+        for (final long word : proposal.content()) {
+            out.accept(word);
+        }
+    }
+
+    void read(final LongSupplier in) {
+        for (long left = in.getAsLong(); left > 0; left--) {
+            require(Words.within("a command that takes two", in, 1, TEMPLATES - 1), true);
+        }
+        for (int left = Words.within("the proposals", in, 0, BOUND); left > 0; left--) {
+            final Proposal proposal = new Proposal(Words.within("a proposal's key", in, 1, Integer.MAX_VALUE),
+                in.getAsLong(), new long[Words.within("a proposal's length", in, 1, WORDS_MAX)]);
+            Arrays.setAll(proposal.content(), i -> in.getAsLong());
+            proposals.add(proposal);
+        }
+    }
+}

@@ -1,0 +1,50 @@
+package io.everbook.engine.access;
+
+import io.everbook.api.ParticipantKey;
+import io.everbook.engine.session.Operator;
+import io.everbook.engine.session.Role;
+import io.everbook.engine.session.Session;
+import io.everbook.engine.session.Sessions;
+
+/**
+ * Sees to it that somebody can always define keys. A master key is one of the operator that never expires and opens a
+ * SYSTEM session. One must remain, and two of persons while any command takes two.
+ */
+public final class MasterKeys {
+    private final Access access;
+    private final Sessions sessions;
+
+    /** Looks at them anew with each question. */
+    public MasterKeys(final Access access, final Sessions sessions) {
+        this.access = access;
+        this.sessions = sessions;
+    }
+
+    /** Whether two persons have one. */
+    public boolean areTwo() {
+        return access.keys().count(this::isMaster) >= 2;
+    }
+
+    /** Whether enough remain without a key, and with the one that replaces it, which may be null. */
+    public boolean mayGo(final ParticipantKey key, final ParticipantKey heir) {
+        final int left = access.keys().count(other -> other != key && isMaster(other))
+            + (heir != null && isMaster(heir) ? 1 : 0);
+        if (access.approvals().isAnyRequired()) {
+            return left >= 2;
+        }
+        return left >= 1 || !isMaster(key) || key.id() != 0 && !access.isConfiguredRevoked(Operator.PARTICIPANT);
+    }
+
+    private boolean isMaster(final ParticipantKey key) {
+        if (key.participant() != Operator.PARTICIPANT || key.expireTimeNs() != 0) {
+            return false;
+        }
+        for (int i = 0; i < sessions.count(); i++) {
+            final Session session = sessions.at(i);
+            if (session.hasAnyOf(Role.SYSTEM) && key.opens(session.id(), session.participant(), session.roles())) {
+                return true;
+            }
+        }
+        return false;
+    }
+}

@@ -1,0 +1,192 @@
+package io.everbook.engine.gate;
+
+import io.everbook.api.ParticipantKey;
+import io.everbook.api.Quota;
+import io.everbook.engine.access.Access;
+import io.everbook.engine.access.KeyForm;
+import io.everbook.engine.access.Keys;
+import io.everbook.engine.access.MasterKeys;
+import io.everbook.engine.command.IncomingCommand;
+import io.everbook.engine.command.Templates;
+import io.everbook.engine.event.AccessPublisher;
+import io.everbook.engine.partition.EngineState;
+import io.everbook.engine.partition.Timer;
+import io.everbook.engine.session.Connections;
+import io.everbook.engine.session.Operator;
+import io.everbook.engine.session.Session;
+import io.everbook.engine.state.DueTimes;
+import io.everbook.protocol.DefineKeyDecoder;
+import io.everbook.protocol.ExplainDecoder;
+import io.everbook.protocol.LogOutParticipantDecoder;
+import io.everbook.protocol.Reason;
+import io.everbook.protocol.RequireApprovalDecoder;
+import io.everbook.protocol.RevokeKeyDecoder;
+import io.everbook.protocol.SetQuotaDecoder;
+
+/**
+ * Commands that say who comes in: keys, logouts, quotas, and what takes two persons. Each is answered here if it is
+ * accepted; otherwise the reason is returned and nothing has changed.
+ */
+public final class KeyCommands {
+    private final EngineState state;
+    private final Access access;
+    private final Keys keys;
+    private final Connections connections;
+    private final MasterKeys masters;
+    private final AbsentSessions absent;
+    private final AccessPublisher publisher;
+    private final DefineKeyDecoder define = new DefineKeyDecoder();
+    private final RevokeKeyDecoder revoke = new RevokeKeyDecoder();
+    private final LogOutParticipantDecoder logOut = new LogOutParticipantDecoder();
+    private final SetQuotaDecoder quota = new SetQuotaDecoder();
+    private final RequireApprovalDecoder approval = new RequireApprovalDecoder();
+
+    /** Ends connections through the absent sessions, who know what becomes of their orders. */
+    public KeyCommands(final EngineState state, final AbsentSessions absent, final AccessPublisher publisher) {
+        this.state = state;
+        this.access = state.access();
+        this.keys = access.keys();
+        this.connections = state.connections();
+        this.masters = new MasterKeys(access, state.sessions());
+        this.absent = absent;
+        this.publisher = publisher;
+    }
+
+    /** Adds a key, in place of one of the same name. */
+    public Reason define(final IncomingCommand command) {
+        define.wrap(command.buffer(), command.bodyOffset(), DefineKeyDecoder.BLOCK_LENGTH, command.version());
+        final ParticipantKey key = KeyForm.read(keys.nextId(), define);
+        final ParticipantKey old = keys.find(key.participant(), key.name());
+        final Reason reason = keyFault(key, old);
+        if (reason != Reason.NONE) {
+            return reason;
+        }
+        if (old != null) {
+            if (isSenders(old, command) || !masters.mayGo(old, key)) {
+                return Reason.WOULD_LOCK_OUT;
+            }
+            end(old);
+        }
+        keys.add(key);
+        state.timers().set(Timer.KEY.of(key.id()), key.expireTimeNs() == 0 ? DueTimes.NEVER : key.expireTimeNs());
+        return changed(command);
+    }
+
+    private Reason keyFault(final ParticipantKey key, final ParticipantKey old) {
+        if (!KeyForm.isRight(key) || key.isExpired(state.timeNs())) {
+            return Reason.INVALID_FIELD;
+        }
+        if (!state.participants().contains(key.participant())) {
+            return Reason.UNKNOWN_PARTICIPANT;
+        }
+        if (keys.count(other -> other != old && other.proof().equals(key.proof())) > 0) {
+            return Reason.ALREADY_DEFINED;
+        }
+        final int others = keys.count(other -> other != old && other.participant() == key.participant());
+        return others < Keys.PER_PARTICIPANT ? sessionsFault(key) : Reason.TOO_MANY;
+    }
+
+    private Reason sessionsFault(final ParticipantKey key) {
+        for (final int id : key.sessions()) {
+            final Session session = state.sessions().find(id);
+            if (session == null) {
+                return Reason.UNKNOWN_SESSION;
+            }
+            if (!key.opens(id, session.participant(), session.roles())) {
+                return Reason.INVALID_COMBINATION;
+            }
+        }
+        return Reason.NONE;
+    }
+
+    /** Ends a key, or what the configuration has for a participant. */
+    public Reason revoke(final IncomingCommand command) {
+        revoke.wrap(command.buffer(), command.bodyOffset(), RevokeKeyDecoder.BLOCK_LENGTH, command.version());
+        if (!state.participants().contains(revoke.participant())) {
+            return Reason.UNKNOWN_PARTICIPANT;
+        }
+        final ParticipantKey key = find(revoke.participant(), revoke.name());
+        if (key == null) {
+            return Reason.UNKNOWN_KEY;
+        }
+        if (isSenders(key, command) || !masters.mayGo(key, null)) {
+            return Reason.WOULD_LOCK_OUT;
+        }
+        end(key);
+        return changed(command);
+    }
+
+    private ParticipantKey find(final int participant, final String name) {
+        return ParticipantKey.CONFIGURED.equalsIgnoreCase(name) && !access.isConfiguredRevoked(participant)
+            ? ParticipantKey.configured(participant) : keys.find(participant, name);
+    }
+
+    /** Nobody would hear the answer; and who comes by another key has shown that there is one that works. */
+    private boolean isSenders(final ParticipantKey key, final IncomingCommand command) {
+        return connections.keyOf(command.connection()) == key.id()
+            && connections.isOpenAs(command.connection(), key.participant());
+    }
+
+    private void end(final ParticipantKey key) {
+        if (key.id() == 0) {
+            access.revokeConfigured(key.participant());
+            absent.dismiss(
+                place -> connections.participantAt(place) == key.participant() && connections.keyAt(place) == 0);
+        } else {
+            keys.remove(key);
+            absent.keyEnded(key.id());
+        }
+    }
+
+    /** Ends a participant's connections, but for the sender's. */
+    public Reason logOut(final IncomingCommand command) {
+        logOut.wrap(command.buffer(), command.bodyOffset(), LogOutParticipantDecoder.BLOCK_LENGTH, command.version());
+        if (!state.participants().contains(logOut.participant())) {
+            return Reason.UNKNOWN_PARTICIPANT;
+        }
+        absent.dismiss(place -> connections.participantAt(place) == logOut.participant()
+            && connections.idAt(place) != command.connection());
+        return changed(command);
+    }
+
+    /** Keeps a quota; the sites see to it. */
+    public Reason setQuota(final IncomingCommand command) {
+        quota.wrap(command.buffer(), command.bodyOffset(), SetQuotaDecoder.BLOCK_LENGTH, command.version());
+        if (quota.connections() < 0 || quota.messages() < 0 || quota.questions() < 0) {
+            return Reason.INVALID_FIELD;
+        }
+        if (!state.participants().contains(quota.participant())) {
+            return Reason.UNKNOWN_PARTICIPANT;
+        }
+        if (quota.participant() == Operator.PARTICIPANT) {
+            return Reason.WOULD_LOCK_OUT;
+        }
+        access.quota(quota.participant(), new Quota(quota.connections(), quota.messages(), quota.questions()));
+        return changed(command);
+    }
+
+    /** Sets whether a command takes two persons, if there are two. */
+    public Reason requireApproval(final IncomingCommand command) {
+        approval.wrap(command.buffer(), command.bodyOffset(), RequireApprovalDecoder.BLOCK_LENGTH, command.version());
+        final int template = approval.commandTemplate();
+        if (approval.required() > 1 || !Templates.administers(template) || template == ExplainDecoder.TEMPLATE_ID) {
+            return Reason.INVALID_FIELD;
+        }
+        if (approval.required() == 1 && !masters.areTwo()) {
+            return Reason.WOULD_LOCK_OUT;
+        }
+        access.approvals().require(template, approval.required() == 1);
+        return changed(command);
+    }
+
+    /** Accepts a command whose record is all that it leaves: a reason, or what the sites carry out. */
+    public Reason note(final IncomingCommand command) {
+        publisher.accepted(command);
+        return Reason.NONE;
+    }
+
+    private Reason changed(final IncomingCommand command) {
+        access.changed();
+        return note(command);
+    }
+}

@@ -1,0 +1,290 @@
+package io.everbook.engine;
+
+import static io.everbook.engine.EngineRig.OPERATOR;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.everbook.api.AdjustBalance;
+import io.everbook.api.ChangeSession;
+import io.everbook.api.Command;
+import io.everbook.api.DefineAccount;
+import io.everbook.api.DefineKey;
+import io.everbook.api.Explain;
+import io.everbook.api.KeyRight;
+import io.everbook.api.LogOutParticipant;
+import io.everbook.api.MoveLeader;
+import io.everbook.api.NewOrder;
+import io.everbook.api.ParticipantKey;
+import io.everbook.api.Quota;
+import io.everbook.api.RequireApproval;
+import io.everbook.api.RevokeKey;
+import io.everbook.api.SetQuota;
+import io.everbook.protocol.Side;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * Keys, quotas and approvals as state. The engine is made anew from a snapshot after every command.
+ */
+class KeysTest {
+    private static final EngineConfig CONFIG =
+        EngineConfig.builder().logicVersion(3).maxOrders(64).conclude().amongSites();
+    private static final int ALICE = 2;
+    private static final int BOB = 3;
+    private static final long HOUR_NS = TimeUnit.HOURS.toNanos(1);
+
+    private final EngineRig rig = new EngineRig(CONFIG).readyToTrade();
+    private int proofs;
+    private long connection = 1_000;
+
+    @Test
+    void shouldBeUnknownToOlderRulesAndToAnEmbeddedExchange() {
+        for (final EngineConfig config : List.of(CONFIG.beginningWith(2), EngineConfig.defaults().beginningWith(3))) {
+            final EngineRig older = new EngineRig(config).readyToTrade();
+            assertThat(older.send(OPERATOR, key(10, "desk"))).singleElement().asString().endsWith("UNKNOWN_TEMPLATE");
+            assertThat(older.engine().access()).isSameAs(AccessView.NONE);
+        }
+    }
+
+    @Test
+    void shouldOpenTheSessionsAndRolesThatAKeyNames() {
+        send(key(10, "desk"));
+        send(key(10, "one").sessions(102));
+        send(key(10, "risk").rights(KeyRight.RISK));
+        send(key(10, "reader").rights(KeyRight.DROP_COPY, KeyRight.STATUS));
+        send(key(10, "gateway").rights(KeyRight.TRADER, KeyRight.GATEWAY));
+
+        assertThat(opened(10, "desk")).containsExactly(101, 102);
+        assertThat(opened(10, "one")).containsExactly(102);
+        assertThat(opened(10, "risk")).containsExactly(103);
+        assertThat(opened(10, "reader")).isEmpty();
+        assertThat(opened(10, "gateway")).containsExactly(101, 102, 201);
+        assertThat(send(201, EngineRig.limit(1, Side.BUY, 100, 10))).singleElement().asString().contains("ACCEPTED");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"revoked", "changed", "expired"})
+    void shouldEndAKeysConnectionsWithIt(final String how) {
+        send(key(10, "desk").expireTimeNs(5_000));
+        send(new ChangeSession().targetSession(101).cancelOnDisconnect());
+        final int id = idOf(10, "desk");
+        logOn(10, "desk", 101);
+        send(101, EngineRig.limit(1, Side.BUY, 100, 10));
+        assertThat(rig.timeAdvanced(4_999)).isEmpty();
+
+        final List<String> events = switch (how) {
+            case "revoked" -> send(OPERATOR, new RevokeKey().participant(10).name("DESK"));
+            case "changed" -> send(OPERATOR, key(10, "desk"));
+            default -> rig.timeAdvanced(rig.engine().nextDueNs());
+        };
+
+        assertThat(events.get(0)).startsWith("101 ").contains("DISCONNECTED");
+        assertThat(rig.sendAs(connection, 101, 2, EngineRig.cancel(1)).get(0)).endsWith("NOT_LOGGED_ON");
+        assertThat(rig.logon(connection, 101).get(0)).endsWith("WRONG_CREDENTIALS");
+        rig.open(++connection, 10, id);
+        assertThat(rig.engine().isOpen(connection)).as("one that the leader let in just before").isFalse();
+        assertThat(rig.engine().connectionOf(102)).as("by another key").isEqualTo(102);
+        assertThat(SnapshotCopy.of(rig.engine(), CONFIG).nextDueNs()).isEqualTo(Long.MAX_VALUE);
+    }
+
+    @Test
+    void shouldRevokeWhatTheConfigurationHas() {
+        send(key(10, "desk"));
+        logOn(10, "desk", 101);
+
+        assertThat(send(revoke(10, "auth"))).isEqualTo("DONE");
+
+        rig.open(++connection, 10);
+        assertThat(rig.engine().isOpen(connection)).isFalse();
+        assertThat(loggedOn()).containsExactly(OPERATOR, 101, 201);
+        assertThat(send(revoke(10, "auth"))).isEqualTo("UNKNOWN_KEY");
+    }
+
+    @Test
+    void shouldLogOutAllButTheSender() {
+        send(new LogOutParticipant().participant(10));
+        send(new LogOutParticipant().participant(1));
+
+        assertThat(loggedOn()).containsExactly(OPERATOR, 201);
+    }
+
+    @Test
+    void shouldNameWhatIsWrongAndChangeNothing() {
+        final DefineKey first = key(10, "desk");
+        send(first);
+        final AccessView before = rig.engine().access();
+
+        assertThat(Stream.of(key(10, ""), key(10, "Auth"), key(10, "a b"), key(10, "a").proof("ab".repeat(32)),
+            key(10, "a").rights(), key(10, "a").expireTimeNs(1), key(10, "a").expireTimeNs(-1),
+            key(10, "a").networks("example.org"), key(10, "a").networks("10.0.0.256"),
+            key(10, "a").networks("10.0.0.0/33"), key(10, "a").networks("10.0.0.1,"),
+            key(10, "a").networks("1:2:3:4::5:6:7:8"), new SetQuota().participant(10).messages(-1),
+            approval(new NewOrder()), approval(new Explain()), new RequireApproval().commandTemplate(60_000))
+            .map(this::send)).containsOnly("INVALID_FIELD");
+        assertThat(Stream.of(key(99, "a"), revoke(99, "a"), new SetQuota().participant(99),
+            new LogOutParticipant().participant(Genesis.SITES)).map(this::send)).containsOnly("UNKNOWN_PARTICIPANT");
+        assertThat(send(key(10, "a").sessions(999))).isEqualTo("UNKNOWN_SESSION");
+        assertThat(send(key(10, "a").sessions(201))).isEqualTo("INVALID_COMBINATION");
+        assertThat(send(key(10, "a").sessions(103))).isEqualTo("INVALID_COMBINATION");
+        assertThat(send(first.name("twin"))).isEqualTo("ALREADY_DEFINED");
+        assertThat(rig.engine().access()).isEqualTo(before);
+    }
+
+    @Test
+    void shouldKeepEveryFieldAndBoundTheKeys() {
+        send(new SetQuota().participant(10).connections(1).messages(2).questions(3));
+        send(key(10, "desk@firm").sessions(101, 102).networks("10.0.0.0/8,fd00::/8,::1").expireTimeNs(9_000));
+
+        assertThat(rig.engine().access().keys()).containsExactly(new ParticipantKey(1, 10, "desk@firm",
+            "ed25519:" + "0".repeat(63) + 1, 1, List.of(101, 102), "10.0.0.0/8,fd00::/8,::1", 9_000));
+        assertThat(rig.engine().access().firms()).contains(new AccessView.Firm(10, false, new Quota(1, 2, 3)));
+        assertThat(IntStream.range(1, 64).mapToObj(i -> send(key(10, "k" + i)))).containsOnly("DONE");
+        assertThat(send(key(10, "more"))).isEqualTo("TOO_MANY");
+        assertThat(send(key(10, "k1"))).isEqualTo("DONE");
+    }
+
+    @Test
+    void shouldNeverLockTheOperatorOut() {
+        assertThat(send(revoke(1, "auth"))).isEqualTo("WOULD_LOCK_OUT");
+        assertThat(send(new SetQuota().participant(1).connections(1))).isEqualTo("WOULD_LOCK_OUT");
+        person(ALICE, "alice", HOUR_NS);
+        assertThat(outcome(ALICE, revoke(1, "auth"))).as("her key expires").isEqualTo("WOULD_LOCK_OUT");
+        person(BOB, "bob", 0);
+        assertThat(send(approval(new MoveLeader()))).isEqualTo("WOULD_LOCK_OUT");
+
+        assertThat(outcome(ALICE, revoke(1, "auth"))).isEqualTo("DONE");
+        assertThat(outcome(ALICE, revoke(1, "alice"))).isEqualTo("WOULD_LOCK_OUT");
+        assertThat(outcome(ALICE, revoke(1, "bob"))).isEqualTo("WOULD_LOCK_OUT");
+        assertThat(outcome(ALICE, key(1, "bob"))).isEqualTo("WOULD_LOCK_OUT");
+        assertThat(outcome(ALICE, key(1, "bob").rights(KeyRight.SYSTEM))).isEqualTo("DONE");
+    }
+
+    @Test
+    void shouldCarryOutWhatTwoPersonsSend() {
+        requireTwoForDeposits();
+
+        assertThat(send(deposit(100))).as("by no person's key").isEqualTo("NOT_AUTHORISED");
+        assertThat(send(ALICE, deposit(100)))
+            .containsExactly("2 BY 1 alice", "2 REJECTED #1 template 43 i0 o- c0 AWAITS_APPROVAL");
+        assertThat(outcome(ALICE, deposit(100))).as("herself again").isEqualTo("AWAITS_APPROVAL");
+        assertThat(outcome(BOB, deposit(101))).as("another amount").isEqualTo("AWAITS_APPROVAL");
+        assertThat(rig.engine().balance(5, 1)).isZero();
+
+        assertThat(send(BOB, deposit(100)).get(0)).isEqualTo("3 BY 1 bob alice");
+        assertThat(outcome(BOB, deposit(100))).as("once").isEqualTo("AWAITS_APPROVAL");
+        rig.time(2 * HOUR_NS);
+        assertThat(outcome(ALICE, deposit(100))).as("too late").isEqualTo("AWAITS_APPROVAL");
+        assertThat(rig.engine().balance(5, 1)).isEqualTo(100);
+    }
+
+    @Test
+    void shouldLetNobodyBeHisOwnSecondPerson() {
+        person(4, "carol", 0);
+        requireTwoForDeposits();
+        send(4, deposit(100));
+
+        assertThat(outcome(ALICE, key(1, "alias").rights(KeyRight.SYSTEM))).isEqualTo("AWAITS_APPROVAL");
+        assertThat(outcome(ALICE, approval(deposit(1)).required(false))).isEqualTo("AWAITS_APPROVAL");
+        assertThat(outcome(ALICE, revoke(1, "carol"))).as("a stolen key goes at once").isEqualTo("DONE");
+        assertThat(outcome(ALICE, deposit(100))).as("and what it proposed").isEqualTo("AWAITS_APPROVAL");
+        assertThat(outcome(ALICE, revoke(1, "bob"))).isEqualTo("WOULD_LOCK_OUT");
+        assertThat(outcome(BOB, approval(deposit(1)).required(false))).isEqualTo("DONE");
+        assertThat(rig.engine().access().approvals()).isEmpty();
+    }
+
+    @Test
+    void shouldAnswerChangedBytesAndGoOnAsItsSnapshotDoes() {
+        final long seed = Long.getLong("everbook.seed", 20);
+        final SplittableRandom random = new SplittableRandom(seed);
+        person(ALICE, "alice", 0);
+        for (int i = 0; i < 3_000; i++) {
+            final String name = "k" + random.nextInt(8);
+            final Command<?> command = List.of(key(10, name).networks("::1").expireTimeNs(1_000 + i + 20),
+                revoke(10, name), new SetQuota().participant(10), new LogOutParticipant().participant(10),
+                approval(deposit(1)), new Explain()).get(random.nextInt(6));
+            final int length = command.encode(rig.command, 0, 1, ALICE, rig.nextNumber(ALICE), 0);
+            rig.command.putByte(random.nextInt(48, length), (byte) random.nextInt());
+            final MatchingEngine original = rig.engine();
+            rig.engine(SnapshotCopy.of(original, CONFIG));
+            final List<Object> ofCopy = List.of(rig.time(1_000 + i).raw(connection, length), rig.engine().fullHash());
+            rig.engine(original);
+
+            assertThat(List.of(rig.raw(connection, length), original.fullHash())).as("step %d, seed %d", i, seed)
+                .isEqualTo(ofCopy);
+        }
+    }
+
+    private void requireTwoForDeposits() {
+        person(ALICE, "alice", 0);
+        person(BOB, "bob", 0);
+        send(new DefineAccount().account(5).participant(10));
+        assertThat(send(approval(deposit(1)))).isEqualTo("DONE");
+    }
+
+    private void person(final int session, final String name, final long expireTimeNs) {
+        rig.session(session, 1, EngineRig.SYSTEM, 4);
+        send(key(1, name).rights(KeyRight.SYSTEM).expireTimeNs(expireTimeNs));
+        logOn(1, name, session);
+    }
+
+    private void logOn(final int participant, final String name, final int session) {
+        rig.open(++connection, participant, idOf(participant, name));
+        rig.logon(connection, session);
+    }
+
+    private List<Integer> opened(final int participant, final String name) {
+        rig.open(++connection, participant, idOf(participant, name));
+        sessions().forEach(session -> rig.logon(connection, session));
+        return sessions().filter(session -> rig.engine().connectionOf(session) == connection).toList();
+    }
+
+    private List<Integer> loggedOn() {
+        return sessions().filter(session -> rig.engine().connectionOf(session) != 0).toList();
+    }
+
+    private Stream<Integer> sessions() {
+        return rig.engine().access().seats().stream().map(AccessView.Seat::session);
+    }
+
+    private int idOf(final int participant, final String name) {
+        return rig.engine().access().keys().stream()
+            .filter(key -> key.participant() == participant && key.name().equals(name)).findFirst().orElseThrow().id();
+    }
+
+    private String send(final Command<?> command) {
+        return outcome(OPERATOR, command);
+    }
+
+    private String outcome(final int session, final Command<?> command) {
+        final List<String> events = send(session, command);
+        final String[] last = events.get(events.size() - 1).split(" ");
+        return last["REJECTED".equals(last[1]) ? last.length - 1 : 1];
+    }
+
+    private List<String> send(final int session, final Command<?> command) {
+        final List<String> events = rig.send(session, command);
+        rig.engine(SnapshotCopy.of(rig.engine(), CONFIG));
+        return events;
+    }
+
+    private DefineKey key(final int participant, final String name) {
+        return new DefineKey().participant(participant).name(name).proof("ed25519:%064d".formatted(++proofs));
+    }
+
+    private static RevokeKey revoke(final int participant, final String name) {
+        return new RevokeKey().participant(participant).name(name);
+    }
+
+    private static RequireApproval approval(final Command<?> of) {
+        return new RequireApproval().commandTemplate(of.templateId());
+    }
+
+    private static AdjustBalance deposit(final long amount) {
+        return new AdjustBalance().account(5).asset(1).deposit(amount);
+    }
+}
