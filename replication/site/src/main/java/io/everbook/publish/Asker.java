@@ -1,11 +1,12 @@
 package io.everbook.publish;
 
+import io.everbook.api.ParticipantKey;
+import io.everbook.site.access.Keyring;
+import java.util.concurrent.TimeUnit;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
-
-import java.util.concurrent.TimeUnit;
 
 /**
  * One who asks, known by its whole return address. What it asks before it can be answered waits until it can, the
@@ -18,6 +19,8 @@ final class Asker implements AutoCloseable {
     private final UnsafeBuffer address;
     private final AnswerPublication answers;
     private final AskerSession session;
+    private final ParticipantKey key;
+    private final Keyring checkedBy;
     private final ExpandableArrayBuffer early = new ExpandableArrayBuffer();
     private int earlyLength;
     private long lastRequestNs;
@@ -29,12 +32,25 @@ final class Asker implements AutoCloseable {
         final int addressLength,
         final AnswerPublication answers,
         final AskerSession session,
+        final ParticipantKey key,
+        final Keyring checkedBy,
         final long nowNs) {
         address = new UnsafeBuffer(new byte[addressLength]);
         address.putBytes(0, buffer, offset, addressLength);
         this.answers = answers;
         this.session = session;
+        this.key = key;
+        this.checkedBy = checkedBy;
         lastConnectedNs = nowNs;
+    }
+
+    /** What it has shown; null: nothing that counts. */
+    ParticipantKey key() {
+        return key;
+    }
+
+    Keyring checkedBy() {
+        return checkedBy;
     }
 
     boolean isAt(final DirectBuffer buffer, final int offset, final int addressLength) {

@@ -32,7 +32,7 @@ final class DropCopyPart implements ReaderPart {
         aeron = AeronClients.connect(config.aeronDirectory(), NAME);
         try {
             requests = new RequestEndpoint(aeron, config.requestChannels(), Streams.DROP_COPY_REQUESTS,
-                config.authenticator(), config.messages(), Subscription::new);
+                ReaderDoor.ofDropCopy(config), config.messages(), Subscription::new);
         } catch (final Throwable t) {
             CloseHelper.quietClose(aeron);
             throw t;

@@ -56,7 +56,7 @@ final class MarketDataPart implements ReaderPart {
             publisher = new MarketDataPublisher(reader, config.partition(), live);
             begin();
             requests = open(new RequestEndpoint(aeron, config.requestChannels(), Streams.MARKET_DATA_REQUESTS,
-                RequestEndpoint.ANYBODY, messages, (answers, asker) -> new Answers(answers)));
+                ReaderDoor.open(), messages, (answers, asker) -> new Answers(answers)));
         } catch (final Throwable t) {
             CloseHelper.quietCloseAll(opened);
             throw t;

@@ -27,7 +27,7 @@ final class OutcomeQueriesPart implements ReaderPart {
         aeron = AeronClients.connect(config.queryAeronDirectory(), NAME);
         try {
             requests = new RequestEndpoint(aeron, config.queryChannels(), Streams.OUTCOME_QUERIES,
-                config.authenticator(), config.messages(), Session::new);
+                ReaderDoor.ofOutcomes(config), config.messages(), Session::new);
         } catch (final Throwable t) {
             CloseHelper.quietCloseAll(reader, aeron);
             throw t;

@@ -6,18 +6,15 @@ import io.aeron.Subscription;
 import io.aeron.logbuffer.FragmentHandler;
 import io.aeron.logbuffer.FrameDescriptor;
 import io.aeron.logbuffer.Header;
-import io.everbook.engine.Genesis;
-import io.everbook.site.Participants;
+import io.everbook.site.access.Doorkeeper;
+import io.everbook.site.access.Keyring;
 import io.everbook.site.guard.Allowance;
-import io.everbook.site.guard.LogonBrake;
 import io.everbook.site.guard.Refusals;
-import org.agrona.CloseHelper;
-import org.agrona.DirectBuffer;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
-import java.util.function.ToIntFunction;
+import org.agrona.CloseHelper;
+import org.agrona.DirectBuffer;
 
 /**
  * Takes requests on every transport, each behind its return address and in one packet, and keeps a session for each who
@@ -28,8 +25,6 @@ final class RequestEndpoint implements AutoCloseable {
     /** The most who can ask at a time. */
     static final int ASKERS_MAX = 256;
 
-    /** For what everybody may ask: whoever it is, is nobody. */
-    static final ToIntFunction<byte[]> ANYBODY = credentials -> 0;
 
     private static final int NEW_PER_SECOND = 500;
     private static final int FRAGMENT_LIMIT = 8;
@@ -40,9 +35,8 @@ final class RequestEndpoint implements AutoCloseable {
     private final List<Subscription> subscriptions = new ArrayList<>();
     private final List<Asker> askers = new ArrayList<>();
     private final Aeron aeron;
-    private final ToIntFunction<byte[]> authenticator;
+    private final ReaderDoor door;
     private final AskerSession.Factory sessions;
-    private final LogonBrake brake = new LogonBrake();
     private final Refusals refusals;
     private long nowNs;
 
@@ -50,11 +44,11 @@ final class RequestEndpoint implements AutoCloseable {
         final Aeron aeron,
         final List<String> channels,
         final int stream,
-        final ToIntFunction<byte[]> authenticator,
+        final ReaderDoor door,
         final Consumer<String> messages,
         final AskerSession.Factory sessions) {
         this.aeron = aeron;
-        this.authenticator = authenticator;
+        this.door = door;
         refusals = new Refusals("requests", messages);
         this.sessions = sessions;
         for (final String channel : channels) {
@@ -77,7 +71,7 @@ final class RequestEndpoint implements AutoCloseable {
     private int poll(final int place) {
         final Asker asker = askers.get(place);
         try {
-            if (!asker.isOver(nowNs)) {
+            if (!asker.isOver(nowNs) && door.stands(asker.key(), asker.checkedBy())) {
                 return asker.poll(nowNs);
             }
         } catch (final Throwable e) {
@@ -97,7 +91,9 @@ final class RequestEndpoint implements AutoCloseable {
         try {
             final Asker asker =
                 find(((Image) header.context()).sourceIdentity(), buffer, offset, addressLength);
-            if (asker != null) {
+            if (asker != null && !door.mayAsk(asker.key(), nowNs)) {
+                refusals.add("participant " + asker.key().participant() + " asks more than its quota");
+            } else if (asker != null) {
                 asker.onRequest(buffer, offset + addressLength, length - addressLength, nowNs);
             }
         } catch (final Throwable e) {
@@ -112,7 +108,8 @@ final class RequestEndpoint implements AutoCloseable {
                 return askers.get(i);
             }
         }
-        final boolean hasRoom = brake.allows(source, nowNs) && newcomers.take(nowNs)
+        address.read(buffer, offset);
+        final boolean hasRoom = door.hears(source, address) && newcomers.take(nowNs)
             && (askers.size() < ASKERS_MAX || removeUnheard());
         return hasRoom ? add(source, buffer, offset, addressLength) : null;
     }
@@ -129,25 +126,20 @@ final class RequestEndpoint implements AutoCloseable {
 
     private Asker add(
         final String source, final DirectBuffer buffer, final int offset, final int addressLength) {
-        address.read(buffer, offset);
-        final int participant = Participants.areFor(address.credentials(), address.channel())
-            ? authenticator.applyAsInt(address.credentials()) : Participants.NOBODY;
-        if (participant == Participants.NOBODY && authenticator != ANYBODY && address.credentials().length > 0) {
-            brake.failed(source, nowNs);
+        final Keyring keyring = door.keyring();
+        final Doorkeeper.Verdict verdict = door.check(source, address);
+        if (verdict.refusal() != null) {
+            refusals.add(verdict.refusal(), source);
         }
         final AnswerPublication answers = new AnswerPublication(aeron, address);
         try {
-            askers.add(new Asker(
-                buffer, offset, addressLength, answers, sessions.open(answers, asker(participant)), nowNs));
+            askers.add(new Asker(buffer, offset, addressLength, answers,
+                sessions.open(answers, door.firm(verdict.key())), verdict.key(), keyring, nowNs));
             return askers.get(askers.size() - 1);
         } catch (final Throwable t) {
             answers.close();
             throw t;
         }
-    }
-
-    private static int asker(final int participant) {
-        return participant == Genesis.OPERATOR_PARTICIPANT ? 0 : participant <= 0 ? -1 : participant;
     }
 
     @Override

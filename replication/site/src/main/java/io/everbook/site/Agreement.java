@@ -43,12 +43,15 @@ final class Agreement {
      * @param responseChannel that the answer goes to.
      */
     static String toldTo(final SiteConfig config, final String responseChannel) {
-        final String endpoint = Credentials.endpoint(responseChannel);
-        final boolean isOfSite = config.members().stream()
-            .anyMatch(member -> endpoint.startsWith(member.inquiryHost() + ':'));
-        return isOfSite ? config.agreement() : config.agreement().lines()
+        return isAtSite(config, responseChannel) ? config.agreement() : config.agreement().lines()
             .filter(line -> !line.startsWith("auth") && !line.startsWith("cluster.secret"))
             .collect(Collectors.joining("\n", "", "\n"));
+    }
+
+    /** Whether a channel leads to the machine of a site. */
+    static boolean isAtSite(final SiteConfig config, final String channel) {
+        final String endpoint = Credentials.endpoint(channel);
+        return config.members().stream().anyMatch(member -> endpoint.startsWith(member.inquiryHost() + ':'));
     }
 
     static String difference(final String ours, final String otherName, final String theirs) {

@@ -49,7 +49,7 @@ public final class BareSite implements AutoCloseable {
     private void start(final SiteContexts contexts, final ClusteredService service) {
         driver = MediaDriver.launch(contexts.mediaDriver(new SiteFigures()));
         archive = ArchiveTail.launch(directory.archive(), contexts::archive, () -> { });
-        consensusModule = contexts.launchConsensusModule();
+        consensusModule = contexts.launchConsensusModule(new SiteState());
         container = ClusteredServiceContainer.launch(contexts.container(service));
     }
 

@@ -4,7 +4,7 @@ import io.aeron.ChannelUri;
 import io.aeron.CommonContext;
 import io.aeron.cluster.service.ClientSession;
 import io.everbook.engine.Genesis;
-
+import io.everbook.site.access.Principal;
 import java.util.Collection;
 import java.util.List;
 import java.util.stream.Stream;
@@ -33,7 +33,7 @@ record ClientStream(String endpoint, int stream) {
     private static Stream<ClientStream> of(final ClientSession session) {
         final String endpoint =
             ChannelUri.parse(session.responseChannel()).get(CommonContext.ENDPOINT_PARAM_NAME, "");
-        return ParticipantAuthenticator.participant(session.encodedPrincipal()) != Genesis.SITES
+        return Principal.decode(session.encodedPrincipal()).participant() != Genesis.SITES
             && IpEndpoint.isEndpoint(endpoint)
             ? Stream.of(new ClientStream(endpoint, session.responseStreamId())) : Stream.empty();
     }

@@ -4,11 +4,14 @@ import io.aeron.security.Authenticator;
 import io.aeron.security.AuthorisationService;
 import io.aeron.security.CredentialsSupplier;
 import io.aeron.security.SessionProxy;
-import org.agrona.collections.LongHashSet;
-
+import io.everbook.api.EverbookException;
 import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.util.Arrays;
+import javax.crypto.Mac;
+import javax.crypto.spec.SecretKeySpec;
+import org.agrona.collections.LongHashSet;
 
 /**
  * The secret the sites of a cluster share: it opens their archives to each other and to nobody else.
@@ -31,6 +34,17 @@ public final class ClusterSecret {
     /** Whether these are the credentials of a site, compared in constant time. */
     boolean opens(final byte[] encodedCredentials) {
         return MessageDigest.isEqual(credentials, encodedCredentials);
+    }
+
+    /** What a request shows in place of the secret: good for the one channel that it is answered at. */
+    byte[] forRequest(final byte[] responseChannel) {
+        try {
+            final Mac mac = Mac.getInstance("HmacSHA256");
+            mac.init(new SecretKeySpec(credentials, mac.getAlgorithm()));
+            return mac.doFinal(responseChannel);
+        } catch (final GeneralSecurityException ex) {
+            throw new EverbookException("this Java runtime lacks HMAC-SHA256; use one that has it", ex);
+        }
     }
 
     CredentialsSupplier supplier() {

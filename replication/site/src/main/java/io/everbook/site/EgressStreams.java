@@ -44,7 +44,7 @@ final class EgressStreams implements EgressPublisher.Egress {
 
     private Publication open(final long connection) {
         final ClientSession session = cluster.getClientSession(connection);
-        if (session == null || refused.contains(connection)) {
+        if (session == null || session.isClosing() || refused.contains(connection)) {
             return null;
         }
         try {

@@ -11,19 +11,17 @@ import io.everbook.protocol.EventReplayRequestDecoder;
 import io.everbook.protocol.MessageHeaderDecoder;
 import io.everbook.protocol.SiteCopyRequestDecoder;
 import io.everbook.protocol.SiteStatusRequestDecoder;
-import io.everbook.site.guard.LogonBrake;
 import io.everbook.site.guard.MessageShape;
 import io.everbook.site.guard.Refusals;
-import org.agrona.CloseHelper;
-import org.agrona.DirectBuffer;
-import org.agrona.concurrent.Agent;
-
 import java.io.PrintStream;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.agrona.CloseHelper;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.Agent;
 
 /**
  * Answers what is asked of a site outside the log: its status, replays of a session's events from the journal, and, to
@@ -47,7 +45,7 @@ final class InquiryAgent implements Agent {
     private final SiteStatusRequestDecoder statusRequest = new SiteStatusRequestDecoder();
     private final EventReplayRequestDecoder replayRequest = new EventReplayRequestDecoder();
     private final FragmentHandler onFragment = this::onFragment;
-    private final LogonBrake brake = new LogonBrake();
+    private final InquiryDoor door;
     private final Refusals refusals;
     private final InquiryPlaces ofSites;
     private final InquiryPlaces ofOthers;
@@ -75,6 +73,7 @@ final class InquiryAgent implements Agent {
         this.journalDirectory = journalDirectory;
         this.reporter = reporter;
         refusals = new Refusals("inquiries", text -> errors.println("WARN " + text));
+        door = new InquiryDoor(config, state, clock, refusals);
         ofSites = new InquiryPlaces(refusals);
         ofOthers = new InquiryPlaces(refusals);
         siteHosts = config.members().stream().map(SiteMember::inquiryHost)
@@ -87,7 +86,7 @@ final class InquiryAgent implements Agent {
     @Override
     public int doWork() {
         int workCount = aeron.conductorAgentInvoker().invoke();
-        workCount += subscription.poll(onFragment, FRAGMENT_LIMIT);
+        workCount += subscription.poll(onFragment, FRAGMENT_LIMIT) + door.poll();
         workCount += ofSites.doWork(System.nanoTime()) + ofOthers.doWork(System.nanoTime());
         workCount += reporter.update(probe.role(), probe.isSettled(), state);
         return workCount;
@@ -121,49 +120,44 @@ final class InquiryAgent implements Agent {
     }
 
     private void onRequest(final String source, final DirectBuffer buffer, final int offset, final int length) {
-        final InquiryPlaces places = places(source);
         if (STATUS.measure(buffer, offset, length) != MessageShape.REFUSED) {
-            status(places, buffer, offset);
+            status(source, buffer, offset, length);
         } else if (REPLAY.measure(buffer, offset, length) != MessageShape.REFUSED) {
-            if (brake.allows(source, System.nanoTime())) {
-                places.begin(() -> replay(source, buffer, offset));
-            } else {
-                refusals.add("too many wrong credentials came from there", source);
-            }
+            replay(source, buffer, offset);
         } else if (COPY.measure(buffer, offset, length) != MessageShape.REFUSED) {
-            places.begin(() -> copy(buffer, offset));
+            places(source).begin(() -> copy(buffer, offset));
         } else {
             refusals.add("it is none, or doesn't hold what it claims to");
         }
     }
 
-    private void status(final InquiryPlaces places, final DirectBuffer buffer, final int offset) {
+    private void status(final String source, final DirectBuffer buffer, final int offset, final int length) {
         statusRequest.wrapAndApplyHeader(buffer, offset, messageHeader);
         final byte[] bytes = new byte[statusRequest.responseChannelLength()];
         statusRequest.getResponseChannel(bytes, 0, bytes.length);
         final String channel = new String(bytes, StandardCharsets.US_ASCII);
         final int stream = statusRequest.responseStream();
         final long correlationId = statusRequest.correlationId();
+        final int end = statusRequest.limit();
+        door.status(source, channel, InquiryDoor.credentials(buffer, end, offset + length - end),
+            () -> tellStatus(places(source), channel, stream, correlationId));
+    }
+
+    private void tellStatus(
+        final InquiryPlaces places, final String channel, final int stream, final long correlationId) {
         final long nowNs = System.nanoTime();
         places.begin(
             job -> job instanceof StatusJob status && status.takes(channel, stream, correlationId, nowNs),
             () -> new StatusJob(aeron, channel, stream, nowNs, correlationId, config, state, probe, clock));
     }
 
-    private InquiryJob replay(final String source, final DirectBuffer buffer, final int offset) {
+    private void replay(final String source, final DirectBuffer buffer, final int offset) {
         replayRequest.wrapAndApplyHeader(buffer, offset, messageHeader);
         final ReplayRequest request = ReplayRequest.of(replayRequest);
-        return new ReplayJob(
-            aeron, request, System.nanoTime(), journal(), () -> authenticate(source, request), state);
-    }
-
-    private int authenticate(final String source, final ReplayRequest request) {
-        final int participant = Participants.areFor(request.credentials(), request.responseChannel())
-            ? config.participants().authenticate(request.credentials()) : Participants.NOBODY;
-        if (participant == Participants.NOBODY) {
-            brake.failed(source, System.nanoTime());
+        if (door.hears(source, request)) {
+            places(source).begin(
+                () -> new ReplayJob(aeron, request, System.nanoTime(), journal(), door.replay(source, request), state));
         }
-        return participant;
     }
 
     private InquiryJob copy(final DirectBuffer buffer, final int offset) {

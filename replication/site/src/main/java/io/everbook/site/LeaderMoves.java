@@ -1,14 +1,17 @@
 package io.everbook.site;
 
 import io.aeron.cluster.service.Cluster;
+import io.everbook.api.EventCursor;
+import io.everbook.engine.EventBuffer;
+import io.everbook.protocol.CommandAcceptedDecoder;
 import io.everbook.protocol.LeaderMoveDecoder;
 import io.everbook.protocol.LeaderMovingEncoder;
 import io.everbook.protocol.MessageHeaderDecoder;
 import io.everbook.protocol.MessageHeaderEncoder;
+import io.everbook.protocol.MoveLeaderDecoder;
+import java.util.concurrent.TimeUnit;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
-
-import java.util.concurrent.TimeUnit;
 
 /**
  * Sees the steps of planned moves go by in the log, and hands them to the site's {@link LeaderMover}; the leader tells
@@ -63,18 +66,38 @@ final class LeaderMoves {
         final long sequence,
         final long timestamp,
         final DirectBuffer buffer,
-        final int offset) {
+        final int offset,
+        final boolean takesTwo) {
         if (messageHeader.wrap(buffer, offset).templateId() != LeaderMoveDecoder.TEMPLATE_ID) {
             return false;
         }
         move.wrapAndApplyHeader(buffer, offset, messageHeader);
-        if (Math.abs(clock.readNs() - timestamp) < LATE_NS) {
+        if (isInTime(timestamp) && takesTwo && move.step() == ASKED) {
+            System.err.println("WARN the leadership isn't moved: that takes the keys of two persons");
+        } else if (isInTime(timestamp)) {
             if (move.step() == BEGUN && cluster.role() == Cluster.Role.LEADER) {
                 cluster.forEachClientSession(session -> tellToHold(egress, session.id()));
             }
             newest = new Step(move.moveId(), move.step(), move.target(), sequence);
         }
         return true;
+    }
+
+    /** Looks at a person's MoveLeader, which asks for a move if the engine has accepted it. */
+    void onAsked(
+        final EventBuffer told, final long sequence, final long timestamp,
+        final DirectBuffer buffer, final int offset) {
+        final EventCursor events = new EventCursor().wrap(told.buffer(), told.eventsOffset(), told.eventsLength());
+        while (events.next()) {
+            if (events.templateId() == CommandAcceptedDecoder.TEMPLATE_ID && isInTime(timestamp)) {
+                final int target = new MoveLeaderDecoder().wrapAndApplyHeader(buffer, offset, messageHeader).target();
+                newest = new Step(sequence, ASKED, target, sequence);
+            }
+        }
+    }
+
+    private boolean isInTime(final long timestamp) {
+        return Math.abs(clock.readNs() - timestamp) < LATE_NS;
     }
 
     private void tellToHold(final EgressPublisher.Egress egress, final long connection) {

@@ -2,19 +2,18 @@ package io.everbook.site;
 
 import io.aeron.security.Authenticator;
 import io.aeron.security.SessionProxy;
+import io.everbook.api.ParticipantKey;
 import io.everbook.engine.Genesis;
-import io.everbook.site.guard.LogonBrake;
+import io.everbook.site.access.Claim;
+import io.everbook.site.access.Doorkeeper;
+import io.everbook.site.access.Principal;
 import io.everbook.site.guard.Refusals;
-
-import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
 import java.security.SecureRandom;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
-import java.util.function.IntSupplier;
 
 /**
  * Lets a connection into the cluster as the participant whose credentials it brings, and rejects every other. Who has a
@@ -23,8 +22,7 @@ import java.util.function.IntSupplier;
  * <p>Requests without a session id of their own, which backups of the log make, are rejected: the ids of two of them
  * would be confused.
  *
- * <p>The principal, which the log carries to every site, is the participant as a little-endian int32;
- * a site itself, known by the secret of the sites, comes as {@link Genesis#SITES}. Runs on the
+ * <p>A site itself, known by the secret of the sites, comes as the participant {@link Genesis#SITES}. Runs on the
  * consensus module's thread, and has credentials checked on another: that may take a tenth of a second.
  */
 public final class ParticipantAuthenticator implements Authenticator {
@@ -32,23 +30,22 @@ public final class ParticipantAuthenticator implements Authenticator {
     private static final int CHALLENGE_LENGTH = 32;
 
     private final SecureRandom random = new SecureRandom();
-    private final Participants participants;
-    private final ClusterSecret clusterSecret;
+    private final Doorkeeper keeper;
+    private final SiteState state;
     private final Map<Long, Logon> pending = new LinkedHashMap<>();
-    private final LogonBrake brake = new LogonBrake();
     private final Refusals refusals;
     private final Doorman doorman;
-    private final Executor checks;
 
     /** One that is under way. */
     private static final class Logon {
-        private final byte[] credentials;
+        private Claim claim;
         private String source;
         private byte[] challenge;
-        private CompletableFuture<Integer> participant;
+        private boolean isAnswered;
+        private CompletableFuture<Doorkeeper.Verdict> check;
 
         Logon(final byte[] credentials) {
-            this.credentials = credentials;
+            claim = Claim.of(credentials);
         }
     }
 
@@ -81,7 +78,8 @@ public final class ParticipantAuthenticator implements Authenticator {
      * @param clusterSecret by which sites prove themselves.
      */
     public ParticipantAuthenticator(final Participants participants, final ClusterSecret clusterSecret) {
-        this(participants, clusterSecret, new Refusals("connections", text -> { }), Doorman.NONE, Runnable::run);
+        this(participants, clusterSecret, new SiteState(), new Refusals("connections", text -> { }), Doorman.NONE,
+            Runnable::run);
     }
 
     /**
@@ -96,14 +94,16 @@ public final class ParticipantAuthenticator implements Authenticator {
     ParticipantAuthenticator(
         final Participants participants,
         final ClusterSecret clusterSecret,
+        final SiteState state,
         final Refusals refusals,
         final Doorman doorman,
         final Executor checks) {
-        this.participants = participants;
-        this.clusterSecret = clusterSecret;
+        this.state = state;
         this.refusals = refusals;
         this.doorman = doorman;
-        this.checks = checks;
+        keeper = new Doorkeeper(
+            claim -> clusterSecret.opens(claim.credentials()) ? Genesis.SITES : participants.authenticate(claim),
+            state::keyring, checks);
     }
 
     @Override
@@ -125,15 +125,11 @@ public final class ParticipantAuthenticator implements Authenticator {
         if (logon.source == null) {
             logon.source = doorman.sourceOf(sessionProxy.sessionId());
         }
-        if (logon.participant == null && brake.allows(logon.source, TimeUnit.MILLISECONDS.toNanos(nowMs))) {
-            if (Participants.areKeyed(logon.credentials)) {
-                challenge(sessionProxy, logon);
-                return;
-            }
-            check(logon, () -> clusterSecret.opens(logon.credentials)
-                ? Genesis.SITES : participants.authenticate(logon.credentials));
+        if (logon.claim.isSigned()) {
+            challenge(sessionProxy, logon);
+        } else {
+            answer(sessionProxy, logon, TimeUnit.MILLISECONDS.toNanos(nowMs));
         }
-        answer(sessionProxy, logon, nowMs);
     }
 
     private void challenge(final SessionProxy session, final Logon logon) {
@@ -148,8 +144,9 @@ public final class ParticipantAuthenticator implements Authenticator {
     @Override
     public void onChallengeResponse(final long sessionId, final byte[] encodedCredentials, final long nowMs) {
         final Logon logon = pending.get(sessionId);
-        if (logon != null && logon.challenge != null && logon.participant == null) {
-            check(logon, () -> participants.authenticate(logon.credentials, logon.challenge, encodedCredentials));
+        if (logon != null && logon.challenge != null && !logon.isAnswered) {
+            logon.claim = logon.claim.answering(logon.challenge, encodedCredentials);
+            logon.isAnswered = true;
         }
     }
 
@@ -159,53 +156,33 @@ public final class ParticipantAuthenticator implements Authenticator {
         final Logon logon = pending.get(sessionProxy.sessionId());
         if (logon == null) {
             sessionProxy.reject();
-        } else {
-            answer(sessionProxy, logon, nowMs);
+        } else if (logon.isAnswered) {
+            answer(sessionProxy, logon, TimeUnit.MILLISECONDS.toNanos(nowMs));
         }
     }
 
-    private void check(final Logon logon, final IntSupplier check) {
-        logon.participant = CompletableFuture.supplyAsync(check::getAsInt, checks)
-            .exceptionally(ex -> Participants.NOBODY);
-    }
-
-    private void answer(final SessionProxy session, final Logon logon, final long nowMs) {
-        if (logon.participant == null || !logon.participant.isDone()) {
+    private void answer(final SessionProxy session, final Logon logon, final long timeNs) {
+        if (logon.check == null || logon.check.getNow(null) == Doorkeeper.Verdict.LATER) {
+            logon.check = keeper.logon(logon.claim, logon.source, timeNs);
+        }
+        final Doorkeeper.Verdict verdict = logon.check.getNow(Doorkeeper.Verdict.LATER);
+        if (verdict == Doorkeeper.Verdict.LATER) {
             return;
         }
         pending.remove(session.sessionId());
-        final int participant = logon.participant.join();
-        if (participant == Participants.NOBODY) {
-            brake.failed(logon.source, TimeUnit.MILLISECONDS.toNanos(nowMs));
-            refusals.add("wrong credentials", logon.source.isEmpty() ? null : logon.source);
-            session.reject();
-        } else {
+        final String refusal = verdict.key() == null ? verdict.refusal() : refusal(verdict.key(), timeNs);
+        if (refusal == null) {
             doorman.opening(session.sessionId());
-            session.authenticate(principal(participant));
+            session.authenticate(new Principal(verdict.key().participant(), verdict.key().id()).encode());
+        } else {
+            refusals.add(refusal, logon.source.isEmpty() ? null : logon.source);
+            session.reject();
         }
     }
 
-    /**
-     * Encodes a participant as a principal.
-     *
-     * @param participant the participant.
-     * @return four bytes, little endian.
-     */
-    static byte[] principal(final int participant) {
-        return ByteBuffer.allocate(Integer.BYTES).order(ByteOrder.LITTLE_ENDIAN).putInt(participant).array();
-    }
-
-    /**
-     * Decodes a principal.
-     *
-     * @param principal as the log carries it.
-     * @return the participant; {@link Participants#NOBODY} if it is no principal of ours.
-     */
-    static int participant(final byte[] principal) {
-        if (principal == null || principal.length != Integer.BYTES) {
-            return Participants.NOBODY;
-        }
-        return ByteBuffer.wrap(principal).order(ByteOrder.LITTLE_ENDIAN).getInt();
+    private String refusal(final ParticipantKey key, final long timeNs) {
+        return key.hasRole() ? state.usage(key.participant()).refusal(timeNs)
+            : "the key " + key.name() + " of participant " + key.participant() + " opens no session";
     }
 
     private void forgetEldest() {

@@ -2,10 +2,12 @@ package io.everbook.site;
 
 import io.everbook.api.EverbookException;
 import io.everbook.client.Credentials;
-
+import io.everbook.site.access.Claim;
+import io.everbook.site.access.Proofs;
+import io.everbook.site.access.SecretDigest;
 import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -18,8 +20,6 @@ import java.util.TreeMap;
 public final class Participants {
     /** {@link #authenticate(byte[])}: the credentials are nobody's. */
     public static final int NOBODY = 0;
-
-    private static final byte[] KEY = Credentials.KEY.getBytes(StandardCharsets.US_ASCII);
 
     private final Map<Integer, Proofs> proofs;
 
@@ -72,26 +72,20 @@ public final class Participants {
      * @return the participant, or {@link #NOBODY}.
      */
     public int authenticate(final byte[] credentials) {
-        final int colon = indexOfColon(credentials);
-        final int participant = colon < 0 ? NOBODY : number(credentials, colon);
-        final Proofs known = proofs.getOrDefault(participant, Proofs.NONE);
-        final boolean isProven = isKeyAt(credentials, colon + 1)
-            ? isRequestOf(participant, known, credentials, colon + 1 + KEY.length)
-            : known.hasSecret(Arrays.copyOfRange(credentials, colon + 1, credentials.length));
-        return isProven ? participant : NOBODY;
+        return authenticate(Claim.of(credentials));
     }
 
-    private static boolean isRequestOf(
-        final int participant, final Proofs known, final byte[] credentials, final int offset) {
-        final String text = new String(credentials, offset, credentials.length - offset, StandardCharsets.US_ASCII);
-        final int slash = text.indexOf('/');
-        try {
-            return slash > 0 && known.hasSigned(
-                Credentials.request(Integer.toString(participant), text.substring(0, slash)),
-                HexFormat.of().parseHex(text.substring(slash + 1)));
-        } catch (final IllegalArgumentException ex) {
-            return false;
-        }
+    int authenticate(final Claim claim) {
+        return claim.isProvedBy(proofs.getOrDefault(claim.participant(), Proofs.NONE)) ? claim.participant() : NOBODY;
+    }
+
+    /**
+     * Whom the configuration names.
+     *
+     * @return their ids, in ascending order.
+     */
+    public List<Integer> ids() {
+        return List.copyOf(proofs.keySet());
     }
 
     /**
@@ -102,27 +96,7 @@ public final class Participants {
      * @return true but for what somebody else has signed for his own answers.
      */
     public static boolean areFor(final byte[] credentials, final String channel) {
-        final int key = indexOfColon(credentials) + 1;
-        return !isKeyAt(credentials, key) || new String(credentials, StandardCharsets.US_ASCII)
-            .startsWith(Credentials.endpoint(channel) + '/', key + KEY.length);
-    }
-
-    /** Whether who logs on is to be put a challenge. */
-    static boolean areKeyed(final byte[] credentials) {
-        return isKeyAt(credentials, indexOfColon(credentials) + 1);
-    }
-
-    /** Who has answered a challenge. */
-    int authenticate(final byte[] credentials, final byte[] challenge, final byte[] signature) {
-        final int colon = indexOfColon(credentials);
-        final int participant = colon < 0 ? NOBODY : number(credentials, colon);
-        return proofs.getOrDefault(participant, Proofs.NONE)
-            .hasSigned(Credentials.logon(Integer.toString(participant), challenge), signature) ? participant : NOBODY;
-    }
-
-    private static boolean isKeyAt(final byte[] credentials, final int offset) {
-        return offset > 0 && credentials.length >= offset + KEY.length
-            && Arrays.equals(credentials, offset, offset + KEY.length, KEY, 0, KEY.length);
+        return Claim.of(credentials).isFor(Credentials.endpoint(channel));
     }
 
     /**
@@ -139,26 +113,5 @@ public final class Participants {
     static String fingerprint(final byte[] secret) {
         return "fingerprint:" + HexFormat.of()
             .formatHex(Proofs.sha256(Proofs.sha256(secret, 0), 0), 0, Integer.BYTES);
-    }
-
-    private static int indexOfColon(final byte[] credentials) {
-        for (int i = 0; i < credentials.length; i++) {
-            if (credentials[i] == ':') {
-                return i;
-            }
-        }
-        return -1;
-    }
-
-    private static int number(final byte[] credentials, final int length) {
-        long number = 0;
-        for (int i = 0; i < length; i++) {
-            final int digit = credentials[i] - '0';
-            number = number * 10 + digit;
-            if (digit < 0 || digit > 9 || number > Integer.MAX_VALUE) {
-                return NOBODY;
-            }
-        }
-        return (int) number;
     }
 }

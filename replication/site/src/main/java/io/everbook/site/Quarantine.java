@@ -114,6 +114,16 @@ public final class Quarantine {
     }
 
     /**
+     * When and why a command was put on the list.
+     *
+     * @param sequence one of {@link #sequences()}.
+     * @return the time, a space, and the operator's words.
+     */
+    public String entry(final long sequence) {
+        return entries.get(sequence);
+    }
+
+    /**
      * What the sites compare.
      *
      * @return 16 hexadecimal digits, over the sequences alone.

@@ -2,22 +2,24 @@ package io.everbook.site;
 
 import io.aeron.Aeron;
 import io.aeron.ExclusivePublication;
+import io.everbook.api.ParticipantKey;
 import io.everbook.journal.JournalReader;
 import io.everbook.journal.RecordView;
 import io.everbook.journal.RecordsRemovedException;
 import io.everbook.protocol.EventReplayEndEncoder;
 import io.everbook.protocol.MessageHeaderEncoder;
+import io.everbook.site.access.Doorkeeper;
+import java.util.function.IntSupplier;
+import java.util.function.Supplier;
 import org.agrona.collections.LongArrayList;
 import org.agrona.concurrent.UnsafeBuffer;
-
-import java.util.function.IntSupplier;
 
 /**
  * Serves a session's events from the journal: walks back from the last by each event's link to the one before, then
  * sends them in their order, as they were first sent, and ends with an EventReplayEnd.
  *
- * <p>Only to the participant who logged the session on: the credentials must be those of the participant named by the
- * LogonAccepted at the logon's sequence. A duty cycle reads a bounded number of records.
+ * <p>Only to the holder of a key that opens the session, whose participant the LogonAccepted at the logon's sequence
+ * names. A duty cycle reads a bounded number of records.
  */
 final class ReplayJob extends InquiryJob {
     static final int COMPLETE = 0;
@@ -32,7 +34,7 @@ final class ReplayJob extends InquiryJob {
 
     private final ReplayRequest request;
     private final JournalReader journal;
-    private final IntSupplier authenticator;
+    private final Supplier<Doorkeeper.Verdict> authenticator;
     private final SiteState state;
     private final RecordView record = new RecordView();
     private final SessionEvents events;
@@ -47,7 +49,7 @@ final class ReplayJob extends InquiryJob {
         final ReplayRequest request,
         final long nowNs,
         final JournalReader journal,
-        final IntSupplier authenticator,
+        final Supplier<Doorkeeper.Verdict> authenticator,
         final SiteState state) {
         super(aeron, request.responseChannel(), request.responseStream(), nowNs);
         this.request = request;
@@ -62,7 +64,11 @@ final class ReplayJob extends InquiryJob {
     @Override
     boolean answer(final ExclusivePublication to) {
         if (walking == request.toSequence() && result == UNDECIDED && sequences.isEmpty()) {
-            result = unlessDeleted(this::admission);
+            final Doorkeeper.Verdict verdict = authenticator.get();
+            if (verdict == null) {
+                return false;
+            }
+            result = unlessDeleted(() -> admission(verdict.key()));
         }
         if (result == UNDECIDED) {
             collect();
@@ -82,18 +88,19 @@ final class ReplayJob extends InquiryJob {
         }
     }
 
-    private int admission() {
+    private int admission(final ParticipantKey key) {
         if (!request.isSensible()) {
             return NO_SUCH_EVENTS;
         }
-        final int participant = authenticator.getAsInt();
-        if (participant == Participants.NOBODY) {
+        if (key == null) {
             return REFUSED;
         }
         if (Math.max(request.toSequence(), request.logonSequence()) > reached()) {
             return NOT_REACHED;
         }
-        return read(request.logonSequence()) && events.wrap(record).acceptsLogonOf(participant) ? UNDECIDED : REFUSED;
+        final int owner = read(request.logonSequence()) ? events.wrap(record).loggedOnAs() : Participants.NOBODY;
+        return owner != Participants.NOBODY && state.keyring().opens(key, request.session(), owner)
+            ? UNDECIDED : REFUSED;
     }
 
     private long reached() {

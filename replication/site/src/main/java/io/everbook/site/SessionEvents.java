@@ -38,16 +38,16 @@ final class SessionEvents {
     }
 
     /**
-     * Whether the record accepts a logon of the session, made as the participant.
+     * The participant of the session, if the record accepts a logon of it; else nobody.
      */
-    boolean acceptsLogonOf(final int participant) {
+    int loggedOnAs() {
         while (events.next()) {
             if (events.templateId() == LogonAcceptedDecoder.TEMPLATE_ID && events.header().session() == session) {
                 logonAccepted.wrapAndApplyHeader(events.buffer(), events.offset(), messageHeader);
-                return logonAccepted.participant() == participant;
+                return logonAccepted.participant();
             }
         }
-        return false;
+        return Participants.NOBODY;
     }
 
     long eventNumber() {

@@ -9,12 +9,6 @@ import io.everbook.api.EverbookException;
 import io.everbook.embedded.FollowerSettings;
 import io.everbook.embedded.SnapshotFollower;
 import io.everbook.embedded.StopPoints;
-import org.agrona.CloseHelper;
-import org.agrona.concurrent.AgentRunner;
-import org.agrona.concurrent.CompositeAgent;
-import org.agrona.concurrent.EpochNanoClock;
-import org.agrona.concurrent.SystemNanoClock;
-
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
@@ -24,6 +18,11 @@ import java.time.Instant;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import org.agrona.CloseHelper;
+import org.agrona.concurrent.AgentRunner;
+import org.agrona.concurrent.CompositeAgent;
+import org.agrona.concurrent.EpochNanoClock;
+import org.agrona.concurrent.SystemNanoClock;
 
 /**
  * One voting site in one process: media driver, archive, consensus module, the exchange as the clustered service, and
@@ -147,7 +146,8 @@ public final class Site implements AutoCloseable {
 
     static int run(final Path configFile, final SiteParts parts) {
         try (Site site = launch(SiteConfig.load(configFile), parts)) {
-            warnOfReaders(configFile);
+            warnOfReaders(SiteProperties.fileOfSecret(configFile));
+            KeyFileAgent.warnOfConfigured(site.config, site.state.keyring(), System.err);
             final Thread hook = new Thread(site::close, "site-close");
             Runtime.getRuntime().addShutdownHook(hook);
             site.awaitEnd();
@@ -164,7 +164,8 @@ public final class Site implements AutoCloseable {
 
     private static void warnOfReaders(final Path configFile) {
         try {
-            if (Files.getPosixFilePermissions(configFile).contains(PosixFilePermission.OTHERS_READ)) {
+            if (configFile != null
+                && Files.getPosixFilePermissions(configFile).contains(PosixFilePermission.OTHERS_READ)) {
                 System.err.println("WARN " + configFile
                     + " holds the sites' secret, and every user of this machine may read it: chmod 600 it");
             }
@@ -223,6 +224,7 @@ public final class Site implements AutoCloseable {
         state.log(log);
         inquiry = new AgentRunner(contexts.watchIdleStrategy(), contexts.errors("inquiry agent"), null,
             new CompositeAgent(
+                new KeyFileAgent(config, state, System.err),
                 new SiteWatch(
                     config, state, clock, directory::markComplete, moves, nomination, pauses, contexts),
                 new InquiryAgent(config, state, clock, directory.journal(), reporter, System.err)));
@@ -230,7 +232,7 @@ public final class Site implements AutoCloseable {
         LogRehearsal.run(config);
         survey(log.end());
         directory.markRunning();
-        consensusModule = contexts.launchConsensusModule();
+        consensusModule = contexts.launchConsensusModule(state);
         container = ClusteredServiceContainer.launch(
             contexts.container(parts.services().apply(service())).isRespondingService(false));
         ErrorLogs.allocate(

@@ -9,24 +9,20 @@ import io.aeron.archive.ArchiveThreadingMode;
 import io.aeron.archive.client.AeronArchive;
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.PriorityHeapTimerServiceSupplier;
+import io.aeron.cluster.service.ClusterCounters;
 import io.aeron.cluster.service.ClusteredService;
 import io.aeron.cluster.service.ClusteredServiceContainer;
-import io.aeron.cluster.service.ClusterCounters;
 import io.aeron.driver.MediaDriver;
 import io.aeron.security.AuthorisationService;
+import io.everbook.site.access.Doorkeeper;
 import io.everbook.site.guard.Refusals;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.SemanticVersion;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.NoOpLock;
 import org.agrona.concurrent.SystemNanoClock;
-
-import java.util.concurrent.Executor;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
-import java.util.stream.Collectors;
 
 /**
  * The contexts of the parts a site is made of, for a machine that shares two cores among them.
@@ -40,7 +36,6 @@ final class SiteContexts {
     private static final int ARCHIVE_TURN = 1 << 16;
     private static final long ARCHIVE_TIMEOUT_NS = 1_000_000_000L;
     private static final long START_TIMEOUT_NS = 10_000_000_000L;
-    private static final long CHECKS_IDLE_S = 10;
 
     private final Audience audience = new Audience();
     private final Alarm alarm;
@@ -120,13 +115,13 @@ final class SiteContexts {
     /**
      * Starts the consensus module.
      */
-    ConsensusModule launchConsensusModule() {
-        final ConsensusModule module = ConsensusModule.launch(consensusModule());
+    ConsensusModule launchConsensusModule(final SiteState state) {
+        final ConsensusModule module = ConsensusModule.launch(consensusModule(state));
         members.attach(module, sessions);
         return module;
     }
 
-    private ConsensusModule.Context consensusModule() {
+    private ConsensusModule.Context consensusModule(final SiteState state) {
         final SiteTimers timers = config.timers();
         final ConsensusModule.Context context = audience.with(new ConsensusModule.Context());
         final Aeron aeron = Aeron.connect(client("consensus module")
@@ -162,21 +157,12 @@ final class SiteContexts {
             .electionStatusIntervalNs(timers.statusIntervalNs())
             .startupCanvassTimeoutNs(timers.canvassTimeoutNs())
             .fileSyncLevel(config.durability().fileSyncLevel())
-            .authenticatorSupplier(() -> new ParticipantAuthenticator(
-                config.participants(), config.clusterSecret(), strangers, sessions.introductions(), checks()))
+            .authenticatorSupplier(() -> new ParticipantAuthenticator(config.participants(), config.clusterSecret(),
+                state, strangers, sessions.introductions(), Doorkeeper.thread("logons")))
             .authorisationServiceSupplier(() -> AuthorisationService.DENY_ALL)
             .terminationHook(terminationHook)
             .threadFactory(threads("consensus module"))
             .errorHandler(errors("consensus module"));
-    }
-
-    /** One thread at a time, which ends when nobody logs on. */
-    private Executor checks() {
-        return new ThreadPoolExecutor(0, 1, CHECKS_IDLE_S, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), check -> {
-            final Thread thread = new Thread(check, "logons");
-            thread.setDaemon(true);
-            return thread;
-        });
     }
 
     ClusteredServiceContainer.Context container(final ClusteredService service) {

@@ -3,11 +3,9 @@ package io.everbook.site;
 import io.everbook.api.EverbookException;
 import io.everbook.engine.EngineConfig;
 import io.everbook.journal.JournalCycle;
-
+import io.everbook.site.access.SavedText;
 import java.io.IOException;
-import java.io.Reader;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
+import java.io.StringReader;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
@@ -25,7 +23,7 @@ import java.util.function.Consumer;
  * site.acceptLostTail   true: the operator's word after a power cut (default false)
  * site.idleUs           microseconds that idle threads sleep at most (default 6000), see {@link SiteConfig#idle}
  * cluster.members       name=id@address:port; ... that port and the five behind it
- * cluster.secret        shared by the sites
+ * cluster.secret        shared by the sites; or cluster.secretFile, which holds it; or else EVERBOOK_CLUSTER_SECRET
  * auth.PARTICIPANT      SHA-256 of the participant's secret, in hexadecimal
  * divergence.interval   milliseconds between a site's reports to the log (default 1000); 0: none while connected
  * durability            MEMORY_QUORUM (default) or DISK_QUORUM
@@ -46,6 +44,9 @@ import java.util.function.Consumer;
  * <p>A key that isn't listed is refused, since a setting that goes unread is worse than one that is missing.
  */
 final class SiteProperties {
+    private static final String SECRET = "cluster.secret";
+    private static final String SECRET_FILE = "cluster.secretFile";
+
     private final SiteConfig config = new SiteConfig();
     private final EngineConfig.Builder engine = EngineConfig.builder();
     private final Map<String, Long> timers = new HashMap<>();
@@ -55,11 +56,24 @@ final class SiteProperties {
     }
 
     static SiteConfig load(final Path file, final Consumer<EngineConfig.Builder> policies) {
-        try (Reader reader = Files.newBufferedReader(file, StandardCharsets.UTF_8)) {
+        return of(read(file), policies);
+    }
+
+    /** The file that holds the sites' secret; null: the environment does. */
+    static Path fileOfSecret(final Path file) {
+        final Properties properties = read(file);
+        if (properties.containsKey(SECRET_FILE)) {
+            return Path.of(properties.getProperty(SECRET_FILE).trim());
+        }
+        return properties.containsKey(SECRET) ? file : null;
+    }
+
+    private static Properties read(final Path file) {
+        try {
             final Properties properties = new Properties();
-            properties.load(reader);
-            return of(properties, policies);
-        } catch (final IOException ex) {
+            properties.load(new StringReader(SavedText.read("the configuration", file)));
+            return properties;
+        } catch (final IOException | IllegalArgumentException ex) {
             throw new EverbookException("can't read the configuration " + file + ": " + ex, ex);
         }
     }
@@ -69,7 +83,11 @@ final class SiteProperties {
     }
 
     private static SiteConfig of(final Properties properties, final Consumer<EngineConfig.Builder> policies) {
+        if (properties.containsKey(SECRET) && properties.containsKey(SECRET_FILE)) {
+            throw new EverbookException("the configuration has both " + SECRET + " and " + SECRET_FILE + "; keep one");
+        }
         final SiteProperties reader = new SiteProperties();
+        reader.config.clusterSecret(System.getenv().getOrDefault("EVERBOOK_CLUSTER_SECRET", "").trim());
         for (final String key : properties.stringPropertyNames()) {
             reader.set(key, properties.getProperty(key).trim());
         }
@@ -129,7 +147,8 @@ final class SiteProperties {
             case "site.acceptLostTail" -> config.acceptsLostTail(Boolean.parseBoolean(value));
             case "site.idleUs" -> config.idleUs(number(key, value));
             case "cluster.members" -> config.members(SiteMember.parseAll(value));
-            case "cluster.secret" -> config.clusterSecret(value);
+            case SECRET -> config.clusterSecret(value);
+            case SECRET_FILE -> config.clusterSecret(SavedText.secret(key, Path.of(value)));
             case "divergence.interval" -> config.divergenceIntervalMs(number(key, value));
             case "journal.cycle" -> config.journalCycle(journalCycle(value));
             case "retention.minutes" -> config.retention(number(key, value));

@@ -103,6 +103,11 @@ final class SiteRecords implements AutoCloseable {
         return pipeline.sequence();
     }
 
+    /** Whether the journal holds more than the engine has applied. */
+    boolean isReplaying() {
+        return pipeline.isComparing();
+    }
+
     long chain() {
         return pipeline.chain();
     }

@@ -16,13 +16,14 @@ import io.everbook.embedded.StopPoints;
 import io.everbook.engine.EventBuffer;
 import io.everbook.protocol.LeaderMoveDecoder;
 import io.everbook.protocol.MessageHeaderDecoder;
+import io.everbook.protocol.MoveLeaderDecoder;
 import io.everbook.protocol.SiteReportDecoder;
-import org.agrona.DirectBuffer;
-
+import io.everbook.site.access.Principal;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import org.agrona.DirectBuffer;
 
 /**
  * The exchange as Aeron Cluster's service: what the log brings becomes records, and on the leader their events leave.
@@ -61,6 +62,7 @@ public final class SiteService implements ClusteredService {
     private SiteRecords records;
     private EgressPublisher.Egress streams;
     private EgressPublisher egress;
+    private Bouncer bouncer;
     private Cluster cluster;
     private LongSupplier committed;
     private SiteState.Hashed hashed;
@@ -126,6 +128,7 @@ public final class SiteService implements ClusteredService {
             committed = side.committed().apply(cluster);
             streams = side.egress().apply(cluster);
             egress = new EgressPublisher(streams, records.engine()::connectionOf);
+            bouncer = new Bouncer(cluster, records, state, this::silence);
             noteHash(cluster.time());
             tellClients();
             tell();
@@ -137,10 +140,11 @@ public final class SiteService implements ClusteredService {
     @Override
     public void onSessionOpen(final ClientSession session, final long timestamp) {
         try {
-            final int participant = ParticipantAuthenticator.participant(session.encodedPrincipal());
+            final Principal principal = Principal.decode(session.encodedPrincipal());
             nextConnection = Math.max(nextConnection, session.id() + 1);
             tellClients();
-            process(timestamp, records.commands().opened(session.id(), participant));
+            process(timestamp, records.commands().opened(session.id(), principal.participant(), principal.key()));
+            bouncer.opened(session, timestamp);
         } catch (final Throwable ex) {
             fail("the opening of a connection", ex);
         }
@@ -152,6 +156,7 @@ public final class SiteService implements ClusteredService {
             tellClients();
             process(timestamp, records.commands().closed(session.id(), reason(closeReason)));
             streams.close(session.id());
+            bouncer.closed(session);
         } catch (final Throwable ex) {
             fail("the closing of a connection", ex);
         }
@@ -167,11 +172,13 @@ public final class SiteService implements ClusteredService {
         final Header header) {
         try {
             final long connection = session == null ? UNKNOWN_CONNECTION : session.id();
+            final long before = records.sequence();
             commands.wrap(buffer, offset, length);
             while (commands.next()) {
                 process(timestamp, connection, buffer, commands.offset(),
                     Math.min(commands.length(), SiteConfig.MAX_MESSAGE_LENGTH));
             }
+            bouncer.sent(session, (int) (records.sequence() - before), timestamp);
             complete(timestamp);
         } catch (final Throwable ex) {
             fail("a message", ex);
@@ -192,6 +199,7 @@ public final class SiteService implements ClusteredService {
             timer.beginTerm(cluster, timestamp);
             process(timestamp, records.commands().termStarted(leadershipTermId, leaderMemberId));
             state.leader(leaderMemberId);
+            bouncer.termStarted();
         } catch (final Throwable ex) {
             fail("the start of a term", ex);
         }
@@ -254,12 +262,16 @@ public final class SiteService implements ClusteredService {
         final long timestamp, final long connection, final DirectBuffer buffer, final int offset, final int length) {
         decide(timestamp, connection, buffer, offset, length);
         divergence.applied(records.sequence(), records.chain());
+        bouncer.look();
         if (cluster.role() == Cluster.Role.LEADER) {
             publish(connection);
         }
         final int taken = records.engine().templateTaken();
         if (taken == LeaderMoveDecoder.TEMPLATE_ID && isMoved(timestamp, buffer, offset)) {
             return;
+        }
+        if (taken == MoveLeaderDecoder.TEMPLATE_ID) {
+            moves.onAsked(records.events(), records.sequence(), timestamp, buffer, offset);
         }
         if (taken == SiteReportDecoder.TEMPLATE_ID) {
             divergence.onReport(
@@ -318,7 +330,13 @@ public final class SiteService implements ClusteredService {
     /** Connections are told to hold, behind the events of what came before. */
     private boolean isMoved(final long timestamp, final DirectBuffer buffer, final int offset) {
         egress.flush();
-        return moves.onApplied(cluster, streams, records.sequence(), timestamp, buffer, offset);
+        final boolean takesTwo = state.keyring().view().approvals().contains(MoveLeaderDecoder.TEMPLATE_ID);
+        return moves.onApplied(cluster, streams, records.sequence(), timestamp, buffer, offset, takesTwo);
+    }
+
+    private void silence(final long connection) {
+        egress.flush();
+        streams.close(connection);
     }
 
     /** The engine's snapshots are finished beside this thread. */

@@ -1,7 +1,11 @@
 package io.everbook.site;
 
+import io.everbook.site.access.Keyring;
+import io.everbook.site.access.Usage;
 import java.lang.invoke.VarHandle;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
@@ -16,6 +20,7 @@ final class SiteState {
     private final AtomicLong logPosition = new AtomicLong();
     private final AtomicLong lastWork = new AtomicLong();
     private final SiteFigures figures = new SiteFigures();
+    private final Map<Integer, Usage> usages = new ConcurrentHashMap<>();
     private long sequence;
     private long chain;
     private long epoch;
@@ -29,6 +34,7 @@ final class SiteState {
     private volatile long logStart;
     private volatile long logEndAtStart;
     private volatile List<ClientStream> clients = List.of();
+    private volatile Keyring keyring = Keyring.NONE;
     private volatile String notReady = "starting";
 
     void update(final long newSequence, final long newChain, final long newEpoch) {
@@ -151,6 +157,21 @@ final class SiteState {
     /** Some of those connected to the exchange. */
     List<ClientStream> clients() {
         return clients;
+    }
+
+    void keyring(final Keyring next) {
+        keyring = next;
+        usages.values().forEach(usage -> usage.follow(next));
+    }
+
+    /** Who may come in. */
+    Keyring keyring() {
+        return keyring;
+    }
+
+    /** How much of its quota a participant has used. */
+    Usage usage(final int participant) {
+        return usages.computeIfAbsent(participant, Usage::new);
     }
 
     /** What the site's parts count. */

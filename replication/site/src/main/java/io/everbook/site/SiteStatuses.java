@@ -3,12 +3,13 @@ package io.everbook.site;
 import io.aeron.Aeron;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
-import org.agrona.concurrent.BackoffIdleStrategy;
-import org.agrona.concurrent.IdleStrategy;
-
+import io.everbook.client.Credentials;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+import org.agrona.concurrent.BackoffIdleStrategy;
+import org.agrona.concurrent.IdleStrategy;
 
 /**
  * Asks all sites of a configuration for their status, from a process that is no site.
@@ -28,16 +29,31 @@ public final class SiteStatuses {
      * @return what each site answered, by member; those that were silent are not in it.
      */
     public static Map<Integer, PeerStatus> ask(final SiteConfig config, final String ownHost, final long timeoutNs) {
-        return ask(config.members(), ownHost, timeoutNs);
+        return ask(config.members(), config.clusterSecret()::forRequest, ownHost, timeoutNs);
     }
 
-    static Map<Integer, PeerStatus> ask(final List<SiteMember> sites, final String ownHost, final long timeoutNs) {
+    /**
+     * Asks as the holder of a key with the right STATUS, and waits for the answers.
+     *
+     * @param sites       whom to ask.
+     * @param credentials of the key.
+     * @param ownHost     this machine's address, as the sites reach it.
+     * @param timeoutNs   how long to wait for all.
+     * @return by member; a site that is silent, or doesn't take the key, is missing.
+     */
+    public static Map<Integer, PeerStatus> ask(
+        final List<SiteMember> sites, final Credentials credentials, final String ownHost, final long timeoutNs) {
+        return ask(sites, credentials::forRequest, ownHost, timeoutNs);
+    }
+
+    static Map<Integer, PeerStatus> ask(
+        final List<SiteMember> sites, final UnaryOperator<byte[]> shown, final String ownHost, final long timeoutNs) {
         final Map<Integer, PeerStatus> answers = new TreeMap<>();
         try (MediaDriver driver = MediaDriver.launchEmbedded(context());
             Aeron aeron = Aeron.connect(new Aeron.Context().aeronDirectoryName(driver.aeronDirectoryName()));
             StatusInquiry inquiry = new StatusInquiry(aeron, ownHost, RESPONSE_STREAM, sites,
                 status -> answers.put(status.member(), status))) {
-            await(sites, inquiry, answers, System.nanoTime() + timeoutNs);
+            await(sites, inquiry.showing(shown), answers, System.nanoTime() + timeoutNs);
         }
         return answers;
     }

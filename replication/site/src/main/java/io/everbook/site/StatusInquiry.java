@@ -6,18 +6,19 @@ import io.aeron.FragmentAssembler;
 import io.aeron.Subscription;
 import io.aeron.logbuffer.Header;
 import io.everbook.protocol.MessageHeaderEncoder;
+import io.everbook.protocol.ReturnAddressEncoder;
 import io.everbook.protocol.SiteStatusDecoder;
 import io.everbook.protocol.SiteStatusRequestEncoder;
 import io.everbook.site.guard.MessageShape;
-import org.agrona.CloseHelper;
-import org.agrona.DirectBuffer;
-import org.agrona.ExpandableArrayBuffer;
-
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+import org.agrona.CloseHelper;
+import org.agrona.DirectBuffer;
+import org.agrona.ExpandableArrayBuffer;
 
 /**
  * Asks sites for their status and takes the answers, without ever waiting. Uses an Aeron client of the owner's, whose
@@ -37,6 +38,7 @@ final class StatusInquiry implements AutoCloseable {
     private final int responseStream;
     private final Consumer<PeerStatus> answers;
     private final Subscription subscription;
+    private UnaryOperator<byte[]> credentials;
     private String responseChannel;
 
     StatusInquiry(
@@ -53,6 +55,12 @@ final class StatusInquiry implements AutoCloseable {
             publications.put(site.id(), aeron.addExclusivePublication(
                 "aeron:udp?term-length=64k|endpoint=" + site.inquiry(), InquiryAgent.STREAM_ID));
         }
+    }
+
+    /** For who isn't answered at a site's address: what it shows, for the channel of the answers. */
+    StatusInquiry showing(final UnaryOperator<byte[]> forChannel) {
+        credentials = forChannel;
+        return this;
     }
 
     /** Takes the answers that have come. */
@@ -83,7 +91,17 @@ final class StatusInquiry implements AutoCloseable {
             .pad1(0)
             .putResponseChannel(channel, 0, channel.length);
         final int length = MessageHeaderEncoder.ENCODED_LENGTH + encoder.encodedLength();
-        return publication.offer(buffer, 0, length) > 0 ? correlationId : NOT_SENT;
+        return publication.offer(buffer, 0, withCredentials(length, channel)) > 0 ? correlationId : NOT_SENT;
+    }
+
+    private int withCredentials(final int length, final byte[] channel) {
+        if (credentials == null) {
+            return length;
+        }
+        final byte[] shown = credentials.apply(channel);
+        return new ReturnAddressEncoder().wrapAndApplyHeader(buffer, length, new MessageHeaderEncoder())
+            .responseStream(responseStream).pad1(0)
+            .putResponseChannel(channel, 0, channel.length).putCredentials(shown, 0, shown.length).limit();
     }
 
     @Override

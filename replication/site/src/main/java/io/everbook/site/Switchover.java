@@ -12,6 +12,7 @@ import org.agrona.DirectBuffer;
 
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.IntConsumer;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -53,7 +54,8 @@ public final class Switchover implements AutoCloseable {
             .useConductorAgentInvoker(true)
             .errorHandler(error -> { }));
         inquiry = new StatusInquiry(
-            aeron, host, RESPONSE_STREAM, config.members(), answer -> answers.put(answer.member(), answer));
+            aeron, host, RESPONSE_STREAM, config.members(), answer -> answers.put(answer.member(), answer))
+            .showing(config.clusterSecret()::forRequest);
         session = new SystemSession(config, aeron, host, new Watch());
         nextAskNs = System.nanoTime();
     }
@@ -89,6 +91,19 @@ public final class Switchover implements AutoCloseable {
      * @throws EverbookException if it is refused, saying why; nothing was done then.
      */
     public Moved move(final String target) {
+        return move(target,
+            member -> session.move(1 + new Random().nextInt(Integer.MAX_VALUE), member, LeaderMoves.ASKED));
+    }
+
+    /**
+     * Moves the leadership at a person's word.
+     *
+     * @param target the name of the site that is to lead; null: the next one.
+     * @param asker  sends a {@link io.everbook.api.MoveLeader} for a member, and throws unless that is accepted.
+     * @return what came of it.
+     * @throws EverbookException if it is refused, saying why; nothing was done then.
+     */
+    public Moved move(final String target, final IntConsumer asker) {
         final Map<Integer, PeerStatus> before = states();
         final PeerStatus leader = before.values().stream().filter(PeerStatus::leads)
             .max((a, b) -> Long.compare(a.epoch(), b.epoch()))
@@ -99,7 +114,7 @@ public final class Switchover implements AutoCloseable {
         }
         holdNs = 0;
         newLeaderNs = 0;
-        session.move(1 + new Random().nextInt(Integer.MAX_VALUE), next.member(), LeaderMoves.ASKED);
+        asker.accept(next.member());
         return await(leader, next);
     }
 

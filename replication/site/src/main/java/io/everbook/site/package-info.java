@@ -8,6 +8,8 @@
  * {@code SiteMember}, {@code SiteTimers}, {@code Participants}, {@code ClusterSecret}
  * <li>the exchange: {@code SiteService}, {@code SiteRecords}, {@code EgressPublisher}, {@code DueTimer},
  * {@code Quarantine}
+ * <li>who comes in: {@code ParticipantAuthenticator}, {@code InquiryDoor}, {@code Bouncer}, {@code KeyFileAgent}, all
+ * by {@link io.everbook.site.access}
  * <li>what a site stands on: {@code SiteContexts}, {@code SiteDriver}, {@code SiteDirectory}, {@code PartThreads}; how
  * its threads sleep: {@code Alarm}
  * <li>the log and its snapshots: {@code LogSnapshots}, {@code LogPurge}, {@code LogRecording}, {@code ServiceSnapshot}

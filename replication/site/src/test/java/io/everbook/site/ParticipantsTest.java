@@ -1,23 +1,23 @@
 package io.everbook.site;
 
+import static java.nio.charset.StandardCharsets.US_ASCII;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import io.aeron.security.SessionProxy;
 import io.everbook.api.EverbookException;
 import io.everbook.client.Credentials;
+import io.everbook.site.access.Principal;
 import io.everbook.site.guard.Refusals;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongFunction;
 import java.util.regex.Matcher;
-
-import static java.nio.charset.StandardCharsets.US_ASCII;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ParticipantsTest {
     private final Participants participants =
@@ -61,7 +61,7 @@ class ParticipantsTest {
         final List<Long> opened = new ArrayList<>();
         final Refusals refusals = new Refusals("connections", told::add);
         final ParticipantAuthenticator authenticator =
-            new ParticipantAuthenticator(participants, new ClusterSecret("between"), refusals,
+            new ParticipantAuthenticator(participants, new ClusterSecret("between"), new SiteState(), refusals,
                 doorman(connection -> "10.0.0.1:" + connection, opened), Runnable::run);
 
         authenticator.onConnectRequest(5, "42:a:b".getBytes(US_ASCII), 0);
@@ -78,7 +78,7 @@ class ParticipantsTest {
     @Test
     void shouldLetAnAddressGuessOnceASecondAfterTenWrongSecrets() {
         final ParticipantAuthenticator authenticator = new ParticipantAuthenticator(
-            participants, new ClusterSecret("between"), new Refusals("connections", text -> { }),
+            participants, new ClusterSecret("between"), new SiteState(), new Refusals("connections", text -> { }),
             doorman(connection -> "10.0.0." + connection % 2 + ":" + connection, new ArrayList<>()), Runnable::run);
         final List<String> answers = new ArrayList<>();
         final int guesses = 15;
@@ -218,7 +218,7 @@ class ParticipantsTest {
 
             @Override
             public boolean authenticate(final byte[] encodedPrincipal) {
-                answers.add(id + " is " + ParticipantAuthenticator.participant(encodedPrincipal));
+                answers.add(id + " is " + Principal.decode(encodedPrincipal).participant());
                 return true;
             }
 

@@ -1,15 +1,20 @@
 package io.everbook.site;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import io.everbook.api.EverbookException;
+import java.io.IOException;
+import java.io.StringWriter;
+import java.nio.charset.Charset;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Properties;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-
-import java.util.Properties;
-
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 class SiteConfigTest {
     private static final String MEMBERS = "0,alpha,10.0.0.1:1,10.0.0.1:2,10.0.0.1:3,10.0.0.1:4,10.0.0.1:5,10.0.0.1:6;"
@@ -145,6 +150,24 @@ class SiteConfigTest {
         many.setProperty("auth.3000", Participants.digest("another"));
         assertThat(Agreement.difference(agreement, "beta", SiteProperties.of(many).conclude().agreement()))
             .startsWith("auth is 4001 participants");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
+    void shouldTakeTheSecretFromAFileAsEditorsSaveIt(final Charset saved, @TempDir final Path directory)
+        throws IOException {
+        final Path secret = Files.writeString(directory.resolve("secret"), "\uFEFFbetween sites\r\n", saved);
+        final Properties properties = properties("cluster.secretFile", secret.toString());
+        assertThatThrownBy(() -> SiteProperties.of(properties)).hasMessageContaining("has both cluster.secret and");
+        properties.remove("cluster.secret");
+        final StringWriter text = new StringWriter();
+        properties.store(text, null);
+        final Path file = Files.writeString(directory.resolve("site.properties"), "\uFEFF" + text, saved);
+
+        assertThat(SiteConfig.load(file).agreement()).isEqualTo(load("site.dir", "/x").agreement());
+
+        Files.writeString(secret, "one\ntwo\n");
+        assertThatThrownBy(() -> SiteConfig.load(file)).hasMessageContaining("must hold one line");
     }
 
     @Test

@@ -22,7 +22,7 @@ public final class PlainText {
         final StringBuilder plain = new StringBuilder();
         given.codePoints().forEach(code -> {
             if (isHidden(code)) {
-                plain.append(String.format("\\u%04x", code));
+                Character.toString(code).chars().forEach(half -> plain.append(String.format("\\u%04x", half)));
             } else {
                 plain.appendCodePoint(code);
             }

@@ -48,6 +48,8 @@ public final class Speakers {
         private final InetAddress address;
         private boolean isHeard;
         private int image;
+        /** The number of an image is no secret to who reads along. */
+        private InetAddress heardFrom;
 
         /** @param address null: any. */
         Speaker(final InetAddress address) {
@@ -65,7 +67,10 @@ public final class Speakers {
                 isHeard = true;
                 image = session;
             }
-            return isHeard && image == session;
+            if (isHeard && image == session && heardFrom == null) {
+                heardFrom = source;
+            }
+            return isHeard && image == session && heardFrom.equals(source);
         }
 
         private boolean isAt(final InetAddress source) {

@@ -117,6 +117,15 @@ class FrameGuardTest {
     }
 
     @Test
+    void shouldNotHearAConnectionsImageFromAnotherAddress() throws UnknownHostException {
+        final Speakers speakers = new Speakers();
+        speakers.open(1, 77);
+
+        assertThat(speakers.judge(1, 77, InetAddress.getByName("10.0.0.1"))).isEqualTo(Speakers.Verdict.OWN);
+        assertThat(speakers.judge(1, 77, InetAddress.getByName("10.0.0.2"))).isEqualTo(Speakers.Verdict.FOREIGN);
+    }
+
+    @Test
     void shouldForgetConnectionsThatAreGone() {
         final Speakers speakers = new Speakers();
         speakers.open(1, 1);

@@ -1,8 +1,7 @@
-package io.everbook.site;
+package io.everbook.site.access;
 
 import io.everbook.api.EverbookException;
 import io.everbook.client.Credentials;
-
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
@@ -19,9 +18,9 @@ import java.util.List;
  * What one participant may prove itself by, as a line of the configuration names it: secrets, kept as digests, and
  * public keys, several of them between commas, so that a new one is in force before an old one goes. Immutable.
  */
-final class Proofs {
+public final class Proofs {
     /** Of a participant that isn't known. */
-    static final Proofs NONE = new Proofs("", List.of(), List.of());
+    public static final Proofs NONE = new Proofs("", List.of(), List.of());
 
     private static final byte[] KEY_HEADER = HexFormat.of().parseHex("302a300506032b6570032100");
     private static final int LENGTH = 32;
@@ -42,7 +41,7 @@ final class Proofs {
      * @param name of the setting, for messages.
      * @param text its value.
      */
-    static Proofs parse(final String name, final String text) {
+    public static Proofs parse(final String name, final String text) {
         final List<SecretDigest> secrets = new ArrayList<>();
         final List<PublicKey> keys = new ArrayList<>();
         for (final String each : text.split(",", -1)) {
@@ -89,6 +88,11 @@ final class Proofs {
         return found;
     }
 
+    /** Without the time that a slow digest takes. */
+    boolean knowsSecret(final byte[] secret) {
+        return secrets.stream().anyMatch(digest -> digest.isKnownOf(secret));
+    }
+
     boolean hasSigned(final byte[] message, final byte[] signature) {
         return keys.stream().anyMatch(key -> verifies(key, message, signature));
     }
@@ -105,12 +109,13 @@ final class Proofs {
     }
 
     /** One plain digest is told as builds that know nothing else tell it. */
-    byte[] canonical() {
+    public byte[] canonical() {
         return keys.isEmpty() && secrets.size() == 1 && !secrets.get(0).isSlow()
             ? secrets.get(0).hash() : text.getBytes(StandardCharsets.US_ASCII);
     }
 
-    static byte[] sha256(final byte[] bytes, final int offset) {
+    /** {@return the SHA-256 of bytes from an offset on} */
+    public static byte[] sha256(final byte[] bytes, final int offset) {
         try {
             final MessageDigest digest = MessageDigest.getInstance("SHA-256");
             digest.update(bytes, offset, bytes.length - offset);

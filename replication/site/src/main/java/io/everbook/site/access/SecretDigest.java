@@ -1,7 +1,6 @@
-package io.everbook.site;
+package io.everbook.site.access;
 
 import io.everbook.api.EverbookException;
-
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
@@ -14,7 +13,7 @@ import javax.crypto.spec.PBEKeySpec;
  * What a site keeps of a secret: its SHA-256, which a listed or short secret is guessed from at home in no time, or a
  * salted PBKDF2, which takes a tenth of a second a guess. A secret that was right once is known again at once.
  */
-final class SecretDigest {
+public final class SecretDigest {
     /** Behind it: iterations, salt and hash, in hexadecimal, between colons. */
     static final String SLOW = "pbkdf2:";
 
@@ -55,25 +54,22 @@ final class SecretDigest {
     }
 
     /** What a configuration is to hold of a new secret. */
-    static String slow(final String secret) {
+    public static String slow(final String secret) {
         final byte[] salt = new byte[SALT_LENGTH];
         new SecureRandom().nextBytes(salt);
         return SLOW + ITERATIONS + ':' + HexFormat.of().formatHex(salt) + ':'
             + HexFormat.of().formatHex(pbkdf2(secret.getBytes(StandardCharsets.US_ASCII), salt, ITERATIONS));
     }
 
+    boolean isKnownOf(final byte[] secret) {
+        return MessageDigest.isEqual(isSlow() ? known : hash, Proofs.sha256(secret, 0));
+    }
+
     boolean isOf(final byte[] secret) {
-        final byte[] digest = Proofs.sha256(secret, 0);
-        if (!isSlow()) {
-            return MessageDigest.isEqual(hash, digest);
+        if (isSlow() && !isKnownOf(secret) && MessageDigest.isEqual(hash, pbkdf2(secret, salt, iterations))) {
+            known = Proofs.sha256(secret, 0);
         }
-        if (!MessageDigest.isEqual(known, digest)) {
-            if (!MessageDigest.isEqual(hash, pbkdf2(secret, salt, iterations))) {
-                return false;
-            }
-            known = digest;
-        }
-        return true;
+        return isKnownOf(secret);
     }
 
     boolean isSlow() {

@@ -1,0 +1,64 @@
+package io.everbook.site.access;
+
+import io.everbook.api.Quota;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+
+/**
+ * How much of its quota a participant has used. It may send a second's messages at once; what it sends beyond that is
+ * a debt, and it stays out until time has paid it. Written by the service's thread, read by the consensus module's.
+ */
+public final class Usage {
+    private static final long BURST_NS = TimeUnit.SECONDS.toNanos(1);
+    private static final long DEBT_MAX_NS = TimeUnit.SECONDS.toNanos(10);
+
+    private final AtomicLong paidUntilNs = new AtomicLong();
+    private final AtomicInteger connections = new AtomicInteger();
+    private final int participant;
+    private volatile Quota quota = Quota.NONE;
+
+    /** Of one that has used nothing. */
+    public Usage(final int participant) {
+        this.participant = participant;
+    }
+
+    /** Holds it to the quota that it has now; one that is set anew forgives its debt. */
+    public void follow(final Keyring keyring) {
+        if (quota != keyring.quota(participant)) {
+            quota = keyring.quota(participant);
+            paidUntilNs.set(0);
+        }
+    }
+
+    /** Counts a connection; false if that is one too many. */
+    public boolean connect() {
+        return connections.incrementAndGet() <= quota.connections() || quota.connections() == 0;
+    }
+
+    /** Counts one less. */
+    public void disconnect() {
+        connections.decrementAndGet();
+    }
+
+    /** Counts messages at a time of the log; false if they are too many. Allocates nothing. */
+    public boolean send(final int messages, final long timeNs) {
+        final int perSecond = quota.messages();
+        if (perSecond == 0) {
+            return true;
+        }
+        final long owedNs = Math.max(0, paidUntilNs.getPlain() - timeNs) + messages * BURST_NS / perSecond;
+        paidUntilNs.setRelease(timeNs + Math.min(owedNs, BURST_NS + DEBT_MAX_NS));
+        return owedNs <= BURST_NS;
+    }
+
+    /** {@return why it may not connect at a time; null: it may} */
+    public String refusal(final long timeNs) {
+        final Quota now = quota;
+        if (paidUntilNs.get() - timeNs > BURST_NS) {
+            return "participant " + participant + " has sent more than its " + now.messages() + " messages a second";
+        }
+        return now.connections() > 0 && connections.get() >= now.connections()
+            ? "participant " + participant + " has all of its " + now.connections() + " connections" : null;
+    }
+}
