@@ -3,23 +3,25 @@ package io.everbook.cli;
 import io.everbook.cli.feed.DropCopyCommand;
 import io.everbook.cli.feed.MarketDataCommand;
 import io.everbook.cli.feed.ReadersCommand;
+import io.everbook.cli.journal.AuditCommand;
 import io.everbook.cli.journal.JournalCommand;
 import io.everbook.cli.operate.KeyCommand;
+import io.everbook.cli.operate.ParticipantsCommand;
 import io.everbook.cli.operate.QuarantineCommand;
 import io.everbook.cli.operate.StatusCommand;
 import io.everbook.cli.operate.SwitchoverCommand;
+import io.everbook.cli.operate.UpgradeCommand;
 import io.everbook.cli.tunnel.NetworkCommand;
+import java.util.Comparator;
+import java.util.List;
+import java.util.ServiceLoader;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ScopeType;
 import picocli.CommandLine.Spec;
-
-import java.util.Comparator;
-import java.util.List;
-import java.util.ServiceLoader;
-import java.util.stream.Stream;
 
 /**
  * The main class of the launcher's jar: one subcommand a job, each with its exit code as {@link ExitCode} says. It has
@@ -35,9 +37,9 @@ import java.util.stream.Stream;
     footer = {"", "Exit code 0: done. 1: the check failed. 2: wrong use, or not able to check."})
 public final class Everbook implements Runnable {
     private static final List<Class<?>> OPERATORS = List.of(
-        DropCopyCommand.class, JournalCommand.class, KeyCommand.class, MarketDataCommand.class, NetworkCommand.class,
-        QuarantineCommand.class, ReadersCommand.class, SiteCommand.class, StatusCommand.class,
-        SwitchoverCommand.class);
+        AuditCommand.class, DropCopyCommand.class, JournalCommand.class, KeyCommand.class, MarketDataCommand.class,
+        NetworkCommand.class, ParticipantsCommand.class, QuarantineCommand.class, ReadersCommand.class,
+        SiteCommand.class, StatusCommand.class, SwitchoverCommand.class, UpgradeCommand.class);
 
     @Spec
     private CommandSpec spec;

@@ -1,16 +1,16 @@
 package io.everbook.cli;
 
+import static picocli.CommandLine.Spec.Target.MIXEE;
+
 import com.google.gson.Gson;
 import com.google.gson.GsonBuilder;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
-
+import io.everbook.site.guard.PlainText;
 import java.io.PrintWriter;
 import java.util.LinkedHashMap;
 import java.util.Map;
-
-import static picocli.CommandLine.Spec.Target.MIXEE;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 /**
  * What a command prints: lines for a person, and with {@code --json} one JSON object on the last line instead. A mixin
@@ -86,7 +86,7 @@ public final class Report {
      * @return the text.
      */
     public static String toJson(final Object value) {
-        return GSON.toJson(value);
+        return PlainText.of(GSON.toJson(value));
     }
 
     private PrintWriter out() {

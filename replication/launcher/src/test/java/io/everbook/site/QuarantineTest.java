@@ -43,6 +43,9 @@ class QuarantineTest {
             TestFlow.trade(sites, "trader-2", 7, 5);
             Journals.assertEqual(TestFlow.directories(sites, TestFlow.ALL), sequence + 5);
             assertThat(rejects(sites)).containsExactly(sequence + " #6 " + Reason.QUARANTINED);
+            final StringWriter audit = new StringWriter();
+            Everbook.commandLine().setOut(new PrintWriter(audit)).execute("audit", sites.directory(0) + "/journal");
+            assertThat(audit.toString()).contains("no key: quarantine: DONE; reason: level 3 is wrong");
             sites.succeeded("could not be decided", "in a message, sequence=" + sequence, "configured differently");
         }
     }

@@ -3,6 +3,7 @@ package io.everbook.cli.feed;
 import io.aeron.driver.MediaDriver;
 import io.everbook.api.EverbookException;
 import io.everbook.cli.ExitCode;
+import io.everbook.cli.OwnCredentials;
 import io.everbook.cli.Report;
 import io.everbook.engine.Genesis;
 import io.everbook.feed.DropCopyListener;
@@ -11,12 +12,11 @@ import io.everbook.protocol.DropCopyRefusedDecoder;
 import io.everbook.protocol.ExecutionReportDecoder;
 import io.everbook.protocol.ReportedOrderDecoder;
 import io.everbook.publish.DropCopySubscriber;
+import java.util.concurrent.Callable;
 import org.agrona.concurrent.IdleStrategy;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-
-import java.util.concurrent.Callable;
 
 /**
  * {@code everbook drop-copy}: a sample subscriber, which prints a firm's execution reports.
@@ -28,10 +28,12 @@ public final class DropCopyCommand implements Callable<Integer>, DropCopyListene
     @Mixin
     private SubscriberOptions options;
 
-    @Option(names = "--credentials", paramLabel = "PARTICIPANT:SECRET", required = true,
-        defaultValue = "${env:EVERBOOK_CREDENTIALS}",
-        description = "As whom; default: what EVERBOOK_CREDENTIALS holds, which other users don't see.")
+    @Option(names = "--credentials", paramLabel = "PARTICIPANT:SECRET",
+        description = "As whom. Other users of the machine see it; a file or the environment they don't.")
     private String credentials;
+
+    @Mixin
+    private OwnCredentials own;
 
     @Option(names = "--firm", paramLabel = "ID",
         description = "The participant; default: the one of the credentials, and every one, 0, for the operator's.")
@@ -60,6 +62,7 @@ public final class DropCopyCommand implements Callable<Integer>, DropCopyListene
 
     @Override
     public Integer call() {
+        credentials = credentials == null ? own.text() : credentials;
         try (MediaDriver driver = options.driver();
              DropCopySubscriber subscriber = new DropCopySubscriber(
                  options.subscriber(driver, credentials), from, firm(), session, account, this)) {

@@ -1,5 +1,6 @@
 package io.everbook.cli.journal;
 
+import io.everbook.site.guard.PlainText;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -108,6 +109,6 @@ record DecodedMessage(String name, Map<String, Object> fields) {
     static String text(final Object value) {
         final String text = value instanceof List<?> choices
             ? choices.stream().map(String::valueOf).collect(Collectors.joining("+")) : String.valueOf(value);
-        return value == null || text.isEmpty() ? "-" : text;
+        return value == null || text.isEmpty() ? "-" : PlainText.of(text);
     }
 }

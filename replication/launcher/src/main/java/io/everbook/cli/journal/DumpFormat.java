@@ -2,6 +2,7 @@ package io.everbook.cli.journal;
 
 import com.google.gson.Gson;
 import com.google.gson.GsonBuilder;
+import io.everbook.site.guard.PlainText;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -24,7 +25,7 @@ enum DumpFormat {
     JSON {
         @Override
         List<String> lines(final DecodedRecord record, final Set<String> columns) {
-            return List.of(GSON.toJson(record.toJson()));
+            return List.of(PlainText.of(GSON.toJson(record.toJson())));
         }
     },
     /** A line for each message, the command of a record first, with a column for every field that any message has. */
@@ -78,6 +79,12 @@ enum DumpFormat {
 
     private static String cell(final Object value) {
         final String text = value == null ? "" : DecodedMessage.text(value);
-        return "-".equals(text) ? "" : text;
+        return "-".equals(text) ? "" : value instanceof String ? quoted(text) : text;
+    }
+
+    /** Somebody's text stays one cell, and no spreadsheet takes it for a formula. */
+    private static String quoted(final String text) {
+        final String plain = "=+-@".indexOf(text.charAt(0)) < 0 ? text : '\'' + text;
+        return plain.matches("[^,;\"]*") ? plain : '"' + plain.replace("\"", "\"\"") + '"';
     }
 }

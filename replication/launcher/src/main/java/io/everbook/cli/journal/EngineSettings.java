@@ -45,7 +45,7 @@ final class EngineSettings {
         if (config != null) {
             return read(config);
         }
-        return Files.exists(beside) ? read(beside) : EngineConfig.defaults();
+        return Files.exists(beside) ? read(beside) : EngineConfig.defaults().amongSites();
     }
 
     private EngineConfig read(final Path file) {

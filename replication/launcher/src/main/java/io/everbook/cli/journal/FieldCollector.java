@@ -6,6 +6,7 @@ import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.agrona.DirectBuffer;
 import uk.co.real_logic.sbe.PrimitiveType;
 import uk.co.real_logic.sbe.ir.Encoding;
@@ -59,7 +60,13 @@ final class FieldCollector extends AbstractTokenListener {
         }
         final Encoding encoding = type.encoding();
         if (encoding.primitiveType() == PrimitiveType.CHAR) {
-            put(field, buffer.getStringWithoutLengthAscii(index, type.arrayLength()).trim());
+            put(field, buffer.getStringWithoutLengthUtf8(index, type.arrayLength()).trim());
+            return;
+        }
+        if (type.arrayLength() > 1) {
+            put(field, IntStream.range(0, type.arrayLength())
+                .mapToObj(i -> Types.getLong(buffer, index + i * encoding.primitiveType().size(), encoding))
+                .filter(value -> value != 0).toList());
             return;
         }
         final long value = Types.getLong(buffer, index, encoding);

@@ -12,7 +12,7 @@ import picocli.CommandLine.TypeConversionException;
  *
  * @param timeNs nanoseconds since the epoch.
  */
-record Moment(long timeNs) {
+public record Moment(long timeNs) {
     private static final String UNIT = "ns";
 
     /**
@@ -47,7 +47,13 @@ record Moment(long timeNs) {
     }
 
     /** Reads the value of an option. */
-    static final class Converter implements ITypeConverter<Moment> {
+    public static final class Converter implements ITypeConverter<Moment> {
+        /**
+         * Creates it.
+         */
+        public Converter() {
+        }
+
         @Override
         public Moment convert(final String text) {
             return parse(text);

@@ -2,9 +2,10 @@ package io.everbook.cli.journal;
 
 import io.everbook.api.EverbookException;
 import io.everbook.protocol.ChangePolicyDecoder;
+import io.everbook.protocol.CommandAcceptedDecoder;
+import io.everbook.protocol.DefineKeyDecoder;
 import io.everbook.protocol.JournalRecordDecoder;
 import io.everbook.protocol.MessageHeaderDecoder;
-import io.everbook.protocol.PolicyChangedDecoder;
 import io.everbook.protocol.PolicyFailedDecoder;
 import java.io.IOException;
 import java.io.InputStream;
@@ -15,6 +16,8 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.IntPredicate;
 import java.util.stream.Stream;
 import org.agrona.DirectBuffer;
 import uk.co.real_logic.sbe.ir.Ir;
@@ -36,8 +39,6 @@ final class Schema {
     private static final int HEADER_LENGTH = MessageHeaderDecoder.ENCODED_LENGTH;
     private static final int FIRST_EVENT = 100;
     private static final int FIRST_SNAPSHOT = 200;
-    private static final Set<Integer> LATER = Set.of(
-        ChangePolicyDecoder.TEMPLATE_ID, PolicyFailedDecoder.TEMPLATE_ID, PolicyChangedDecoder.TEMPLATE_ID);
 
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final FieldCollector collector = new FieldCollector();
@@ -102,9 +103,26 @@ final class Schema {
     Set<String> messageFields() {
         final Set<String> paths = new LinkedHashSet<>();
         final PathCollector collected = new PathCollector(paths);
-        recordable().filter(tokens -> !LATER.contains(tokens.get(0).id())).forEach(collected::collect);
-        recordable().filter(tokens -> LATER.contains(tokens.get(0).id())).forEach(collected::collect);
+        recordable().sorted(Comparator.comparingInt(tokens -> logicVersionOf(tokens.get(0).id())))
+            .forEach(collected::collect);
         return paths;
+    }
+
+    /** Later messages add their columns behind the others, which keep their places. */
+    private static int logicVersionOf(final int template) {
+        final boolean isEvent = template >= FIRST_EVENT;
+        if (template >= (isEvent ? CommandAcceptedDecoder.TEMPLATE_ID : DefineKeyDecoder.TEMPLATE_ID)) {
+            return 3;
+        }
+        return template >= (isEvent ? PolicyFailedDecoder.TEMPLATE_ID : ChangePolicyDecoder.TEMPLATE_ID) ? 2 : 1;
+    }
+
+    /** The names of some commands, by template. */
+    Map<Integer, String> commands(final IntPredicate wanted) {
+        final Map<Integer, String> names = new TreeMap<>();
+        recordable().map(tokens -> tokens.get(0)).filter(token -> wanted.test(token.id()))
+            .forEach(token -> names.put(token.id(), token.name()));
+        return names;
     }
 
     /**

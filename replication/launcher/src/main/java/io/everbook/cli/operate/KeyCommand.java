@@ -1,16 +1,13 @@
 package io.everbook.cli.operate;
 
+import io.everbook.api.EverbookException;
 import io.everbook.cli.ExitCode;
 import io.everbook.cli.Report;
-import io.everbook.client.Credentials;
-import io.everbook.site.Participants;
-import java.security.GeneralSecurityException;
-import java.security.Key;
-import java.security.KeyPair;
-import java.security.KeyPairGenerator;
-import java.security.SecureRandom;
-import java.util.Arrays;
-import java.util.HexFormat;
+import java.io.IOException;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -27,9 +24,6 @@ import picocli.CommandLine.Spec;
     name = "key",
     description = "Makes a participant's key, which it keeps to itself, and the line by which every site knows it.")
 public final class KeyCommand implements Callable<Integer> {
-    private static final int KEY_LENGTH = 32;
-    private static final int SECRET_LENGTH = 16;
-
     @Spec
     private CommandSpec spec;
 
@@ -39,6 +33,10 @@ public final class KeyCommand implements Callable<Integer> {
     @Option(names = "--secret",
         description = "A secret instead, for a client that can't sign: it crosses the network at each logon.")
     private boolean secret;
+
+    @Option(names = "--to", paramLabel = "FILE",
+        description = "A new file for what the participant keeps, open to its owner alone, in place of printing that.")
+    private Path file;
 
     @Mixin
     private Report report;
@@ -50,33 +48,36 @@ public final class KeyCommand implements Callable<Integer> {
     }
 
     @Override
-    public Integer call() throws GeneralSecurityException {
+    public Integer call() {
         if (participant < 1) {
             throw new ParameterException(spec.commandLine(), "participants are numbered from 1, not " + participant);
         }
-        if (secret) {
-            final byte[] bytes = new byte[SECRET_LENGTH];
-            new SecureRandom().nextBytes(bytes);
-            final String text = HexFormat.of().formatHex(bytes);
-            tell(text, Participants.slowDigest(text));
-        } else {
-            final KeyPair pair = KeyPairGenerator.getInstance("Ed25519").generateKeyPair();
-            tell(Credentials.KEY + hex(pair.getPrivate()), Credentials.KEY + hex(pair.getPublic()));
-        }
+        final NewKey key = secret ? NewKey.secret() : NewKey.pair();
+        tell(key.own(), key.known());
         return ExitCode.DONE;
     }
 
-    /** An encoded key ends with the key itself. */
-    private static String hex(final Key key) {
-        final byte[] encoded = key.getEncoded();
-        return HexFormat.of().formatHex(Arrays.copyOfRange(encoded, encoded.length - KEY_LENGTH, encoded.length));
+    private void tell(final String own, final String known) {
+        if (file == null) {
+            report.line("for the participant alone, as its secret, or with its number as EVERBOOK_CREDENTIALS:");
+            report.line("%d:%s", participant, own);
+        } else {
+            write(participant + ":" + own + "\n");
+            report.line("for the participant alone, as its --credentials-file: %s", file);
+        }
+        report.line("for every site's configuration, or what follows the '=' for 'everbook participants key':");
+        report.line("auth.%d=%s", participant, known);
+        report.field("participant", participant).field("secret", file == null ? own : null).field("auth", known).end();
     }
 
-    private void tell(final String own, final String known) {
-        report.line("for the participant alone, as its secret, or with its number as EVERBOOK_CREDENTIALS:");
-        report.line("%d:%s", participant, own);
-        report.line("for every site's configuration:");
-        report.line("auth.%d=%s", participant, known);
-        report.field("participant", participant).field("secret", own).field("auth", known).end();
+    private void write(final String credentials) {
+        try {
+            Files.writeString(Files.createFile(file,
+                PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"))), credentials);
+        } catch (final FileAlreadyExistsException ex) {
+            throw new EverbookException(file + " is there already, and may hold a key: name another file", ex);
+        } catch (final IOException ex) {
+            throw new EverbookException("can't write " + file + ": " + ex, ex);
+        }
     }
 }

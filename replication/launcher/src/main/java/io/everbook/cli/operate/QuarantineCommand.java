@@ -1,11 +1,21 @@
 package io.everbook.cli.operate;
 
+import io.aeron.CommonContext;
+import io.everbook.api.EverbookException;
+import io.everbook.api.KeyRight;
+import io.everbook.api.ParticipantKey;
 import io.everbook.cli.ExitCode;
+import io.everbook.cli.OwnCredentials;
 import io.everbook.cli.Report;
 import io.everbook.site.SiteConfig;
 import io.everbook.site.SiteRepair;
+import io.everbook.site.access.Claim;
+import io.everbook.site.access.KeyFile;
+import io.everbook.site.access.Keyring;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -29,6 +39,9 @@ public final class QuarantineCommand implements Callable<Integer> {
     private String reason;
 
     @Mixin
+    private OwnCredentials credentials;
+
+    @Mixin
     private Report report;
 
     /**
@@ -40,7 +53,7 @@ public final class QuarantineCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         final SiteConfig site = SiteConfig.load(config);
-        final SiteRepair.Quarantined done = SiteRepair.quarantine(site, sequence, reason);
+        final SiteRepair.Quarantined done = SiteRepair.quarantine(site, sequence, signature(site) + reason);
         report.line("%s skips sequence %d from its next start on; it skips %s, digest %s.",
             site.name(), sequence, done.list().sequences(), done.list().digest());
         if (!done.wasFailure()) {
@@ -51,5 +64,23 @@ public final class QuarantineCommand implements Callable<Integer> {
         report.field("site", site.name()).field("sequence", sequence).field("sequences", done.list().sequences())
             .field("digest", done.list().digest()).field("failureRecorded", done.wasFailure()).end();
         return ExitCode.DONE;
+    }
+
+    /** The log can't take it while every site stands, so the name goes into the site's list. */
+    private String signature(final SiteConfig site) {
+        final Keyring keyring = new KeyFile(site.directory()).read();
+        if (keyring == Keyring.NONE) {
+            return "";
+        }
+        if (!credentials.areGiven()) {
+            return "[no key] ";
+        }
+        final ParticipantKey key = keyring.find(
+            Claim.of(credentials.read().forRequest(CommonContext.IPC_CHANNEL.getBytes(StandardCharsets.US_ASCII))));
+        if (key == null || !key.has(KeyRight.SYSTEM)
+            || key.isExpired(TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis()))) {
+            throw new EverbookException("the credentials are of no person's key with the right SYSTEM");
+        }
+        return "[" + key.name() + "] ";
     }
 }

@@ -1,19 +1,16 @@
 package io.everbook.cli.operate;
 
 import io.everbook.cli.ExitCode;
+import io.everbook.cli.OwnCredentials;
 import io.everbook.cli.Report;
 import io.everbook.site.PeerStatus;
-import io.everbook.site.SiteConfig;
 import io.everbook.site.SiteMember;
-import io.everbook.site.SiteStatuses;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.Callable;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -28,12 +25,11 @@ import picocli.CommandLine.Option;
 public final class StatusCommand implements Callable<Integer> {
     private static final String ROW = "%-12s %-9s %5s %12s %8s %16s  %s";
 
-    @Option(names = "--config", paramLabel = "FILE", required = true, description = "Any site's properties file.")
-    private Path config;
+    @Mixin
+    private Sites where;
 
-    @Option(names = "--host", paramLabel = "IP",
-        description = "This machine's address, for the answers; default: that of the configuration's site.")
-    private String host;
+    @Mixin
+    private OwnCredentials credentials;
 
     @Option(names = "--timeout", paramLabel = "MS", defaultValue = "3000",
         description = "How long to wait for an answer; default ${DEFAULT-VALUE}.")
@@ -50,13 +46,11 @@ public final class StatusCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        final SiteConfig site = SiteConfig.load(config);
-        final Map<Integer, PeerStatus> answers = SiteStatuses.ask(
-            site, host == null ? site.host() : host, TimeUnit.MILLISECONDS.toNanos(timeoutMs));
+        final Map<Integer, PeerStatus> answers = where.statuses(credentials, timeoutMs);
         final PeerStatus leader = answers.values().stream().filter(PeerStatus::leads).findFirst().orElse(null);
         final List<Map<String, Object>> sites = new ArrayList<>();
         report.line(ROW, "site", "role", "epoch", "sequence", "lag", "chain", "ready");
-        for (final SiteMember member : site.members()) {
+        for (final SiteMember member : where.members()) {
             sites.add(describe(member, answers.get(member.id()), leader));
             tell(sites.get(sites.size() - 1));
         }

@@ -3,17 +3,12 @@ package io.everbook.cli.operate;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
 import io.everbook.api.EverbookException;
+import io.everbook.api.MoveLeader;
 import io.everbook.cli.ExitCode;
 import io.everbook.cli.Report;
+import io.everbook.protocol.Reason;
 import io.everbook.site.SiteConfig;
 import io.everbook.site.Switchover;
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,6 +21,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.locks.LockSupport;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
 
 /**
  * {@code everbook switchover}: moves the leadership to a named site on purpose; as a drill, to the next site again and
@@ -40,6 +41,9 @@ public final class SwitchoverCommand implements Callable<Integer> {
 
     @Mixin
     private Report report;
+
+    @Mixin
+    private Person person;
 
     @Option(names = "--config", paramLabel = "FILE", required = true,
         description = "The properties file of any of the sites: names the members and holds their secret.")
@@ -122,9 +126,18 @@ public final class SwitchoverCommand implements Callable<Integer> {
 
     /** Everything is opened for one move: hours may pass until the next. */
     private Switchover.Moved move() {
-        try (MediaDriver driver = MediaDriver.launchEmbedded(driver());
-            Switchover switchover = new Switchover(SiteConfig.load(config), host, driver.aeronDirectoryName())) {
-            return switchover.move(target);
+        final SiteConfig site = SiteConfig.load(config);
+        try (OperatorSession session = person.isNamed() ? person.logOn(Sites.client(site, host)) : null;
+            MediaDriver driver = MediaDriver.launchEmbedded(driver());
+            Switchover switchover = new Switchover(site, host, driver.aeronDirectoryName())) {
+            return session == null ? switchover.move(target) : switchover.move(target, member -> ask(session, member));
+        }
+    }
+
+    private static void ask(final OperatorSession session, final int member) {
+        final Reason outcome = session.send(new MoveLeader().target(member));
+        if (outcome != Reason.NONE) {
+            throw new EverbookException(OperatorSession.explain(outcome));
         }
     }
 

@@ -6,10 +6,18 @@ import io.everbook.api.ChangeInstrumentState;
 import io.everbook.api.ChangeLogicVersion;
 import io.everbook.api.Command;
 import io.everbook.api.DefineInstrument;
+import io.everbook.api.DefineKey;
 import io.everbook.api.DefineParticipant;
 import io.everbook.api.DefineSession;
+import io.everbook.api.Explain;
+import io.everbook.api.KeyRight;
+import io.everbook.api.LogOutParticipant;
 import io.everbook.api.MassCancel;
+import io.everbook.api.MoveLeader;
 import io.everbook.api.NewOrder;
+import io.everbook.api.RequireApproval;
+import io.everbook.api.RevokeKey;
+import io.everbook.api.SetQuota;
 import io.everbook.embedded.CommandPipeline;
 import io.everbook.embedded.SnapshotFile;
 import io.everbook.embedded.StopPoints;
@@ -21,6 +29,8 @@ import io.everbook.journal.JournalWriter;
 import io.everbook.journal.RecordLayout;
 import io.everbook.protocol.ChangePolicyEncoder;
 import io.everbook.protocol.CloseReason;
+import io.everbook.protocol.CommandAcceptedEncoder;
+import io.everbook.protocol.CommandAttributedEncoder;
 import io.everbook.protocol.CommandHeaderEncoder;
 import io.everbook.protocol.ConnectionClosedEncoder;
 import io.everbook.protocol.ConnectionOpenedEncoder;
@@ -29,6 +39,7 @@ import io.everbook.protocol.LeaderMoveEncoder;
 import io.everbook.protocol.LogicVersionChangedEncoder;
 import io.everbook.protocol.LogonEncoder;
 import io.everbook.protocol.MessageHeaderEncoder;
+import io.everbook.protocol.MoveLeaderEncoder;
 import io.everbook.protocol.PolicyChangedEncoder;
 import io.everbook.protocol.PolicyFailedEncoder;
 import io.everbook.protocol.PolicyKind;
@@ -43,6 +54,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.stream.Stream;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
@@ -106,6 +118,7 @@ final class EveryMessage implements AutoCloseable {
             new SecondDay(day).play();
             day.appendForeignEvent();
             day.appendPolicies();
+            day.appendKeys();
         }
         return directory.resolve("journal");
     }
@@ -207,6 +220,30 @@ final class EveryMessage implements AutoCloseable {
         new PolicyFailedEncoder().wrapAndApplyHeader(buffer, at + changed, message)
             .name("DOUBLE").instrument(INSTRUMENT).policy(PolicyKind.RISK);
         writer.append(buffer, 0, RecordLayout.length(command, events));
+    }
+
+    /** What sites alone know, with a reason that a terminal and a spreadsheet would take for something else. */
+    private void appendKeys() {
+        Stream.of(new Explain().text("=1+1, \"Zoë\"\n\u001b[2J"),
+            new DefineKey().participant(TRADERS).name("desk").proof("ed25519:" + "ab".repeat(32))
+                .sessions(BUYER, SELLER).networks("10.0.0.0/8,fd00::/8").rights(KeyRight.TRADER, KeyRight.STATUS),
+            new RevokeKey().participant(TRADERS).name("desk"), new LogOutParticipant().participant(TRADERS),
+            new SetQuota().participant(TRADERS).connections(2).messages(100).questions(10),
+            new RequireApproval().commandTemplate(MoveLeaderEncoder.TEMPLATE_ID), new MoveLeader().target(2))
+            .forEach(this::appendAccepted);
+    }
+
+    private void appendAccepted(final Command<?> sent) {
+        clear();
+        final int command = sent.encode(buffer, RecordLayout.HEADER_LENGTH, 1, 1, ++operatorNumber, now());
+        final int start = RecordLayout.HEADER_LENGTH + command;
+        final int next = new CommandAttributedEncoder().wrapAndApplyHeader(buffer, start, message)
+            .commandNumber(operatorNumber).name("bob").proposer("alice").participant(1).limit();
+        final CommandAcceptedEncoder accepted = new CommandAcceptedEncoder().wrapAndApplyHeader(buffer, next, message);
+        accepted.commandNumber(operatorNumber).commandTemplate(sent.templateId()).header().flags().terminal(true);
+        new RecordHeaderEncoder().wrap(buffer, 0).sequence(writer.lastSequence() + 1).epoch(3).timeNs(now())
+            .commandLength(command).eventsLength(accepted.limit() - start).eventCount(2);
+        writer.append(buffer, 0, RecordLayout.length(command, accepted.limit() - start));
     }
 
     long chain() {

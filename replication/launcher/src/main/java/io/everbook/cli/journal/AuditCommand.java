@@ -1,0 +1,84 @@
+package io.everbook.cli.journal;
+
+import io.everbook.api.EverbookException;
+import io.everbook.cli.ExitCode;
+import io.everbook.cli.Report;
+import io.everbook.journal.JournalReader;
+import io.everbook.journal.RecordView;
+import io.everbook.site.Quarantine;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/**
+ * {@code everbook audit}: who did what to the exchange, when and why.
+ */
+@Command(name = "audit", description = "Lists operators' commands, each with its person, its reason and its outcome.")
+public final class AuditCommand implements Callable<Integer> {
+    @Parameters(paramLabel = "DIR", description = "The journal's directory, or an archive of it.")
+    private Path directory;
+
+    @Option(names = "--by", paramLabel = "NAME", description = "Only what the key of this name sent or proposed.")
+    private String by;
+
+    @Mixin
+    private RecordFilter filter;
+
+    @Mixin
+    private Report report;
+
+    private final List<AuditEntry> entries = new ArrayList<>();
+
+    /**
+     * Creates the command.
+     */
+    public AuditCommand() {
+    }
+
+    @Override
+    public Integer call() {
+        try (ReadableJournal journal = ReadableJournal.of(directory);
+            JournalReader reader = JournalReader.open(journal.directory())) {
+            if (reader.firstSequence() == 0) {
+                throw new EverbookException("there are no records in " + directory + "; a site's are in 'journal'");
+            }
+            if (reader.firstSequence() > 1) {
+                report.line("the journal begins at sequence %d: see an archive for the rest", reader.firstSequence());
+            }
+            read(reader, Quarantine.load(directory.toAbsolutePath().getParent()));
+            report.field("firstSequence", reader.firstSequence()).field("entries", entries).end();
+        }
+        return ExitCode.DONE;
+    }
+
+    /** From the first record, whatever is asked for: a reason may stand long before its command. */
+    private void read(final JournalReader reader, final Quarantine quarantine) {
+        final AuditTrail trail = new AuditTrail();
+        final RecordView record = new RecordView();
+        final long last = filter.seek(reader);
+        final long first = reader.nextSequence();
+        reader.seek(reader.firstSequence());
+        while (reader.nextSequence() <= last && reader.next(record) && !filter.isBeyond(record.timeNs())) {
+            final DecodedRecord decoded = trail.decode(record);
+            final AuditEntry entry = decoded == null ? null : trail.entry(decoded);
+            if (record.sequence() >= first && entry != null && filter.takes(decoded)) {
+                tell(entry);
+            }
+            if (record.sequence() >= first && quarantine.contains(record.sequence())) {
+                tell(AuditEntry.ofQuarantine(record.sequence(), quarantine.entry(record.sequence())));
+            }
+        }
+    }
+
+    private void tell(final AuditEntry entry) {
+        if (by == null || by.equalsIgnoreCase(entry.by()) || by.equalsIgnoreCase(entry.proposer())) {
+            report.line("%s", entry.line());
+            entries.add(entry);
+        }
+    }
+}
