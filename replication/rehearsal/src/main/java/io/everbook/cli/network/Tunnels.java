@@ -80,6 +80,17 @@ public final class Tunnels {
         set(index, key, "private-key", "/dev/stdin");
     }
 
+    /**
+     * Puts a host behind a firewall.
+     *
+     * @param host  its name.
+     * @param rules as {@code everbook network} writes them.
+     */
+    public void guard(final String host, final String rules) {
+        final int index = hosts.indexOf(host);
+        SystemCommand.feed(rules.replace("\"everbook\"", '"' + device(index) + '"'), inside(index, "nft", "-f", "-"));
+    }
+
     private void makeDevice(final int host) {
         if (!SystemCommand.succeeds(inside(host, "ip", "link", "add", device(host), "type", "wireguard"))) {
             SystemCommand.run(inside(host, "wireguard-go", device(host)));

@@ -26,6 +26,11 @@ import java.util.regex.Pattern;
  * with everyone. Needs Linux, the superuser, iproute2 and {@code /dev/net/tun}: {@link #unavailable}. Thread safe.
  */
 public final class VirtualNetwork implements Hosts, AutoCloseable {
+    /** In place of a host: the router, for a stranger who is in no tunnel, and whose packets aren't relayed. */
+    public static final String OUTSIDE = "outside";
+    /** All addresses of the network. */
+    public static final String ADDRESSES = AddressPlan.NETWORK;
+
     private static final Path TUN = Path.of("/dev/net/tun");
     private static final Pattern HOST = Pattern.compile("[A-Za-z0-9_-]{1,32}");
     private static final List<String> FIFO = List.of("chrt", "--fifo", "1", "true");
@@ -99,17 +104,18 @@ public final class VirtualNetwork implements Hosts, AutoCloseable {
 
     @Override
     public String address(final String host) {
-        return AddressPlan.host(index(host));
+        return OUTSIDE.equals(host) ? AddressPlan.router(0) : AddressPlan.host(index(host));
     }
 
     @Override
     public String strangerAddress(final String host) {
-        return AddressPlan.stranger(index(host));
+        return OUTSIDE.equals(host) ? AddressPlan.router(hosts.size() - 1) : AddressPlan.stranger(index(host));
     }
 
     @Override
     public List<String> inside(final String host, final List<String> command) {
-        return Namespaces.inside(namespaces.of(hosts.get(index(host))), command);
+        return Namespaces.inside(
+            OUTSIDE.equals(host) ? namespaces.router() : namespaces.of(hosts.get(index(host))), command);
     }
 
     /**

@@ -5,6 +5,8 @@ import io.everbook.api.Xxh64;
 import io.everbook.protocol.AccountChangedDecoder;
 import io.everbook.protocol.AccountDefinedDecoder;
 import io.everbook.protocol.BalanceAdjustedDecoder;
+import io.everbook.protocol.CommandAcceptedDecoder;
+import io.everbook.protocol.CommandAttributedDecoder;
 import io.everbook.protocol.CommandRejectedDecoder;
 import io.everbook.protocol.DeadMansSwitchSetDecoder;
 import io.everbook.protocol.EventHeaderDecoder;
@@ -226,6 +228,16 @@ public abstract class EventTap implements EventListener {
 
     @Override
     public void onTradeBusted(final TradeBustedDecoder event) {
+        see(event.header(), event.commandNumber(), 0, 0);
+    }
+
+    @Override
+    public void onCommandAccepted(final CommandAcceptedDecoder event) {
+        see(event.header(), event.commandNumber(), 0, 0);
+    }
+
+    @Override
+    public void onCommandAttributed(final CommandAttributedDecoder event) {
         see(event.header(), event.commandNumber(), 0, 0);
     }
 

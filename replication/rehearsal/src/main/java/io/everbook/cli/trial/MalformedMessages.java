@@ -1,13 +1,9 @@
 package io.everbook.cli.trial;
 
 import io.everbook.site.SiteMember;
-import org.agrona.CloseHelper;
-import org.agrona.concurrent.UnsafeBuffer;
-
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
-import java.net.URI;
 import java.nio.ByteBuffer;
 import java.nio.channels.DatagramChannel;
 import java.util.ArrayList;
@@ -15,6 +11,8 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import org.agrona.CloseHelper;
+import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * Sends malformed messages to every port of a site, as a broken or hostile neighbour does: random bytes, frames of any
@@ -78,10 +76,19 @@ public final class MalformedMessages implements AutoCloseable {
      * @return how many were sent to all ports together.
      */
     public long send(final int toEachPort, final int perSecond) {
+        return send(targets, toEachPort, perSecond);
+    }
+
+    /** The same to one port. */
+    long send(final SitePort port, final int count, final int perSecond) {
+        return send(List.of(targets.get(port.ordinal())), count, perSecond);
+    }
+
+    private long send(final List<Target> chosen, final int toEachPort, final int perSecond) {
         final long startNs = System.nanoTime();
         long sent = 0;
         for (int i = 0; i < toEachPort; i++) {
-            for (final Target target : targets) {
+            for (final Target target : chosen) {
                 sent += target.send();
             }
             final long aheadNs = startNs + TimeUnit.SECONDS.toNanos(i) / perSecond - System.nanoTime();
@@ -107,8 +114,7 @@ public final class MalformedMessages implements AutoCloseable {
 
         private Target(final SitePort port, final SiteMember site, final String from) {
             this.port = port;
-            final URI endpoint = URI.create("udp://" + port.endpoint.apply(site));
-            to = new InetSocketAddress(endpoint.getHost(), endpoint.getPort());
+            to = port.of(site);
             for (int i = 0; i < STREAMS; i++) {
                 streams.add(new ForgedStream(port.stream, random));
             }

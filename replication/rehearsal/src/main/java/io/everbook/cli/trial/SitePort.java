@@ -1,7 +1,8 @@
 package io.everbook.cli.trial;
 
 import io.everbook.site.SiteMember;
-
+import java.net.InetSocketAddress;
+import java.net.URI;
 import java.util.function.Function;
 
 /**
@@ -16,7 +17,7 @@ enum SitePort {
     ARCHIVE(SiteMember::archive, 10, new int[][] {{101, 58, 16, 3}, {101, 6, 56, 1}, {101, 60, 16, 1}}),
     INQUIRY(SiteMember::inquiry, 20, new int[][] {{17_730, 300, 16, 1}, {17_730, 302, 48, 2}, {17_730, 305, 32, 2}});
 
-    final Function<SiteMember, String> endpoint;
+    private final Function<SiteMember, String> endpoint;
     final int stream;
     final int[][] messages;
 
@@ -24,5 +25,10 @@ enum SitePort {
         this.endpoint = endpoint;
         this.stream = stream;
         this.messages = messages;
+    }
+
+    InetSocketAddress of(final SiteMember site) {
+        final URI uri = URI.create("udp://" + endpoint.apply(site));
+        return new InetSocketAddress(uri.getHost(), uri.getPort());
     }
 }

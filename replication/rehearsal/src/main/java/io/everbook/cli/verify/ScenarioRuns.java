@@ -69,7 +69,7 @@ final class ScenarioRuns {
 
     private void run(final Scenario scenario) {
         final VerifyConfig config = new VerifyConfig(
-            seed == null ? System.nanoTime() & 0xFFFF_FFFFL : seed, 0, List.of(), rate,
+            seed == null ? System.nanoTime() & 0xFFFF_FFFFL : seed, 0, List.of(), scenario.rate(rate),
             directory == null ? null : directory.resolve(scenario.label()), keep, false);
         final Workspace workspace = new Workspace("verify", config.directory());
         report.line("%s, seed %d", scenario.label(), config.seed());

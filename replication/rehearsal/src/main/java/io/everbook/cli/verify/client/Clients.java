@@ -12,8 +12,10 @@ import io.everbook.cli.trial.Waiting;
 import io.everbook.cli.verify.history.HistoryWriter;
 import io.everbook.client.InDoubt;
 import io.everbook.engine.Genesis;
+import io.everbook.protocol.Reason;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
@@ -70,12 +72,23 @@ public final class Clients implements AutoCloseable {
      * Defines everything through the operator's session, then lets the others log on.
      */
     public void define() {
-        for (final Command<?> command : host.market().definitions()) {
-            Waiting.until(() -> loop.call(() -> operator.send(command)), DEFINE_MS, () -> "the operator to be heard");
-            Waiting.until(() -> open() == 0, DEFINE_MS, () -> "the operator to be answered");
-        }
-        require(loop.call(() -> operator.recorder().rejected()) == 0, "a definition was rejected");
+        host.market().definitions().forEach(this::administer);
         loop.call(() -> all.addAll(traded) && all.addAll(unruly));
+    }
+
+    /**
+     * Has the operator send a command while orders flow, and waits for the answer.
+     *
+     * @param command any.
+     * @throws EverbookException if it is rejected.
+     */
+    public void administer(final Command<?> command) {
+        final List<CompletableFuture<Reason>> outcome = new ArrayList<>();
+        Waiting.until(() -> loop.call(() -> operator.send(command) && outcome.add(operator.recorder().watchLast())),
+            DEFINE_MS, () -> "the operator to be heard");
+        Waiting.until(outcome.get(0)::isDone, DEFINE_MS, () -> "the operator to be answered");
+        require(outcome.get(0).join() == Reason.NONE,
+            command.getClass().getSimpleName() + " was rejected: " + outcome.get(0).join());
     }
 
     /**

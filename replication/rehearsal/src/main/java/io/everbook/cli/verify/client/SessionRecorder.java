@@ -2,11 +2,13 @@ package io.everbook.cli.verify.client;
 
 import io.everbook.cli.verify.history.EntryKind;
 import io.everbook.cli.verify.history.HistoryWriter;
+import io.everbook.protocol.Reason;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 
 /**
  * Keeps what one session's clients do and are told, and which commands are open: submitted, and neither answered nor
@@ -27,6 +29,9 @@ final class SessionRecorder {
     private long rejected;
     private long nextEvent = 1;
     private long unansweredAtLogons;
+    private long lastSubmitted;
+    private long watched;
+    private CompletableFuture<Reason> outcome;
 
     SessionRecorder(final int session, final HistoryWriter history, final AnswerListener onAnswer) {
         this.session = session;
@@ -55,6 +60,7 @@ final class SessionRecorder {
     void submitted(final int client, final long nowNs, final long number, final long digest, final int template,
         final long tag) {
         submitted++;
+        lastSubmitted = number;
         if (number <= lastAnswered || client != owner && owner != 0 && number > lastAtLogon) {
             neverSequenced++;
         } else {
@@ -96,6 +102,9 @@ final class SessionRecorder {
      */
     void answered(final long number, final int result, final long nowNs) {
         lastAnswered = Math.max(lastAnswered, number);
+        if (outcome != null && number == watched) {
+            outcome.complete(Reason.get((short) result));
+        }
         openOfClient.values().stream().map(open -> open.remove(number)).filter(Objects::nonNull).findFirst()
             .ifPresent(sentNs -> {
                 answered++;
@@ -160,6 +169,13 @@ final class SessionRecorder {
     long openSince(final long timeNs) {
         return openOfClient.values().stream().flatMap(open -> open.values().stream())
             .filter(sentNs -> sentNs - timeNs < 0).count();
+    }
+
+    /** What becomes of the command that was submitted last, in place of any watched before. */
+    CompletableFuture<Reason> watchLast() {
+        watched = lastSubmitted;
+        outcome = new CompletableFuture<>();
+        return outcome;
     }
 
     long nextEvent() {

@@ -4,12 +4,22 @@ import io.everbook.api.EverbookException;
 import io.everbook.cli.SystemCommand;
 import io.everbook.cli.disk.LoopDisk;
 import io.everbook.cli.network.LinkFaults;
+import io.everbook.cli.network.VirtualNetwork;
+import io.everbook.cli.trial.ChildProcess;
+import io.everbook.cli.trial.JavaCommand;
 import io.everbook.cli.trial.ProcessorShares;
 import io.everbook.cli.trial.SiteGroup;
 import io.everbook.cli.trial.SiteProcess;
+import io.everbook.cli.trial.Stranger;
 import io.everbook.cli.trial.Workspace;
+import io.everbook.cli.tunnel.NetworkCommand;
 import io.everbook.cli.verify.client.Clients;
+import io.everbook.site.access.SavedText;
 import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.Writer;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -19,6 +29,8 @@ import java.util.TreeSet;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.function.Consumer;
+import picocli.CommandLine;
 
 /**
  * What faults are made on: the sites and their files, the links, the clients. Used by the thread that runs the
@@ -115,6 +127,38 @@ public final class Rig implements AutoCloseable {
      */
     public void raiseTunnels() {
         links.tunnels().raise();
+    }
+
+    /**
+     * Puts the sites, which are in tunnels, behind the firewalls that {@code everbook network} writes. The ports of
+     * clients stay open to everybody.
+     */
+    public void raiseFirewalls() {
+        final Path files = workspace.disk().resolve("network");
+        final List<String> words = new ArrayList<>(List.of("--to", files.toString(), "--allow",
+            VirtualNetwork.ADDRESSES, "--config", workspace.configuration(sites().get(0).name()).toString()));
+        sites().forEach(site -> words.add("--endpoint=" + site.name() + "=" + strangerAddress(site.name()) + ":51820"));
+        new CommandLine(new NetworkCommand()).setOut(new PrintWriter(Writer.nullWriter()))
+            .execute(words.toArray(String[]::new));
+        sites().forEach(site -> links.tunnels().guard(
+            site.name(), SavedText.read("the firewall", files.resolve(site.name()).resolve("everbook.nft"))));
+    }
+
+    /**
+     * Starts a {@link Stranger} outside the tunnels.
+     *
+     * @param more  his arguments behind the addresses.
+     * @param lines takes what he prints.
+     * @return his process.
+     */
+    public ChildProcess startStranger(final List<String> more, final Consumer<String> lines) {
+        final List<String> command = new ArrayList<>(new JavaCommand().flag("-Xmx128m").flag("-XX:+UseSerialGC")
+            .flag("-XX:TieredStopAtLevel=1").of(Stranger.class.getName(), members(),
+                workspace.shm().resolve("stranger").toString(), sites.hosts().address(VirtualNetwork.OUTSIDE),
+                strangerAddress(VirtualNetwork.OUTSIDE)));
+        command.addAll(more);
+        return ChildProcess.start(
+            "stranger", sites.hosts().inside(VirtualNetwork.OUTSIDE, command), workspace.logs(), lines);
     }
 
     LoopDisk disk(final SiteProcess site) {

@@ -1,5 +1,6 @@
 package io.everbook.cli.verify.scenario;
 
+import io.everbook.cli.SystemCommand;
 import io.everbook.cli.network.Tunnels;
 import io.everbook.cli.trial.TrialParts;
 import io.everbook.cli.verify.stage.Play;
@@ -31,6 +32,10 @@ public enum Scenario {
     FRONT_DOOR_LOST(FrontDoorLost::new),
     /** {@link InTunnels}. */
     TUNNELS(InTunnels::new),
+    /** {@link Strangers}. */
+    STRANGERS(Strangers::new),
+    /** {@link KeysChanged}. */
+    KEYS_CHANGED(KeysChanged::new),
     /** {@link BusyNeighbour}. */
     BUSY_NEIGHBOUR(BusyNeighbour::new),
     /** {@link StalledConsumer}. */
@@ -49,6 +54,9 @@ public enum Scenario {
     CLOCK_STEPS(ClockSteps::new),
     /** {@link PoisonCommand}. */
     POISON_COMMAND(PoisonCommand::new, "POISONED", Map.of());
+
+    /** A thousand of them are decided: unruly sessions spend a part of theirs on repeats. */
+    private static final int BUSY = 1_200;
 
     private final Supplier<Play> plays;
     private final String mistake;
@@ -79,7 +87,20 @@ public enum Scenario {
      * @return the reason and what to do about it, or null if it can.
      */
     public String unavailable() {
-        return this == TUNNELS ? Tunnels.unavailable() : null;
+        if (this == STRANGERS && !SystemCommand.exists("nft")) {
+            return "no nft on the path: install nftables";
+        }
+        return this == TUNNELS || this == STRANGERS ? Tunnels.unavailable() : null;
+    }
+
+    /**
+     * How busy the exchange is.
+     *
+     * @param asked commands a second.
+     * @return the same, or what the scenario's story names if that is more.
+     */
+    public int rate(final int asked) {
+        return this == STRANGERS || this == KEYS_CHANGED ? Math.max(asked, BUSY) : asked;
     }
 
     /**

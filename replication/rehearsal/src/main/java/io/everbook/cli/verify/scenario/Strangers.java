@@ -1,0 +1,84 @@
+package io.everbook.cli.verify.scenario;
+
+import io.everbook.cli.trial.ChildProcess;
+import io.everbook.cli.trial.Stranger;
+import io.everbook.cli.verify.fault.FaultKind;
+import io.everbook.cli.verify.stage.Play;
+import io.everbook.cli.verify.stage.Stage;
+import io.everbook.cli.verify.stage.Struck;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Somebody who has no business at the exchange reaches its machines.
+ *
+ * <p><b>What happened.</b> Whatever address can be reached is scanned and flooded sooner or later. And a program that
+ * was forgotten goes on with a key that isn't good any more.
+ *
+ * <p><b>What is injected.</b> The sites stand in tunnels and behind the manual's firewall, with the ports of clients
+ * open to everybody, and trade 1,000 commands a second. A {@link Stranger} without a key of the tunnel sends each port
+ * of each site in turn 20,000 datagrams a second, forges commands and requests for votes, and logs on with a revoked
+ * key, an expired one, and a logon that he heard. Meanwhile the leader is killed.
+ *
+ * <p><b>What must hold.</b> Every invariant of every run: no record that no client sent (I3), and no long silence
+ * (I28). None of his logons is let in, nobody votes with him, and what he heard holds no secret.
+ *
+ * <p><b>What is measured.</b> What he sent and was answered, and answers a second before and meanwhile.
+ */
+final class Strangers implements Play {
+    private static final long EXPIRES_MS = 3_000;
+    private static final long BEFORE_KILL_MS = 10_000;
+    private static final long PATIENCE_MS = 180_000;
+
+    private final Map<String, Long> counts = new ConcurrentSkipListMap<>();
+    private volatile boolean hasBegun;
+
+    @Override
+    public void play(final Stage stage) {
+        stage.rig().snapshot();
+        final List<String> arguments = makeKeys(stage);
+        stage.rig().raiseTunnels();
+        stage.rig().raiseFirewalls();
+        stage.steady(EXPIRES_MS);
+        final Rates rates = new Rates(stage);
+        try (ChildProcess stranger = stage.rig().startStranger(arguments, this::onLine)) {
+            stage.watch(() -> hasBegun || !stranger.isAlive(), PATIENCE_MS);
+            rates.during(() -> stage.steady(BEFORE_KILL_MS));
+            final Struck kill = stage.strike(FaultKind.KILL_LEADER).last();
+            stage.require(stranger.isAlive(), "the stranger ended before the failover");
+            kill.recover();
+            stage.watch(() -> !stranger.isAlive(), PATIENCE_MS);
+            stage.watch(() -> counts.containsKey("secrets heard"), Stage.BOUND_MS);
+        }
+        judge(stage);
+    }
+
+    private static List<String> makeKeys(final Stage stage) {
+        final KeyDesk desk = new KeyDesk(stage);
+        final String revoked = desk.define("revoked", 0);
+        desk.revoke("revoked");
+        return List.of(Long.toString(stage.random().nextLong()), revoked,
+            desk.define("expired", TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis() + EXPIRES_MS)),
+            desk.define("good", 0));
+    }
+
+    private void judge(final Stage stage) {
+        counts.forEach(stage::measured);
+        stage.require(counts.containsKey("good logons let in"), "the logon that he was to hear wasn't let in");
+        stage.require(counts.getOrDefault("secrets heard", 0L) == 0, "a logon holds the secret");
+        for (final String kind : List.of("revoked", "expired", "replayed")) {
+            stage.require(!counts.containsKey(kind + " logons let in"), kind + " logons were let in");
+            stage.require(counts.containsKey(kind + " logons refused"), "no " + kind + " logon was answered");
+        }
+        stage.require(stage.rig().epoch() < Stranger.TERM, "the sites took the term of a forged request for votes");
+    }
+
+    private void onLine(final String line) {
+        hasBegun = true;
+        if (line.matches("[a-z ]+=\\d+")) {
+            counts.put(line.split("=")[0], Long.valueOf(line.split("=")[1]));
+        }
+    }
+}
