@@ -2,9 +2,6 @@ package io.everbook.cli;
 
 import static picocli.CommandLine.Spec.Target.MIXEE;
 
-import com.google.gson.Gson;
-import com.google.gson.GsonBuilder;
-import io.everbook.site.guard.PlainText;
 import java.io.PrintWriter;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -17,8 +14,6 @@ import picocli.CommandLine.Spec;
  * of every command. Not thread safe.
  */
 public final class Report {
-    private static final Gson GSON = new GsonBuilder().disableHtmlEscaping().create();
-
     private final Map<String, Object> fields = new LinkedHashMap<>();
 
     @Spec(MIXEE)
@@ -86,7 +81,7 @@ public final class Report {
      * @return the text.
      */
     public static String toJson(final Object value) {
-        return PlainText.of(GSON.toJson(value));
+        return Json.of(value);
     }
 
     private PrintWriter out() {

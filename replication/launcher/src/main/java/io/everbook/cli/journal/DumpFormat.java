@@ -1,8 +1,6 @@
 package io.everbook.cli.journal;
 
-import com.google.gson.Gson;
-import com.google.gson.GsonBuilder;
-import io.everbook.site.guard.PlainText;
+import io.everbook.cli.Json;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -25,7 +23,7 @@ enum DumpFormat {
     JSON {
         @Override
         List<String> lines(final DecodedRecord record, final Set<String> columns) {
-            return List.of(PlainText.of(GSON.toJson(record.toJson())));
+            return List.of(Json.withNulls(record.toJson()));
         }
     },
     /** A line for each message, the command of a record first, with a column for every field that any message has. */
@@ -45,7 +43,6 @@ enum DumpFormat {
         }
     };
 
-    private static final Gson GSON = new GsonBuilder().disableHtmlEscaping().serializeNulls().create();
     private static final List<String> RECORD_COLUMNS =
         List.of("sequence", "epoch", "timeNs", "logPosition", "connection", "firstExecutionId", "eventCount");
 
