@@ -60,6 +60,7 @@
     <slf4j.version>2.0.18</slf4j.version>
     <picocli.version>4.7.7</picocli.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
+    <commons-csv.version>1.14.1</commons-csv.version>
     <gson.version>2.13.2</gson.version>
     <progressbar.version>0.10.1</progressbar.version>
     <junit.version>5.14.4</junit.version>
@@ -167,6 +168,11 @@
         <groupId>com.google.code.gson</groupId>
         <artifactId>gson</artifactId>
         <version>${gson.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.commons</groupId>
+        <artifactId>commons-csv</artifactId>
+        <version>${commons-csv.version}</version>
       </dependency>
       <dependency>
         <groupId>me.tongfei</groupId>

@@ -81,6 +81,10 @@
       <artifactId>gson</artifactId>
     </dependency>
     <dependency>
+      <groupId>org.apache.commons</groupId>
+      <artifactId>commons-csv</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-simple</artifactId>
       <scope>runtime</scope>
@@ -193,6 +197,9 @@
                   <exclude>org.jline:*</exclude>
                   <exclude>org.hdrhistogram:*</exclude>
                   <exclude>com.google.code.gson:*</exclude>
+                  <exclude>org.apache.commons:commons-csv</exclude>
+                  <exclude>commons-io:*</exclude>
+                  <exclude>commons-codec:*</exclude>
                   <exclude>com.google.errorprone:*</exclude>
                 </excludes>
               </artifactSet>

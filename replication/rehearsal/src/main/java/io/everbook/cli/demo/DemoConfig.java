@@ -1,10 +1,8 @@
 package io.everbook.cli.demo;
 
-import io.everbook.api.EverbookException;
 import io.everbook.cli.demo.RecordedOrders.Row;
 import io.everbook.cli.trial.GeneratedFlow;
 import io.everbook.cli.verify.client.Market;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -38,11 +36,7 @@ record DemoConfig(
     }
 
     private List<Row> rows() {
-        try {
-            return orders == null ? List.of() : RecordedOrders.read(orders);
-        } catch (final IOException e) {
-            throw new EverbookException("cannot read " + orders + ": " + e.getMessage(), e);
-        }
+        return orders == null ? List.of() : RecordedOrders.read(orders);
     }
 
     /**

@@ -1,15 +1,10 @@
 package io.everbook.cli.demo;
 
-import java.io.BufferedReader;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.InputStreamReader;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
+import io.everbook.api.EverbookException;
+import io.everbook.cli.replay.OrderRow;
+import io.everbook.protocol.Side;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.zip.GZIPInputStream;
 
 /**
  * The rows of a file of recorded orders: {@code msg_index,time,action,order_id,side,price,qty,expect_resting_id}, with
@@ -36,37 +31,20 @@ final class RecordedOrders {
         ENTER, IOC, CANCEL, REDUCE
     }
 
-    static List<Row> read(final Path file) throws IOException {
-        final List<Row> rows = new ArrayList<>();
-        try (BufferedReader reader = new BufferedReader(new InputStreamReader(open(file), StandardCharsets.US_ASCII))) {
-            reader.readLine();
-            for (String line = reader.readLine(); line != null; line = reader.readLine()) {
-                rows.add(row(line.split(",", -1)));
-            }
-        }
-        return rows;
+    static List<Row> read(final Path file) {
+        return OrderRow.read(file).stream()
+            .map(row -> new Row(action(row), row.orderId(), row.side() == Side.BUY, row.price(), row.quantity()))
+            .toList();
     }
 
-    private static InputStream open(final Path file) throws IOException {
-        final InputStream input = Files.newInputStream(file);
-        return file.toString().endsWith(".gz") ? new GZIPInputStream(input) : input;
-    }
-
-    private static Row row(final String[] fields) {
-        return new Row(action(fields[2]), Long.parseLong(fields[3]), "B".equals(fields[4]), number(fields[5]),
-            number(fields[6]));
-    }
-
-    private static long number(final String field) {
-        return field.isEmpty() ? 0 : Long.parseLong(field);
-    }
-
-    private static Action action(final String name) {
-        return switch (name) {
-            case "NEW", "SEED" -> Action.ENTER;
-            case "IOC" -> Action.IOC;
-            case "CANCEL" -> Action.CANCEL;
-            default -> Action.REDUCE;
+    private static Action action(final OrderRow row) {
+        return switch (row.action()) {
+            case NEW, SEED -> Action.ENTER;
+            case IOC -> Action.IOC;
+            case CANCEL -> Action.CANCEL;
+            case REDUCE, PURGE, XEXEC -> Action.REDUCE;
+            case MARKET, STATE -> throw new EverbookException(
+                "message " + row.message() + " is " + row.action() + ", which 'replay' plays and the demo doesn't");
         };
     }
 }

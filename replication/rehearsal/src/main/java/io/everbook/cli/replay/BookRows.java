@@ -2,11 +2,9 @@ package io.everbook.cli.replay;
 
 import io.everbook.engine.BookView;
 import io.everbook.protocol.Side;
-
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * A book file: after each message the true visible levels, as (ask price, ask size, bid price, bid size) from the best
@@ -22,7 +20,7 @@ final class BookRows {
     }
 
     static BookRows read(final Path file) {
-        return new BookRows(CsvFile.read(file, null, BookRows::numbers));
+        return new BookRows(CsvFile.read(file, List.of(), 0, row -> row.numbers(COLUMNS_A_LEVEL)));
     }
 
     int size() {
@@ -65,12 +63,5 @@ final class BookRows {
 
     private static String words(final BookView book, final Side side, final int level) {
         return level < book.levels(side) ? book.price(side, level) + " x " + book.quantity(side, level) : "none";
-    }
-
-    private static long[] numbers(final String[] columns) {
-        if (columns.length % COLUMNS_A_LEVEL != 0) {
-            throw new IllegalArgumentException(columns.length + " columns are no whole number of levels");
-        }
-        return Stream.of(columns).mapToLong(column -> column.isEmpty() ? 0 : Long.parseLong(column)).toArray();
     }
 }

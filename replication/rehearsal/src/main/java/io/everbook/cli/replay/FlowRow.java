@@ -1,9 +1,10 @@
 package io.everbook.cli.replay;
 
 import io.everbook.protocol.Side;
-
 import java.nio.file.Path;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 
 /**
  * A row of a flow file; its place from 0 is its sequence in the report.
@@ -16,7 +17,10 @@ import java.util.List;
  * @param immediateOrCancel of a new order.
  */
 public record FlowRow(Type type, long orderId, Side side, long price, long quantity, boolean immediateOrCancel) {
-    private static final String HEADING = "type,order_id,side,price,qty,ioc";
+    private static final List<String> COLUMNS = List.of("type", "order_id", "side", "price", "qty", "ioc");
+    private static final Map<String, Type> TYPES = CsvRow.byName(EnumSet.allOf(Type.class));
+    private static final Map<String, Boolean> FLAGS = Map.of("1", true, "1.0", true, "TRUE", true, "YES", true,
+        "0", false, "0.0", false, "FALSE", false, "NO", false);
 
     /**
      * What a row asks; the letters are the file's.
@@ -33,21 +37,21 @@ public record FlowRow(Type type, long orderId, Side side, long price, long quant
     /**
      * Reads a flow file.
      *
-     * @param file as the benchmark's README describes it, compressed if its name ends so.
+     * @param file as the benchmark's README describes it, gzipped or not.
      * @return its rows in order.
      * @throws io.everbook.api.EverbookException naming the line that is wrong.
      */
     public static List<FlowRow> read(final Path file) {
-        return CsvFile.read(file, HEADING, FlowRow::of);
+        return CsvFile.read(file, COLUMNS, COLUMNS.size(), FlowRow::of);
     }
 
-    private static FlowRow of(final String[] columns) {
+    private static FlowRow of(final CsvRow row) {
         return new FlowRow(
-            Type.valueOf(columns[0]),
-            Long.parseLong(columns[1]),
-            OrderRow.side(columns[2]),
-            Long.parseLong(columns[3]),
-            Long.parseLong(columns[4]),
-            "1".equals(columns[5]));
+            row.choice("type", TYPES),
+            row.number("order_id"),
+            row.choice("side", OrderRow.SIDES),
+            row.number("price"),
+            row.number("qty"),
+            !row.text("ioc").isEmpty() && row.choice("ioc", FLAGS));
     }
 }

@@ -2,9 +2,10 @@ package io.everbook.cli.replay;
 
 import io.everbook.protocol.InstrumentState;
 import io.everbook.protocol.Side;
-
 import java.nio.file.Path;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 
 /**
  * A row of an orders file: one command, and for an immediate-or-cancel the resting order it is to hit.
@@ -19,7 +20,7 @@ import java.util.List;
  * @param resting  the order that an IOC is to hit; 0 on the others.
  * @param state    that the instrument is to enter; null but on STATE.
  */
-record OrderRow(
+public record OrderRow(
     int message,
     String time,
     Action action,
@@ -29,12 +30,18 @@ record OrderRow(
     long quantity,
     long resting,
     InstrumentState state) {
-    private static final String HEADING = "msg_index,time,action,order_id,side,price,qty";
+    static final Map<String, Side> SIDES = Map.of("B", Side.BUY, "BUY", Side.BUY, "S", Side.SELL, "SELL", Side.SELL);
+
+    private static final List<String> COLUMNS =
+        List.of("msg_index", "time", "action", "order_id", "side", "price", "qty", "expect_resting_id");
+    private static final Map<String, Action> ACTIONS = CsvRow.byName(EnumSet.allOf(Action.class));
+    private static final Map<String, InstrumentState> STATES =
+        CsvRow.byName(EnumSet.complementOf(EnumSet.of(InstrumentState.NULL_VAL)));
 
     /**
      * What a row asks.
      */
-    enum Action {
+    public enum Action {
         /** A limit order. */
         NEW,
         /** A limit order that came into the window of the recording. */
@@ -55,8 +62,15 @@ record OrderRow(
         XEXEC
     }
 
-    static List<OrderRow> read(final Path file) {
-        return CsvFile.read(file, HEADING, OrderRow::of);
+    /**
+     * Reads an orders file.
+     *
+     * @param file CSV, gzipped or not.
+     * @return its rows in order.
+     * @throws io.everbook.api.EverbookException naming the line that is wrong.
+     */
+    public static List<OrderRow> read(final Path file) {
+        return CsvFile.read(file, COLUMNS, COLUMNS.size() - 1, OrderRow::of);
     }
 
     /**
@@ -83,39 +97,24 @@ record OrderRow(
         return action == Action.IOC && next.action == Action.IOC && side == next.side && time.equals(next.time);
     }
 
-    static Side side(final String letter) {
-        return switch (letter) {
-            case "B" -> Side.BUY;
-            case "S" -> Side.SELL;
-            default -> throw new IllegalArgumentException("no side: " + letter);
-        };
-    }
-
-    private static OrderRow of(final String[] columns) {
-        final int message = Integer.parseInt(columns[0]);
-        final Action action = Action.valueOf(columns[2]);
+    /** What names an order that is there may leave its side and price out. */
+    private static OrderRow of(final CsvRow row) {
+        final int message = row.index("msg_index");
+        final Action action = row.choice("action", ACTIONS);
         if (action == Action.STATE) {
-            return new OrderRow(message, columns[1], action, 0, null, 0, 0, 0, state(columns[3]));
+            return new OrderRow(message, row.text("time"), action, 0, null, 0, 0, 0, row.choice("order_id", STATES));
         }
+        final boolean enters = action.compareTo(Action.MARKET) <= 0;
         return new OrderRow(
             message,
-            columns[1],
+            row.text("time"),
             action,
-            Long.parseLong(columns[3]),
-            side(columns[4]),
-            action == Action.MARKET ? 0 : Long.parseLong(columns[5]),
-            Long.parseLong(columns[6]),
-            columns.length < 8 || columns[7].isEmpty() ? 0 : Long.parseLong(columns[7]),
+            row.number("order_id"),
+            enters || !row.text("side").isEmpty() ? row.choice("side", SIDES) : null,
+            action == Action.MARKET ? 0 : enters ? row.number("price") : row.numberOrZero("price"),
+            action == Action.CANCEL ? row.numberOrZero("qty") : row.number("qty"),
+            action == Action.IOC ? row.numberOrZero("expect_resting_id") : 0,
             null);
-    }
-
-    private static InstrumentState state(final String name) {
-        for (final InstrumentState state : InstrumentState.values()) {
-            if (state.name().equals(name) && state != InstrumentState.NULL_VAL) {
-                return state;
-            }
-        }
-        throw new IllegalArgumentException("no instrument state: " + name);
     }
 
     private static long greatestDivisor(final long a, final long b) {

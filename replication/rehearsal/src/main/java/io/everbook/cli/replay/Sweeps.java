@@ -5,8 +5,8 @@ import org.agrona.collections.LongHashSet;
 
 /**
  * Compares aggressors: consecutive IOCs of one time and side are one sweep, whose fills the source sometimes prints out
- * of order, so that the sets of (resting order, quantity) are what must be equal. A market order may trade with whom it
- * meets; any other trade that belongs to no sweep is a difference.
+ * of order, so that the sets of (resting order, quantity) are what must be equal. A new or a market order may trade
+ * with whom it meets; a seed, which rested at the source, may not.
  */
 final class Sweeps {
     private static final long NONE = Long.MIN_VALUE;
@@ -14,7 +14,7 @@ final class Sweeps {
     private final Long2LongHashMap open = new Long2LongHashMap(0);
     private final LongHashSet aggressors = new LongHashSet();
     private final Differences differences;
-    private long marketOrder = NONE;
+    private long entering = NONE;
     private OrderRow last;
     private long compared;
     private long equal;
@@ -32,7 +32,7 @@ final class Sweeps {
         if (last != null && !last.sameSweep(row)) {
             end();
         }
-        marketOrder = row.action() == OrderRow.Action.MARKET ? row.orderId() : NONE;
+        entering = row.action() == OrderRow.Action.MARKET || row.action() == OrderRow.Action.NEW ? row.orderId() : NONE;
         if (row.action() == OrderRow.Action.IOC) {
             aggressors.add(row.orderId());
             add(row.resting(), row.quantity());
@@ -50,7 +50,7 @@ final class Sweeps {
     void onTrade(final long resting, final long quantity, final long aggressor) {
         if (aggressors.contains(aggressor)) {
             add(resting, -quantity);
-        } else if (aggressor != marketOrder) {
+        } else if (aggressor != entering) {
             differences.add("order " + aggressor + " is no IOC and traded " + quantity + " with order " + resting);
         }
     }

@@ -153,7 +153,7 @@ class ReplayCommandTest {
             "msg_index,time,action,order_id,side,price,qty,expect_resting_id", "0,1.0,STATE,LUNCH,,,,");
 
         assertThat(run("replay", "--orders", orders.toString())).isEqualTo(ExitCode.NOT_ABLE);
-        assertThat(errors.toString()).contains("line 2: no instrument state: LUNCH");
+        assertThat(errors.toString()).contains("line 2, column order_id: expected one of", "not 'LUNCH'");
     }
 
     @Test
@@ -187,11 +187,12 @@ class ReplayCommandTest {
     }
 
     @Test
-    void shouldFailWhenAnOrderTradesThatIsNoRecordedAggressor() throws Exception {
+    void shouldLetANewOrderTradeButNoSeed() throws Exception {
         final Path orders = write("orders.csv",
             "msg_index,time,action,order_id,side,price,qty,expect_resting_id",
             "0,1.0,NEW,1,S,10500,100,",
-            "1,1.0,NEW,2,B,10500,10,");
+            "1,1.0,NEW,3,B,10500,10,",
+            "2,1.0,SEED,2,B,10500,10,");
 
         assertThat(replay(ExitCode.CHECK_FAILED, "--orders", orders).get("firstDifferences").getAsString())
             .isEqualTo("order 2 is no IOC and traded 10 with order 1");
@@ -212,7 +213,7 @@ class ReplayCommandTest {
         assertThat(run("replay")).isEqualTo(ExitCode.NOT_ABLE);
         assertThat(run("replay", "--flow", temporary.resolve("none").toString())).isEqualTo(ExitCode.NOT_ABLE);
         assertThat(run("replay", "--flow", flow.toString())).isEqualTo(ExitCode.NOT_ABLE);
-        assertThat(errors.toString()).contains(flow + ", line 3: ");
+        assertThat(errors.toString()).contains(flow + ", line 3, column type: ");
     }
 
     @Test
