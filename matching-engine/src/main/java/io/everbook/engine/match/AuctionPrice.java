@@ -4,6 +4,7 @@ import io.everbook.engine.book.Book;
 import io.everbook.engine.book.BookSide;
 import io.everbook.engine.book.Instrument;
 import io.everbook.engine.book.InstrumentRules;
+import io.everbook.engine.book.OrderSlab;
 import io.everbook.protocol.Side;
 
 /**
@@ -16,6 +17,7 @@ public final class AuctionPrice {
     private static final int BUY = Side.BUY.value();
     private static final int SELL = Side.SELL.value();
 
+    private final Pairing pairing;
     private long[] demand = new long[64];
     private long price;
     private long quantity;
@@ -29,16 +31,20 @@ public final class AuctionPrice {
 
     /**
      * Creates it.
+     *
+     * @param slab that holds the orders.
      */
-    public AuctionPrice() {
+    public AuctionPrice(final OrderSlab slab) {
+        pairing = new Pairing(slab);
     }
 
     /**
      * Finds the price for what an instrument has collected.
      *
      * @param instrument in a call.
+     * @param isExact    whether the most must trade even where volumes beyond 63 bits look alike.
      */
-    public void find(final Instrument instrument) {
+    public void find(final Instrument instrument, final boolean isExact) {
         final Book book = instrument.book();
         final BookSide bids = book.side(BUY);
         final BookSide asks = book.side(SELL);
@@ -54,6 +60,7 @@ public final class AuctionPrice {
         } else {
             tryAll(bids, asks, marketSells);
             price = bestVolume > 0 ? chosen(instrument) : NO_PRICE;
+            price = isExact && bestVolume == Long.MAX_VALUE ? pairing.nearest(book, price) : price;
         }
         if (price == NO_PRICE) {
             quantity = 0;

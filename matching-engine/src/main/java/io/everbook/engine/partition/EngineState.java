@@ -33,6 +33,7 @@ public class EngineState {
     public static final int FIRST_LOGIC_VERSION = 1;
     private static final int STRICT_RIGHTS = 2;
     private static final int KEYS = 3;
+    private static final int EXACT_CALLS = 3;
 
     private final Bounds bounds;
     private final int partition;
@@ -234,6 +235,11 @@ public class EngineState {
     /** Whether money, and the exchange's switches and throttles, are beyond a firm's RISK. */
     public boolean areRightsStrict() {
         return logicVersion >= STRICT_RIGHTS;
+    }
+
+    /** Whether a call trades the most, and so leaves no crossed book, even where that is beyond 63 bits. */
+    public boolean areCallsExact() {
+        return logicVersion >= EXACT_CALLS;
     }
 
     /** Whether the log says who comes in: among sites, since nobody shows credentials to an embedded exchange. */

@@ -32,9 +32,10 @@ public final class Auctions implements Stops.Elected {
     private static final int BUY = Side.BUY.value();
     private static final int SELL = Side.SELL.value();
 
+    private final EngineState state;
     private final OrderSlab slab;
     private final SpecialTerms specials;
-    private final AuctionPrice price = new AuctionPrice();
+    private final AuctionPrice price;
     private final TradeDesk desk;
     private final OrderEnding ending;
     private final Activations activations;
@@ -54,7 +55,9 @@ public final class Auctions implements Stops.Elected {
         final Withdrawals withdrawals,
         final Clearing clearing,
         final MarketPublisher events) {
+        this.state = state;
         this.slab = state.slab();
+        this.price = new AuctionPrice(slab);
         this.specials = state.orders().specials();
         this.desk = desk;
         this.ending = ending;
@@ -67,7 +70,7 @@ public final class Auctions implements Stops.Elected {
     /** Finds the price, with the stops that it elects; tells whether the band allows it. */
     boolean prepare(final Instrument instrument) {
         do {
-            price.find(instrument);
+            price.find(instrument, state.areCallsExact());
             electedCount = 0;
             if (price.price() != NO_PRICE) {
                 instrument.stops().electFixed(price.price(), this);
@@ -113,7 +116,7 @@ public final class Auctions implements Stops.Elected {
     }
 
     void tellIndicative(final Instrument instrument) {
-        price.find(instrument);
+        price.find(instrument, state.areCallsExact());
         events.indicative(instrument, price);
     }
 

@@ -135,15 +135,16 @@ public final class Exchange {
     }
 
     /**
-     * Goes over to logic version 2, which all sites know.
+     * Goes over to logic version 3, which all sites know.
      *
      * @return the events, a line each.
      */
     public List<String> changeToNewestRules() {
         open(DefinitionGenerator.SITES_CONNECTION, -1);
         raw(DefinitionGenerator.SITES_CONNECTION, CommandBytes.of(CommandBytes.SITE_REPORT, 0, 0, 0)
-            .putI32(84, 1).putI32(88, 2).array());
-        return send(OPERATOR, new ChangeLogicVersion().logicVersion(2));
+            .putI32(84, 1).putI32(88, 3).array());
+        send(OPERATOR, new ChangeLogicVersion().logicVersion(2));
+        return send(OPERATOR, new ChangeLogicVersion().logicVersion(3));
     }
 
     /**

@@ -41,7 +41,7 @@ final class ReferenceAuction {
     /** Stops that the price fires join until it fires none; gives what the call then does. */
     ReferenceCall prepare(final ReferenceInstrument instrument) {
         while (true) {
-            final ReferenceCall call = ReferenceCall.of(instrument, ordersOf(instrument));
+            final ReferenceCall call = ReferenceCall.of(instrument, ordersOf(instrument), state.logicVersion);
             final List<ReferenceOrder> fired = call.price() == NULL ? List.of() : instrument.parked.stream()
                 .filter(order -> !order.pending && !Kinds.TRAILING.contains(order.type))
                 .filter(order -> Trigger.fires(order, call.price()))

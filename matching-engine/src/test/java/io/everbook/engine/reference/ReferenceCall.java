@@ -1,10 +1,13 @@
 package io.everbook.engine.reference;
 
+import static io.everbook.engine.reference.CommandBytes.NULL;
+
+import java.math.BigInteger;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
-
-import static io.everbook.engine.reference.CommandBytes.NULL;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * What a call's orders would do (AUC-1), found by trying every limit price: the price, how much trades at it, and what
@@ -13,7 +16,8 @@ import static io.everbook.engine.reference.CommandBytes.NULL;
 record ReferenceCall(long price, long quantity, long imbalance) {
     private static final ReferenceCall NOTHING = new ReferenceCall(NULL, 0, 0);
 
-    static ReferenceCall of(final ReferenceInstrument instrument, final Collection<ReferenceOrder> orders) {
+    static ReferenceCall of(
+        final ReferenceInstrument instrument, final Collection<ReferenceOrder> orders, final int logicVersion) {
         final List<ReferenceCall> tried = orders.stream().filter(order -> !order.isMarket())
             .map(order -> order.price).distinct().sorted().map(price -> at(price, orders)).toList();
         if (tried.isEmpty()) {
@@ -27,7 +31,22 @@ record ReferenceCall(long price, long quantity, long imbalance) {
         }
         final List<ReferenceCall> tied = tried.stream().filter(call -> call.quantity == best.quantity
             && Math.abs(call.imbalance) == Math.abs(best.imbalance)).toList();
-        return at(chosen(instrument, tied), orders);
+        final long price = chosen(instrument, tied);
+        return at(logicVersion >= 3 ? whereMostTrades(price, tied, orders) : price, orders);
+    }
+
+    private static long whereMostTrades(
+        final long price, final List<ReferenceCall> tied, final Collection<ReferenceOrder> orders) {
+        final List<Long> most = tied.stream().map(ReferenceCall::price).collect(Collectors.groupingBy(
+            limit -> exactly(true, limit, orders).min(exactly(false, limit, orders)), TreeMap::new,
+            Collectors.toList())).lastEntry().getValue();
+        return Math.max(most.get(0), Math.min(price, most.get(most.size() - 1)));
+    }
+
+    private static BigInteger exactly(final boolean buy, final long price, final Collection<ReferenceOrder> orders) {
+        return orders.stream().filter(order -> order.isBuy() == buy
+            && (order.isMarket() || (buy ? order.price >= price : order.price <= price)))
+            .map(order -> BigInteger.valueOf(order.leaves())).reduce(BigInteger.ZERO, BigInteger::add);
     }
 
     private static ReferenceCall at(final long price, final Collection<ReferenceOrder> orders) {

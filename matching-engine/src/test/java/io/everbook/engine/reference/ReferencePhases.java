@@ -164,7 +164,8 @@ final class ReferencePhases {
 
     void tellIndicativePrice(final ReferenceInstrument instrument) {
         parts.events.call(
-            "IndicativePrice", instrument, ReferenceCall.of(instrument, ReferenceAuction.ordersOf(instrument)));
+            "IndicativePrice", instrument,
+            ReferenceCall.of(instrument, ReferenceAuction.ordersOf(instrument), state.logicVersion));
         restartIndicative(instrument);
     }
 }

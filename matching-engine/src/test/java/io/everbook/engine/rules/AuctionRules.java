@@ -1,15 +1,7 @@
 package io.everbook.engine.rules;
 
-import io.everbook.api.AmendOrder;
-import io.everbook.api.MassCancel;
-import io.everbook.engine.reference.CommandBytes;
-import io.everbook.engine.reference.Exchange;
-import io.everbook.protocol.OrderType;
-import io.everbook.protocol.TimeInForce;
-import org.junit.jupiter.api.Test;
-
-import java.util.stream.IntStream;
-
+import static io.everbook.engine.reference.Exchange.INSTRUMENT;
+import static io.everbook.engine.reference.Exchange.OPERATOR;
 import static io.everbook.engine.rules.Special.buy;
 import static io.everbook.engine.rules.Special.sell;
 import static io.everbook.protocol.InstrumentState.CLOSED;
@@ -17,6 +9,21 @@ import static io.everbook.protocol.InstrumentState.CLOSING_AUCTION;
 import static io.everbook.protocol.InstrumentState.CONTINUOUS;
 import static io.everbook.protocol.InstrumentState.OPENING_AUCTION;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.everbook.api.AmendOrder;
+import io.everbook.api.ChangeInstrument;
+import io.everbook.api.MassCancel;
+import io.everbook.api.NewOrder;
+import io.everbook.engine.reference.CommandBytes;
+import io.everbook.engine.reference.Exchange;
+import io.everbook.protocol.OrderType;
+import io.everbook.protocol.Side;
+import io.everbook.protocol.TimeInForce;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Calls and their uncross, one step of the price's choice after the other.
@@ -264,6 +271,43 @@ abstract class AuctionRules extends Scenario {
         assertThat(time(4_499)).isEmpty();
         state(CONTINUOUS);
         assertThat(time(9_000)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"130, 105, 110", "90, 105, 105", "90, 110, 110", "115, 120, 115"})
+    @Rule("AUC-1")
+    void shouldTradeTheMostBeyond63Bits(final long reference, final long secondOffer, final long price) {
+        exchange.changeToNewestRules();
+        collectBeyond63Bits(reference, secondOffer);
+
+        assertThat(uncross()).isEqualTo("1 Uncrossed " + Long.MAX_VALUE + " at " + price + ", imbalance 0");
+    }
+
+    /** Journals of older rules must replay as they were written. */
+    @Test
+    @Rule("AUC-1")
+    void shouldLeaveSuchACallCrossedBeforeLogicVersion3() {
+        collectBeyond63Bits(130, 105);
+
+        assertThatThrownBy(this::uncross).hasMessageContaining("crossed or locked");
+    }
+
+    private void collectBeyond63Bits(final long reference, final long secondOffer) {
+        send(OPERATOR, new ChangeInstrument().instrument(INSTRUMENT).tickSize(5).lotSize(1)
+            .priceRange(5, 1_000).quantityRange(1, Long.MAX_VALUE));
+        rules(new Market().staticPrice(reference));
+        state(OPENING_AUCTION);
+        for (int i = 0; i < 4; i++) {
+            send(22, new NewOrder().instrument(INSTRUMENT).clientOrderId(9, i).market().timeInForce(TimeInForce.GTC)
+                .side(i < 2 ? Side.BUY : Side.SELL).quantity(Long.MAX_VALUE / 2 + 1));
+        }
+        buys(21, 1, 10, 120);
+        buys(21, 2, 10, 120);
+        buys(21, 3, 20, 110);
+        buys(21, 4, 20, 90);
+        sells(31, 5, 20, 100);
+        sells(31, 6, 20, secondOffer);
+        sells(31, 7, 20, 130);
     }
 
     @Test
