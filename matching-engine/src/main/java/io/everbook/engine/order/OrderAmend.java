@@ -194,7 +194,7 @@ public final class OrderAmend {
         if (slab.isAnyOf(partner, OrderSlab.PARKED)) {
             instrument.book().change(partner, slab.price(partner), to.quantity);
             tell(command, partner, true, false);
-        } else if (to.quantity < slab.quantity(partner)) {
+        } else if (keepsItsPlace(partner)) {
             lower(instrument, partner);
             tell(command, partner, true, false);
         } else {
@@ -203,6 +203,12 @@ public final class OrderAmend {
             tell(command, partner, false, false);
             run.rest(instrument, partner);
         }
+    }
+
+    /** The quantity can be the partner's already: DECREMENT lowers one order of a pair alone. */
+    private boolean keepsItsPlace(final int partner) {
+        final long before = slab.quantity(partner);
+        return to.quantity < before || to.quantity == before && state.doUnchangedLegsStay();
     }
 
     private void tell(

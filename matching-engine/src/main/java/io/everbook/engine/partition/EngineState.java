@@ -34,6 +34,7 @@ public class EngineState {
     private static final int STRICT_RIGHTS = 2;
     private static final int KEYS = 3;
     private static final int EXACT_CALLS = 3;
+    private static final int UNCHANGED_LEGS_STAY = 3;
 
     private final Bounds bounds;
     private final int partition;
@@ -240,6 +241,11 @@ public class EngineState {
     /** Whether a call trades the most, and so leaves no crossed book, even where that is beyond 63 bits. */
     public boolean areCallsExact() {
         return logicVersion >= EXACT_CALLS;
+    }
+
+    /** Whether an order of a pair keeps its place when the other is amended to the quantity that it has already. */
+    public boolean doUnchangedLegsStay() {
+        return logicVersion >= UNCHANGED_LEGS_STAY;
     }
 
     /** Whether the log says who comes in: among sites, since nobody shows credentials to an embedded exchange. */

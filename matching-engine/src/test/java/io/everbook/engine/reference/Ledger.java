@@ -28,6 +28,7 @@ final class Ledger {
     private final Map<Integer, LedgerBook> books = new LinkedHashMap<>();
     private final Map<Integer, long[]> links = new HashMap<>();
     private final Set<Integer> touched = new TreeSet<>();
+    private int logicVersion = 1;
     private long executionId;
     private LedgerOrder accepted;
     private LedgerOrder taker;
@@ -78,6 +79,7 @@ final class Ledger {
             case "OrderDisplayed" -> displayed(event);
             case "OrderCancelled" -> cancelled(event);
             case "OrderExpired" -> expired(event);
+            case "LogicVersionChanged" -> logicVersion = event.integer("logicVersion");
             case "OrderAmended" -> amended(event);
             default -> ofInstrument(event);
         }
@@ -300,7 +302,11 @@ final class Ledger {
         final boolean kept = event.flag("priorityKept");
         final boolean keeps = event.number("price") == order.price
             && event.number("quantity") <= order.original - order.prevented;
-        require("I17 amends", kept == keeps || order.place == LedgerOrder.Place.PARKED, "priority", order, event);
+        // Logs of earlier rules must give what they gave: there the unchanged leg of a pair went to the tail.
+        final boolean asOnce = logicVersion < 3 && !event.flag("terminal")
+            && event.number("quantity") == order.original - order.prevented;
+        require("I17 amends", kept == keeps || asOnce || order.place == LedgerOrder.Place.PARKED, "priority", order,
+            event);
         if (order == taker) {
             settleTaker();
         }

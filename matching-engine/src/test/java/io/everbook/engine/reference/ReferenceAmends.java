@@ -69,7 +69,8 @@ final class ReferenceAmends {
     }
 
     private void amendPartner(final ReferenceOrder partner, final long quantity) {
-        final boolean keeps = partner.isParked() || quantity <= partner.quantity;
+        final boolean keeps = partner.isParked() || quantity < partner.quantity
+            || quantity == partner.quantity && state.logicVersion >= 3;
         partner.quantity = quantity;
         partner.tip = Math.min(partner.tip, partner.leaves());
         parts.events.amended(partner, keeps, false);

@@ -1,17 +1,19 @@
 package io.everbook.engine.rules;
 
+import static io.everbook.engine.reference.Exchange.INSTRUMENT;
+import static io.everbook.engine.rules.Special.buy;
+import static io.everbook.engine.rules.Special.sell;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.everbook.api.AmendOrder;
 import io.everbook.api.CancelOrder;
 import io.everbook.engine.reference.CommandBytes;
 import io.everbook.protocol.InstrumentState;
 import io.everbook.protocol.OrderType;
+import io.everbook.protocol.SelfTradePrevention;
 import io.everbook.protocol.TimeInForce;
+import java.util.List;
 import org.junit.jupiter.api.Test;
-
-import static io.everbook.engine.reference.Exchange.INSTRUMENT;
-import static io.everbook.engine.rules.Special.buy;
-import static io.everbook.engine.rules.Special.sell;
-import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Orders that depend on each other.
@@ -83,6 +85,27 @@ abstract class ListRules extends Scenario {
         assertThat(send(21, new AmendOrder().instrument(INSTRUMENT).clientOrderId(0, 1).price(130))).containsExactly(
             "21 amended #0.1 SELL 60 at 130, leaves 60, priority lost", "21 with #1.1",
             "21 shows #0.1 SELL 60 at 130");
+    }
+
+    @Test
+    @Rule({"OCO-1", "AMD-1"})
+    void shouldLeaveALegItsPlaceWhenTheOtherIsAmendedToItsQuantity() {
+        exchange.changeToNewestRules();
+        assertThat(amendTheStopToWhatDecrementLeftOfTheLimitOrder())
+            .contains("21 amended #0.1 SELL 20 at 120, leaves 20, priority kept");
+    }
+
+    @Test
+    @Rule({"OCO-1", "AMD-1"})
+    void shouldSendThatLegToTheTailUnderEarlierRules() {
+        assertThat(amendTheStopToWhatDecrementLeftOfTheLimitOrder())
+            .contains("21 amended #0.1 SELL 20 at 120, leaves 20, priority lost");
+    }
+
+    private List<String> amendTheStopToWhatDecrementLeftOfTheLimitOrder() {
+        send(21, takeProfitOrStop());
+        send(22, buy(3, 20).at(120).preventing(SelfTradePrevention.DECREMENT));
+        return send(21, new AmendOrder().instrument(INSTRUMENT).clientOrderId(0, 2).quantity(20));
     }
 
     @Test
