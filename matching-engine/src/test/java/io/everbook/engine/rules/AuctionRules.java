@@ -1,5 +1,25 @@
 package io.everbook.engine.rules;
 
+import io.everbook.api.AmendOrder;
+import io.everbook.api.ChangeInstrument;
+import io.everbook.api.MassCancel;
+import io.everbook.api.NewOrder;
+import io.everbook.engine.reference.CommandBytes;
+import io.everbook.engine.reference.Exchange;
+import io.everbook.protocol.OrderType;
+import io.everbook.protocol.Side;
+import io.everbook.protocol.TimeInForce;
+import org.junit.jupiter.api.RepeatedTest;
+import org.junit.jupiter.api.RepetitionInfo;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.SplittableRandom;
+import java.util.stream.IntStream;
+
 import static io.everbook.engine.reference.Exchange.INSTRUMENT;
 import static io.everbook.engine.reference.Exchange.OPERATOR;
 import static io.everbook.engine.rules.Special.buy;
@@ -10,20 +30,6 @@ import static io.everbook.protocol.InstrumentState.CONTINUOUS;
 import static io.everbook.protocol.InstrumentState.OPENING_AUCTION;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-
-import io.everbook.api.AmendOrder;
-import io.everbook.api.ChangeInstrument;
-import io.everbook.api.MassCancel;
-import io.everbook.api.NewOrder;
-import io.everbook.engine.reference.CommandBytes;
-import io.everbook.engine.reference.Exchange;
-import io.everbook.protocol.OrderType;
-import io.everbook.protocol.Side;
-import io.everbook.protocol.TimeInForce;
-import java.util.stream.IntStream;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Calls and their uncross, one step of the price's choice after the other.
@@ -283,6 +289,27 @@ abstract class AuctionRules extends Scenario {
         assertThat(uncross()).isEqualTo("1 Uncrossed " + Long.MAX_VALUE + " at " + price + ", imbalance 0");
     }
 
+    @RepeatedTest(value = 40, name = "seed {currentRepetition}")
+    @Rule("AUC-1")
+    void shouldTradeTheMostOfAnyBookBeyond63Bits(final RepetitionInfo repetition) {
+        final SplittableRandom random = new SplittableRandom(repetition.getCurrentRepetition());
+        final int[] bids = random.ints(random.nextInt(5), 19, 26).map(ticks -> ticks * 5).toArray();
+        final int[] offers = random.ints(random.nextInt(5), 19, 26).map(ticks -> ticks * 5).toArray();
+        final int reference = random.nextInt(18, 27) * 5;
+        exchange.changeToNewestRules();
+        collectMarketOrdersBeyond63Bits(reference);
+        IntStream.range(0, bids.length).forEach(i -> buys(21, 10 + i, 10, bids[i]));
+        IntStream.range(0, offers.length).forEach(i -> sells(31, 10 + i, 15, offers[i]));
+        final Comparator<Integer> byVolume = Comparator.comparingLong(price -> Math.min(
+            10 * IntStream.of(bids).filter(bid -> bid >= price).count(),
+            15 * IntStream.of(offers).filter(offer -> offer <= price).count()));
+        final int best = IntStream.rangeClosed(90, 130).boxed()
+            .max(byVolume.thenComparingInt(price -> -Math.abs(price - reference))).orElseThrow();
+
+        assertThat(uncross()).as("bids %s, offers %s", Arrays.toString(bids), Arrays.toString(offers))
+            .contains(" at " + best + ",");
+    }
+
     /** Journals of older rules must replay as they were written. */
     @Test
     @Rule("AUC-1")
@@ -293,6 +320,16 @@ abstract class AuctionRules extends Scenario {
     }
 
     private void collectBeyond63Bits(final long reference, final long secondOffer) {
+        collectMarketOrdersBeyond63Bits(reference);
+        buys(21, 1, 10, 120);
+        buys(21, 2, 10, 120);
+        buys(21, 3, 20, 110);
+        sells(31, 5, 20, 100);
+        sells(31, 6, 20, secondOffer);
+    }
+
+    /** And two orders that never trade, between which the price is looked for. */
+    private void collectMarketOrdersBeyond63Bits(final long reference) {
         send(OPERATOR, new ChangeInstrument().instrument(INSTRUMENT).tickSize(5).lotSize(1)
             .priceRange(5, 1_000).quantityRange(1, Long.MAX_VALUE));
         rules(new Market().staticPrice(reference));
@@ -301,12 +338,7 @@ abstract class AuctionRules extends Scenario {
             send(22, new NewOrder().instrument(INSTRUMENT).clientOrderId(9, i).market().timeInForce(TimeInForce.GTC)
                 .side(i < 2 ? Side.BUY : Side.SELL).quantity(Long.MAX_VALUE / 2 + 1));
         }
-        buys(21, 1, 10, 120);
-        buys(21, 2, 10, 120);
-        buys(21, 3, 20, 110);
         buys(21, 4, 20, 90);
-        sells(31, 5, 20, 100);
-        sells(31, 6, 20, secondOffer);
         sells(31, 7, 20, 130);
     }
 
