@@ -1,8 +1,5 @@
 package io.everbook.api;
 
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-
 import io.everbook.protocol.AmendOrderDecoder;
 import io.everbook.protocol.CancelOrderDecoder;
 import io.everbook.protocol.ChangeInstrumentStateDecoder;
@@ -21,13 +18,17 @@ import io.everbook.protocol.OrderType;
 import io.everbook.protocol.PolicyKind;
 import io.everbook.protocol.Side;
 import io.everbook.protocol.TimeInForce;
-import java.util.Arrays;
-import java.util.stream.Stream;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+
+import java.util.Arrays;
+import java.util.stream.Stream;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 class CommandTest {
     private static final int OFFSET = 24;

@@ -5,6 +5,7 @@ import io.everbook.api.Quota;
 import io.everbook.engine.access.Access;
 import io.everbook.engine.partition.EngineState;
 import io.everbook.engine.session.Session;
+
 import java.util.Arrays;
 import java.util.List;
 

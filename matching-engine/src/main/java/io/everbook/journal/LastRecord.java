@@ -1,7 +1,6 @@
 package io.everbook.journal;
 
 import io.everbook.journal.JournalException.Finding;
-import java.io.File;
 import net.openhft.chronicle.bytes.MappedBytes;
 import net.openhft.chronicle.queue.ExcerptTailer;
 import net.openhft.chronicle.queue.RollCycle;
@@ -9,6 +8,8 @@ import net.openhft.chronicle.queue.impl.single.SingleChronicleQueue;
 import net.openhft.chronicle.queue.impl.single.SingleChronicleQueueStore;
 import net.openhft.chronicle.wire.DocumentContext;
 import org.agrona.BitUtil;
+
+import java.io.File;
 
 /**
  * Finds the last record of a journal's file, and sees to it that the file goes as far as its header tells.

@@ -1,7 +1,5 @@
 package io.everbook.embedded;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import io.everbook.api.BustTrade;
 import io.everbook.api.ChangeInstrumentState;
 import io.everbook.api.ChangeSession;
@@ -22,16 +20,19 @@ import io.everbook.protocol.OrderExecutedDecoder;
 import io.everbook.protocol.OrderExpiredDecoder;
 import io.everbook.protocol.OrderTriggeredDecoder;
 import io.everbook.protocol.UncrossedDecoder;
+import org.agrona.collections.LongArrayList;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
-import org.agrona.collections.LongArrayList;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Whatever is called, every event of the journal is told once and in order: to the exchange's listener all of them,

@@ -38,6 +38,7 @@ import io.everbook.protocol.SessionChangedDecoder;
 import io.everbook.protocol.SessionDefinedDecoder;
 import io.everbook.protocol.TestResponseDecoder;
 import io.everbook.protocol.TradeBustedDecoder;
+
 import java.util.ArrayList;
 import java.util.List;
 

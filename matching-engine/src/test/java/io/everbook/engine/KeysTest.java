@@ -1,8 +1,5 @@
 package io.everbook.engine;
 
-import static io.everbook.engine.EngineRig.OPERATOR;
-import static org.assertj.core.api.Assertions.assertThat;
-
 import io.everbook.api.AdjustBalance;
 import io.everbook.api.ChangeSession;
 import io.everbook.api.Command;
@@ -19,14 +16,18 @@ import io.everbook.api.RequireApproval;
 import io.everbook.api.RevokeKey;
 import io.everbook.api.SetQuota;
 import io.everbook.protocol.Side;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+
+import static io.everbook.engine.EngineRig.OPERATOR;
+import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Keys, quotas and approvals as state. The engine is made anew from a snapshot after every command.

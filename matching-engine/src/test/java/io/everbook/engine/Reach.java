@@ -1,9 +1,5 @@
 package io.everbook.engine;
 
-import static io.everbook.engine.EngineRig.OPERATOR;
-import static io.everbook.engine.EngineRig.limit;
-import static org.assertj.core.api.Assertions.assertThat;
-
 import io.everbook.api.ChangeLogicVersion;
 import io.everbook.api.Command;
 import io.everbook.api.DefineAccount;
@@ -12,8 +8,13 @@ import io.everbook.engine.SentCommands.Whom;
 import io.everbook.engine.reference.CommandBytes;
 import io.everbook.protocol.ChangePolicyDecoder;
 import io.everbook.protocol.Side;
+
 import java.util.List;
 import java.util.function.Function;
+
+import static io.everbook.engine.EngineRig.OPERATOR;
+import static io.everbook.engine.EngineRig.limit;
+import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Whom a role alone reaches with a command, found out by sending it, each time to an exchange that has heard nothing of

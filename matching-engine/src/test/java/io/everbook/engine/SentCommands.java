@@ -35,6 +35,7 @@ import io.everbook.api.SetMarketMakerProtection;
 import io.everbook.api.SetQuota;
 import io.everbook.protocol.InstrumentState;
 import io.everbook.protocol.Side;
+
 import java.util.Map;
 import java.util.function.Function;
 

@@ -1,19 +1,20 @@
 package io.everbook.outcome;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import io.everbook.api.ChangePolicy;
 import io.everbook.api.EventListener;
 import io.everbook.embedded.EmbeddedExchange;
 import io.everbook.engine.EngineConfig;
 import io.everbook.engine.rules.Rule;
 import io.everbook.protocol.OutcomeStatus;
-import java.nio.file.Path;
-import java.util.concurrent.atomic.AtomicLong;
 import org.agrona.concurrent.AgentRunner;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+
+import java.nio.file.Path;
+import java.util.concurrent.atomic.AtomicLong;
+
+import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * The store against the journal: every outcome, order, name and trade of random flow.

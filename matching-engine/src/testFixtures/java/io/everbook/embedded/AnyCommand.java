@@ -14,6 +14,7 @@ import io.everbook.api.SetDeadMansSwitch;
 import io.everbook.api.SetMarketMakerProtection;
 import io.everbook.protocol.PegPrice;
 import io.everbook.protocol.Side;
+
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;

@@ -5,13 +5,14 @@ import io.everbook.api.EventListener;
 import io.everbook.journal.RecordView;
 import io.everbook.protocol.EventHeaderDecoder;
 import io.everbook.protocol.MessageHeaderDecoder;
+import org.agrona.DirectBuffer;
+
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.ObjIntConsumer;
-import org.agrona.DirectBuffer;
 
 /**
  * Hears every event, whatever its kind.

@@ -6,6 +6,7 @@ import io.everbook.engine.session.Connections;
 import io.everbook.engine.session.Session;
 import io.everbook.engine.state.IdIndex;
 import io.everbook.engine.state.Words;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongConsumer;

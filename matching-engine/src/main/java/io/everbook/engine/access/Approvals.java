@@ -5,6 +5,7 @@ import io.everbook.engine.state.DueTimes;
 import io.everbook.engine.state.Words;
 import io.everbook.protocol.DefineKeyDecoder;
 import io.everbook.protocol.RequireApprovalDecoder;
+
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

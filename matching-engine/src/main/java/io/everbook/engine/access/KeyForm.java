@@ -3,6 +3,7 @@ package io.everbook.engine.access;
 import io.everbook.api.KeyRight;
 import io.everbook.api.ParticipantKey;
 import io.everbook.protocol.DefineKeyDecoder;
+
 import java.util.ArrayList;
 import java.util.List;
 

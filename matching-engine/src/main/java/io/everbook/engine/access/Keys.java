@@ -4,6 +4,7 @@ import io.everbook.api.ParticipantKey;
 import io.everbook.engine.state.Invariant;
 import io.everbook.engine.state.Words;
 import io.everbook.protocol.DefineKeyDecoder;
+
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

@@ -13,6 +13,7 @@ import io.everbook.protocol.DisconnectPolicy;
 import io.everbook.protocol.EndReason;
 import io.everbook.protocol.Reason;
 import io.everbook.protocol.SetDeadMansSwitchDecoder;
+
 import java.util.function.IntPredicate;
 
 /**

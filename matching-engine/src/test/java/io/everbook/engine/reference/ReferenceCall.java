@@ -1,13 +1,13 @@
 package io.everbook.engine.reference;
 
-import static io.everbook.engine.reference.CommandBytes.NULL;
-
 import java.math.BigInteger;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+
+import static io.everbook.engine.reference.CommandBytes.NULL;
 
 /**
  * What a call's orders would do (AUC-1), found by trying every limit price: the price, how much trades at it, and what

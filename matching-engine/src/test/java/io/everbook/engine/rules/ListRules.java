@@ -1,10 +1,5 @@
 package io.everbook.engine.rules;
 
-import static io.everbook.engine.reference.Exchange.INSTRUMENT;
-import static io.everbook.engine.rules.Special.buy;
-import static io.everbook.engine.rules.Special.sell;
-import static org.assertj.core.api.Assertions.assertThat;
-
 import io.everbook.api.AmendOrder;
 import io.everbook.api.CancelOrder;
 import io.everbook.engine.reference.CommandBytes;
@@ -12,8 +7,14 @@ import io.everbook.protocol.InstrumentState;
 import io.everbook.protocol.OrderType;
 import io.everbook.protocol.SelfTradePrevention;
 import io.everbook.protocol.TimeInForce;
-import java.util.List;
 import org.junit.jupiter.api.Test;
+
+import java.util.List;
+
+import static io.everbook.engine.reference.Exchange.INSTRUMENT;
+import static io.everbook.engine.rules.Special.buy;
+import static io.everbook.engine.rules.Special.sell;
+import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Orders that depend on each other.

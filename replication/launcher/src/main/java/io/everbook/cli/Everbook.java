@@ -12,16 +12,17 @@ import io.everbook.cli.operate.StatusCommand;
 import io.everbook.cli.operate.SwitchoverCommand;
 import io.everbook.cli.operate.UpgradeCommand;
 import io.everbook.cli.tunnel.NetworkCommand;
-import java.util.Comparator;
-import java.util.List;
-import java.util.ServiceLoader;
-import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ScopeType;
 import picocli.CommandLine.Spec;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.ServiceLoader;
+import java.util.stream.Stream;
 
 /**
  * The main class of the launcher's jar: one subcommand a job, each with its exit code as {@link ExitCode} says. It has

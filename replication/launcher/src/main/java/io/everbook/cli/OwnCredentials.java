@@ -3,9 +3,10 @@ package io.everbook.cli;
 import io.everbook.api.EverbookException;
 import io.everbook.client.Credentials;
 import io.everbook.site.access.SavedText;
+import picocli.CommandLine.Option;
+
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import picocli.CommandLine.Option;
 
 /**
  * A mixin of commands that show credentials: from a file or the environment, where other users don't see them.

@@ -1,13 +1,14 @@
 package io.everbook.cli;
 
-import static picocli.CommandLine.Spec.Target.MIXEE;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 import java.io.PrintWriter;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
+
+import static picocli.CommandLine.Spec.Target.MIXEE;
 
 /**
  * What a command prints: lines for a person, and with {@code --json} one JSON object on the last line instead. A mixin

@@ -1,10 +1,11 @@
 package io.everbook.cli;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import com.google.gson.JsonParser;
-import java.util.List;
 import org.junit.jupiter.api.Test;
+
+import java.util.List;
+
+import static org.assertj.core.api.Assertions.assertThat;
 
 class JsonTest {
     private record Ids(long id, long[] more) {

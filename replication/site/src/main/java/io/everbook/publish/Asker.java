@@ -2,11 +2,12 @@ package io.everbook.publish;
 
 import io.everbook.api.ParticipantKey;
 import io.everbook.site.access.Keyring;
-import java.util.concurrent.TimeUnit;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
+
+import java.util.concurrent.TimeUnit;
 
 /**
  * One who asks, known by its whole return address. What it asks before it can be answered waits until it can, the

@@ -7,6 +7,7 @@ import io.everbook.site.access.Claim;
 import io.everbook.site.access.Doorkeeper;
 import io.everbook.site.access.KeyFile;
 import io.everbook.site.access.Keyring;
+
 import java.util.concurrent.TimeUnit;
 import java.util.function.ToIntFunction;
 

@@ -10,11 +10,12 @@ import io.everbook.site.access.Doorkeeper;
 import io.everbook.site.access.Keyring;
 import io.everbook.site.guard.Allowance;
 import io.everbook.site.guard.Refusals;
+import org.agrona.CloseHelper;
+import org.agrona.DirectBuffer;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
-import org.agrona.CloseHelper;
-import org.agrona.DirectBuffer;
 
 /**
  * Takes requests on every transport, each behind its return address and in one packet, and keeps a session for each who

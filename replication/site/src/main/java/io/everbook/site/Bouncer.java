@@ -5,8 +5,9 @@ import io.aeron.cluster.service.Cluster;
 import io.everbook.site.access.Principal;
 import io.everbook.site.access.Usage;
 import io.everbook.site.guard.Refusals;
-import java.util.function.LongConsumer;
 import org.agrona.collections.Long2ObjectHashMap;
+
+import java.util.function.LongConsumer;
 
 /**
  * Tells the site's doors who may come in by the log, and on the leader closes the connections that have to go: those

@@ -5,6 +5,7 @@ import io.aeron.CommonContext;
 import io.aeron.cluster.service.ClientSession;
 import io.everbook.engine.Genesis;
 import io.everbook.site.access.Principal;
+
 import java.util.Collection;
 import java.util.List;
 import java.util.stream.Stream;

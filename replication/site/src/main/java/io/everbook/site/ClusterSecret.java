@@ -5,13 +5,14 @@ import io.aeron.security.AuthorisationService;
 import io.aeron.security.CredentialsSupplier;
 import io.aeron.security.SessionProxy;
 import io.everbook.api.EverbookException;
+import org.agrona.collections.LongHashSet;
+
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.util.Arrays;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
-import org.agrona.collections.LongHashSet;
 
 /**
  * The secret the sites of a cluster share: it opens their archives to each other and to nobody else.

@@ -13,15 +13,16 @@ import io.everbook.protocol.SiteCopyRequestDecoder;
 import io.everbook.protocol.SiteStatusRequestDecoder;
 import io.everbook.site.guard.MessageShape;
 import io.everbook.site.guard.Refusals;
+import org.agrona.CloseHelper;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.Agent;
+
 import java.io.PrintStream;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.agrona.CloseHelper;
-import org.agrona.DirectBuffer;
-import org.agrona.concurrent.Agent;
 
 /**
  * Answers what is asked of a site outside the log: its status, replays of a session's events from the journal, and, to

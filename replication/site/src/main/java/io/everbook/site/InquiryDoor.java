@@ -8,13 +8,14 @@ import io.everbook.site.access.Doorkeeper;
 import io.everbook.site.access.Keyring;
 import io.everbook.site.guard.MessageShape;
 import io.everbook.site.guard.Refusals;
+import org.agrona.DirectBuffer;
+
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Supplier;
-import org.agrona.DirectBuffer;
 
 /**
  * Decides who is answered at the inquiry port. Credentials are checked on a thread of their own, since the one that

@@ -4,11 +4,12 @@ import io.everbook.api.ParticipantKey;
 import io.everbook.site.access.KeyFile;
 import io.everbook.site.access.Keyring;
 import io.everbook.site.guard.Refusals;
+import org.agrona.concurrent.Agent;
+
 import java.io.IOException;
 import java.io.PrintStream;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import org.agrona.concurrent.Agent;
 
 /**
  * Keeps the site's {@link KeyFile} as the service has it, off the service's thread.

@@ -9,9 +9,10 @@ import io.everbook.protocol.LeaderMovingEncoder;
 import io.everbook.protocol.MessageHeaderDecoder;
 import io.everbook.protocol.MessageHeaderEncoder;
 import io.everbook.protocol.MoveLeaderDecoder;
-import java.util.concurrent.TimeUnit;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
+
+import java.util.concurrent.TimeUnit;
 
 /**
  * Sees the steps of planned moves go by in the log, and hands them to the site's {@link LeaderMover}; the leader tells

@@ -8,6 +8,7 @@ import io.everbook.site.access.Claim;
 import io.everbook.site.access.Doorkeeper;
 import io.everbook.site.access.Principal;
 import io.everbook.site.guard.Refusals;
+
 import java.security.SecureRandom;
 import java.util.LinkedHashMap;
 import java.util.Map;

@@ -5,6 +5,7 @@ import io.everbook.client.Credentials;
 import io.everbook.site.access.Claim;
 import io.everbook.site.access.Proofs;
 import io.everbook.site.access.SecretDigest;
+
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.List;

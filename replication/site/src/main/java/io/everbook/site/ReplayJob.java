@@ -9,10 +9,11 @@ import io.everbook.journal.RecordsRemovedException;
 import io.everbook.protocol.EventReplayEndEncoder;
 import io.everbook.protocol.MessageHeaderEncoder;
 import io.everbook.site.access.Doorkeeper;
-import java.util.function.IntSupplier;
-import java.util.function.Supplier;
 import org.agrona.collections.LongArrayList;
 import org.agrona.concurrent.UnsafeBuffer;
+
+import java.util.function.IntSupplier;
+import java.util.function.Supplier;
 
 /**
  * Serves a session's events from the journal: walks back from the last by each event's link to the one before, then

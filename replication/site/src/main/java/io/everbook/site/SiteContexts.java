@@ -16,13 +16,14 @@ import io.aeron.driver.MediaDriver;
 import io.aeron.security.AuthorisationService;
 import io.everbook.site.access.Doorkeeper;
 import io.everbook.site.guard.Refusals;
-import java.util.function.Consumer;
-import java.util.stream.Collectors;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.SemanticVersion;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.NoOpLock;
 import org.agrona.concurrent.SystemNanoClock;
+
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /**
  * The contexts of the parts a site is made of, for a machine that shares two cores among them.

@@ -4,6 +4,7 @@ import io.everbook.api.EverbookException;
 import io.everbook.engine.EngineConfig;
 import io.everbook.journal.JournalCycle;
 import io.everbook.site.access.SavedText;
+
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.file.Path;

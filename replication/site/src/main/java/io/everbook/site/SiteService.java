@@ -19,11 +19,12 @@ import io.everbook.protocol.MessageHeaderDecoder;
 import io.everbook.protocol.MoveLeaderDecoder;
 import io.everbook.protocol.SiteReportDecoder;
 import io.everbook.site.access.Principal;
+import org.agrona.DirectBuffer;
+
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
-import org.agrona.DirectBuffer;
 
 /**
  * The exchange as Aeron Cluster's service: what the log brings becomes records, and on the leader their events leave.

@@ -2,6 +2,7 @@ package io.everbook.site;
 
 import io.everbook.site.access.Keyring;
 import io.everbook.site.access.Usage;
+
 import java.lang.invoke.VarHandle;
 import java.util.List;
 import java.util.Map;

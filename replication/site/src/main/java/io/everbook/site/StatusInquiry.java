@@ -10,15 +10,16 @@ import io.everbook.protocol.ReturnAddressEncoder;
 import io.everbook.protocol.SiteStatusDecoder;
 import io.everbook.protocol.SiteStatusRequestEncoder;
 import io.everbook.site.guard.MessageShape;
+import org.agrona.CloseHelper;
+import org.agrona.DirectBuffer;
+import org.agrona.ExpandableArrayBuffer;
+
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
-import org.agrona.CloseHelper;
-import org.agrona.DirectBuffer;
-import org.agrona.ExpandableArrayBuffer;
 
 /**
  * Asks sites for their status and takes the answers, without ever waiting. Uses an Aeron client of the owner's, whose

@@ -12,10 +12,10 @@ import org.agrona.DirectBuffer;
 
 import java.util.HashMap;
 import java.util.Map;
-import java.util.function.IntConsumer;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.IntConsumer;
 
 /**
  * Moves the leadership of a cluster to a named site, from outside: asks the sites for their state, refuses where the

@@ -14,6 +14,9 @@ import io.everbook.protocol.MessageHeaderDecoder;
 import io.everbook.protocol.Side;
 import io.everbook.site.Deadline;
 import io.everbook.site.TestCluster;
+import org.agrona.CloseHelper;
+import org.agrona.concurrent.UnsafeBuffer;
+
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -22,8 +25,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
-import org.agrona.CloseHelper;
-import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * Three real sites, a media driver for the clients, and the clients, all polled by the test's thread.

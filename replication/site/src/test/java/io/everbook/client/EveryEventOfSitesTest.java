@@ -1,7 +1,5 @@
 package io.everbook.client;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import io.everbook.api.BustTrade;
 import io.everbook.api.ChangeInstrumentState;
 import io.everbook.api.ChangeSession;
@@ -25,6 +23,10 @@ import io.everbook.protocol.OrderExpiredDecoder;
 import io.everbook.protocol.OrderTriggeredDecoder;
 import io.everbook.protocol.UncrossedDecoder;
 import io.everbook.site.TestCluster;
+import org.agrona.collections.LongArrayList;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.HashSet;
@@ -35,9 +37,8 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
-import org.agrona.collections.LongArrayList;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Whatever the clients of three sites call, each hears every event that the journal has for its session: once, in

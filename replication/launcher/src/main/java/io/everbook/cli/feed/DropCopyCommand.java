@@ -12,11 +12,12 @@ import io.everbook.protocol.DropCopyRefusedDecoder;
 import io.everbook.protocol.ExecutionReportDecoder;
 import io.everbook.protocol.ReportedOrderDecoder;
 import io.everbook.publish.DropCopySubscriber;
-import java.util.concurrent.Callable;
 import org.agrona.concurrent.IdleStrategy;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+
+import java.util.concurrent.Callable;
 
 /**
  * {@code everbook drop-copy}: a sample subscriber, which prints a firm's execution reports.

@@ -3,6 +3,7 @@ package io.everbook.cli.journal;
 import io.everbook.api.EverbookException;
 import io.everbook.engine.command.Templates;
 import io.everbook.protocol.ExplainDecoder;
+
 import java.util.Map;
 
 /**

@@ -1,6 +1,7 @@
 package io.everbook.cli.journal;
 
 import io.everbook.site.guard.PlainText;
+
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;

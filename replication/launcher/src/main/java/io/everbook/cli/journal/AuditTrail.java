@@ -7,6 +7,7 @@ import io.everbook.engine.command.Templates;
 import io.everbook.protocol.LeaderMoveDecoder;
 import io.everbook.protocol.MassCancelDecoder;
 import io.everbook.protocol.MessageHeaderDecoder;
+
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;

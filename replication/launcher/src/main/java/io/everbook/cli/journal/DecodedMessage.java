@@ -1,6 +1,7 @@
 package io.everbook.cli.journal;
 
 import io.everbook.site.guard.PlainText;
+
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

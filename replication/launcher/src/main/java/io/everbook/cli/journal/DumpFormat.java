@@ -1,6 +1,7 @@
 package io.everbook.cli.journal;
 
 import io.everbook.cli.Json;
+
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

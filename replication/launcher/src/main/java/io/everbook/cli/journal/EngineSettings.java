@@ -4,11 +4,12 @@ import io.everbook.api.EverbookException;
 import io.everbook.embedded.EngineStart;
 import io.everbook.engine.EngineConfig;
 import io.everbook.site.SiteConfig;
+import picocli.CommandLine.Option;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.function.LongPredicate;
-import picocli.CommandLine.Option;
 
 /**
  * With which settings a journal's engine ran, and where its snapshots are: a mixin of commands that compute a journal

@@ -1,5 +1,12 @@
 package io.everbook.cli.journal;
 
+import org.agrona.DirectBuffer;
+import uk.co.real_logic.sbe.PrimitiveType;
+import uk.co.real_logic.sbe.ir.Encoding;
+import uk.co.real_logic.sbe.ir.Token;
+import uk.co.real_logic.sbe.otf.AbstractTokenListener;
+import uk.co.real_logic.sbe.otf.Types;
+
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -7,12 +14,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
-import org.agrona.DirectBuffer;
-import uk.co.real_logic.sbe.PrimitiveType;
-import uk.co.real_logic.sbe.ir.Encoding;
-import uk.co.real_logic.sbe.ir.Token;
-import uk.co.real_logic.sbe.otf.AbstractTokenListener;
-import uk.co.real_logic.sbe.otf.Types;
 
 /**
  * Collects the fields of a message as it is decoded: numbers as Long, text as String, an enum by its value's name, a

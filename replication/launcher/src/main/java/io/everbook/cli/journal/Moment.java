@@ -1,10 +1,11 @@
 package io.everbook.cli.journal;
 
+import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.TypeConversionException;
+
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.concurrent.TimeUnit;
-import picocli.CommandLine.ITypeConverter;
-import picocli.CommandLine.TypeConversionException;
 
 /**
  * An engine time as typed: an instant such as {@code 2026-03-01T09:30:00.5Z}, or nanoseconds since the epoch as records

@@ -7,6 +7,16 @@ import io.everbook.protocol.DefineKeyDecoder;
 import io.everbook.protocol.JournalRecordDecoder;
 import io.everbook.protocol.MessageHeaderDecoder;
 import io.everbook.protocol.PolicyFailedDecoder;
+import org.agrona.DirectBuffer;
+import uk.co.real_logic.sbe.ir.Ir;
+import uk.co.real_logic.sbe.ir.Signal;
+import uk.co.real_logic.sbe.ir.Token;
+import uk.co.real_logic.sbe.otf.OtfMessageDecoder;
+import uk.co.real_logic.sbe.xml.IrGenerator;
+import uk.co.real_logic.sbe.xml.MessageSchema;
+import uk.co.real_logic.sbe.xml.ParserOptions;
+import uk.co.real_logic.sbe.xml.XmlSchemaParser;
+
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Comparator;
@@ -19,15 +29,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.IntPredicate;
 import java.util.stream.Stream;
-import org.agrona.DirectBuffer;
-import uk.co.real_logic.sbe.ir.Ir;
-import uk.co.real_logic.sbe.ir.Signal;
-import uk.co.real_logic.sbe.ir.Token;
-import uk.co.real_logic.sbe.otf.OtfMessageDecoder;
-import uk.co.real_logic.sbe.xml.IrGenerator;
-import uk.co.real_logic.sbe.xml.MessageSchema;
-import uk.co.real_logic.sbe.xml.ParserOptions;
-import uk.co.real_logic.sbe.xml.XmlSchemaParser;
 
 /**
  * The one schema, as it lies in the jar beside the codecs made from it: decodes any of its messages into fields by

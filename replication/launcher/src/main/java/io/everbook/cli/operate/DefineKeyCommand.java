@@ -5,16 +5,17 @@ import io.everbook.api.EverbookException;
 import io.everbook.api.KeyRight;
 import io.everbook.cli.journal.Moment;
 import io.everbook.engine.access.KeyForm;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 
 /**
  * {@code everbook participants key}: gives a participant a key.

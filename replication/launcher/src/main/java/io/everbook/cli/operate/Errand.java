@@ -5,11 +5,12 @@ import io.everbook.cli.ExitCode;
 import io.everbook.cli.Report;
 import io.everbook.protocol.Reason;
 import io.everbook.site.PeerStatus;
+import picocli.CommandLine.Mixin;
+
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import picocli.CommandLine.Mixin;
 
 /**
  * A mixin of commands that a person sends to the log: logs on, sends them one by one, and tells what came of each.

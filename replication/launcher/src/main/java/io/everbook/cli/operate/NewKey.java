@@ -3,6 +3,7 @@ package io.everbook.cli.operate;
 import io.everbook.api.EverbookException;
 import io.everbook.client.Credentials;
 import io.everbook.site.Participants;
+
 import java.security.GeneralSecurityException;
 import java.security.Key;
 import java.security.KeyPair;

@@ -14,11 +14,12 @@ import io.everbook.client.ExchangeClient;
 import io.everbook.protocol.CommandRefusedDecoder;
 import io.everbook.protocol.Reason;
 import io.everbook.site.IpOnlyResolver;
-import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.BackoffIdleStrategy;
 import org.agrona.concurrent.IdleStrategy;
+
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 
 /**
  * A person's session for as long as one command of the launcher runs: sends, and waits for each outcome.

@@ -11,6 +11,10 @@ import io.everbook.client.Credentials;
 import io.everbook.engine.AccessView;
 import io.everbook.site.SiteConfig;
 import io.everbook.site.access.KeyFile;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.LinkedHashMap;
@@ -20,9 +24,6 @@ import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
 
 /**
  * {@code everbook participants list}: who may come in, as a site has written it down.

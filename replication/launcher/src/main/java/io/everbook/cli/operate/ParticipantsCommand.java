@@ -7,12 +7,13 @@ import io.everbook.api.RequireApproval;
 import io.everbook.api.RevokeKey;
 import io.everbook.api.SetQuota;
 import io.everbook.cli.journal.AdminCommands;
-import java.util.List;
-import java.util.Set;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+
+import java.util.List;
+import java.util.Set;
 
 /**
  * {@code everbook participants}: who comes in, changed while the sites run.

@@ -12,13 +12,14 @@ import io.everbook.site.SiteRepair;
 import io.everbook.site.access.Claim;
 import io.everbook.site.access.KeyFile;
 import io.everbook.site.access.Keyring;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
 
 /**
  * {@code everbook quarantine}: has a site skip a command that broke an invariant and halted every site. To be run on

@@ -7,11 +7,12 @@ import io.everbook.site.PeerStatus;
 import io.everbook.site.SiteConfig;
 import io.everbook.site.SiteMember;
 import io.everbook.site.SiteStatuses;
+import picocli.CommandLine.Option;
+
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import picocli.CommandLine.Option;
 
 /**
  * A mixin that says where the sites are: by the configuration of one, or, for who isn't to have their secret, by their

@@ -5,6 +5,10 @@ import io.everbook.cli.OwnCredentials;
 import io.everbook.cli.Report;
 import io.everbook.site.PeerStatus;
 import io.everbook.site.SiteMember;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -12,9 +16,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
 
 /**
  * {@code everbook status}: role, epoch, positions and lag of every site, and whether it is ready, or why not.

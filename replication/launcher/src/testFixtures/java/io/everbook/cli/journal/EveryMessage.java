@@ -50,12 +50,13 @@ import io.everbook.protocol.TermStartedEncoder;
 import io.everbook.protocol.TestRequestEncoder;
 import io.everbook.protocol.TimeAdvancedEncoder;
 import io.everbook.protocol.TimeInForce;
+import org.agrona.concurrent.UnsafeBuffer;
+
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
-import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * An exchange's directory whose journal holds a day of two traders, and with a second day every command that there is.

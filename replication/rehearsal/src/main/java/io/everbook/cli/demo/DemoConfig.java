@@ -3,6 +3,7 @@ package io.everbook.cli.demo;
 import io.everbook.cli.demo.RecordedOrders.Row;
 import io.everbook.cli.trial.GeneratedFlow;
 import io.everbook.cli.verify.client.Market;
+
 import java.nio.file.Path;
 import java.util.List;
 

@@ -3,6 +3,7 @@ package io.everbook.cli.demo;
 import io.everbook.api.EverbookException;
 import io.everbook.cli.replay.OrderRow;
 import io.everbook.protocol.Side;
+
 import java.nio.file.Path;
 import java.util.List;
 

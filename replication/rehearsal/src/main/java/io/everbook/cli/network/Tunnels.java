@@ -1,6 +1,7 @@
 package io.everbook.cli.network;
 
 import io.everbook.cli.SystemCommand;
+
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;

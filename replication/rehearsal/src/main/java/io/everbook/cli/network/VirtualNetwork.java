@@ -4,6 +4,7 @@ import io.everbook.api.EverbookException;
 import io.everbook.cli.SystemCommand;
 import io.everbook.cli.trial.Hosts;
 import io.everbook.cli.trial.JavaCommand;
+
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;

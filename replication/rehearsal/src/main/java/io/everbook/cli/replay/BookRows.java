@@ -2,6 +2,7 @@ package io.everbook.cli.replay;
 
 import io.everbook.engine.BookView;
 import io.everbook.protocol.Side;
+
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;

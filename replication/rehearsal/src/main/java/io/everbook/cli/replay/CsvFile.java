@@ -2,6 +2,9 @@ package io.everbook.cli.replay;
 
 import io.everbook.api.EverbookException;
 import io.everbook.site.guard.PlainText;
+import org.apache.commons.csv.CSVParser;
+import org.apache.commons.csv.CSVRecord;
+
 import java.io.BufferedInputStream;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -17,8 +20,6 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.function.Function;
 import java.util.zip.GZIPInputStream;
-import org.apache.commons.csv.CSVParser;
-import org.apache.commons.csv.CSVRecord;
 
 /**
  * Reads the rows of a CSV file as people and spreadsheets save it: gzipped or not, UTF-8 or UTF-16, with commas,

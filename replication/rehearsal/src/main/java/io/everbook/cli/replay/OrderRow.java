@@ -2,6 +2,7 @@ package io.everbook.cli.replay;
 
 import io.everbook.protocol.InstrumentState;
 import io.everbook.protocol.Side;
+
 import java.nio.file.Path;
 import java.util.EnumSet;
 import java.util.List;

@@ -8,13 +8,14 @@ import io.aeron.cluster.codecs.SessionMessageHeaderEncoder;
 import io.everbook.api.DefineParticipant;
 import io.everbook.engine.Genesis;
 import io.everbook.site.SiteMember;
+import org.agrona.concurrent.UnsafeBuffer;
+
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.channels.DatagramChannel;
 import java.util.Arrays;
 import java.util.SplittableRandom;
-import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * Sends a site well-formed messages that it would obey if they came from whom they say: commands and closes for the

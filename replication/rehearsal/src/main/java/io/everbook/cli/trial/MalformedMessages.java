@@ -1,6 +1,9 @@
 package io.everbook.cli.trial;
 
 import io.everbook.site.SiteMember;
+import org.agrona.CloseHelper;
+import org.agrona.concurrent.UnsafeBuffer;
+
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
@@ -11,8 +14,6 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
-import org.agrona.CloseHelper;
-import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * Sends malformed messages to every port of a site, as a broken or hostile neighbour does: random bytes, frames of any

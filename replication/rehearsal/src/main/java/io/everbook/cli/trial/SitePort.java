@@ -1,6 +1,7 @@
 package io.everbook.cli.trial;
 
 import io.everbook.site.SiteMember;
+
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.util.function.Function;

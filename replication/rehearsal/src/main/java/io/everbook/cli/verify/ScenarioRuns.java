@@ -6,6 +6,7 @@ import io.everbook.cli.trial.Cleanup;
 import io.everbook.cli.trial.Workspace;
 import io.everbook.cli.verify.check.Invariant;
 import io.everbook.cli.verify.scenario.Scenario;
+
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,6 +1,7 @@
 package io.everbook.site.access;
 
 import io.everbook.client.Credentials;
+
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.regex.Matcher;

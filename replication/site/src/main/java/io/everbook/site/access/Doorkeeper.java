@@ -4,6 +4,8 @@ import io.everbook.api.ParticipantKey;
 import io.everbook.client.Credentials;
 import io.everbook.engine.Genesis;
 import io.everbook.site.guard.Allowance;
+import org.agrona.collections.Int2ObjectHashMap;
+
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -12,7 +14,6 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
-import org.agrona.collections.Int2ObjectHashMap;
 
 /**
  * Checks claims at one door, against the keys of the log and then the configuration, and slows down an address whose

@@ -1,10 +1,9 @@
 package io.everbook.site.access;
 
-import static java.lang.Integer.parseInt;
-
 import io.everbook.api.ParticipantKey;
 import io.everbook.api.Quota;
 import io.everbook.engine.AccessView;
+
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -18,6 +17,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.zip.CRC32C;
+
+import static java.lang.Integer.parseInt;
 
 /**
  * A site's copy of who may come in, for its readers, its operators, and its own next start until the log is replayed.

@@ -3,10 +3,11 @@ package io.everbook.site.access;
 import io.everbook.api.ParticipantKey;
 import io.everbook.api.Quota;
 import io.everbook.engine.AccessView;
+import org.agrona.collections.Int2ObjectHashMap;
+
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import org.agrona.collections.Int2ObjectHashMap;
 
 /**
  * Who may come in, as the log had it at one sequence, arranged for looking up. Safe for several threads.

@@ -1,6 +1,7 @@
 package io.everbook.site.access;
 
 import io.everbook.site.guard.Allowance;
+
 import java.util.LinkedHashMap;
 import java.util.Map;
 

@@ -2,6 +2,7 @@ package io.everbook.site.access;
 
 import io.everbook.api.EverbookException;
 import io.everbook.engine.access.KeyForm;
+
 import java.math.BigInteger;
 import java.net.InetAddress;
 import java.net.UnknownHostException;

@@ -2,6 +2,7 @@ package io.everbook.site.access;
 
 import io.everbook.api.EverbookException;
 import io.everbook.client.Credentials;
+
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;

@@ -1,6 +1,7 @@
 package io.everbook.site.access;
 
 import io.everbook.api.EverbookException;
+
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;

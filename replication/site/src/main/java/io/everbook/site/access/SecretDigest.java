@@ -1,6 +1,7 @@
 package io.everbook.site.access;
 
 import io.everbook.api.EverbookException;
+
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;

@@ -1,6 +1,7 @@
 package io.everbook.site.access;
 
 import io.everbook.api.Quota;
+
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;

@@ -13,14 +13,15 @@ import io.everbook.cli.verify.history.HistoryWriter;
 import io.everbook.client.InDoubt;
 import io.everbook.engine.Genesis;
 import io.everbook.protocol.Reason;
+import org.HdrHistogram.Histogram;
+import org.agrona.collections.LongArrayList;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
-import org.HdrHistogram.Histogram;
-import org.agrona.collections.LongArrayList;
 
 /**
  * All sessions of a run on one thread, with what a fault does to them. Every method may be called by another thread;

@@ -3,6 +3,7 @@ package io.everbook.cli.verify.client;
 import io.everbook.cli.verify.history.EntryKind;
 import io.everbook.cli.verify.history.HistoryWriter;
 import io.everbook.protocol.Reason;
+
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;

@@ -15,6 +15,8 @@ import io.everbook.cli.trial.Workspace;
 import io.everbook.cli.tunnel.NetworkCommand;
 import io.everbook.cli.verify.client.Clients;
 import io.everbook.site.access.SavedText;
+import picocli.CommandLine;
+
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.Writer;
@@ -30,7 +32,6 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.function.Consumer;
-import picocli.CommandLine;
 
 /**
  * What faults are made on: the sites and their files, the links, the clients. Used by the thread that runs the

@@ -3,6 +3,7 @@ package io.everbook.cli.verify.scenario;
 import io.everbook.cli.verify.fault.FaultKind;
 import io.everbook.cli.verify.stage.Play;
 import io.everbook.cli.verify.stage.Stage;
+
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 

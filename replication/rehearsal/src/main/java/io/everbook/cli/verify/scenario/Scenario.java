@@ -4,6 +4,7 @@ import io.everbook.cli.SystemCommand;
 import io.everbook.cli.network.Tunnels;
 import io.everbook.cli.trial.TrialParts;
 import io.everbook.cli.verify.stage.Play;
+
 import java.util.Locale;
 import java.util.Map;
 import java.util.function.Supplier;

@@ -6,6 +6,7 @@ import io.everbook.cli.verify.fault.FaultKind;
 import io.everbook.cli.verify.stage.Play;
 import io.everbook.cli.verify.stage.Stage;
 import io.everbook.cli.verify.stage.Struck;
+
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;
