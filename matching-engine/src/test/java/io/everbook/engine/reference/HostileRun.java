@@ -1,5 +1,7 @@
 package io.everbook.engine.reference;
 
+import io.everbook.engine.MatchingEngine;
+
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -28,7 +30,7 @@ final class HostileRun {
         player = new Player(reference.state);
         fast = new FastEngine(HostilePolicies.config(limits, seed), (byte) 0x00);
         twin = new FastEngine(HostilePolicies.config(limits, seed), (byte) 0xFF);
-        ledger = new Ledger(tally);
+        ledger = new Ledger(tally, MatchingEngine.LOGIC_VERSION);
     }
 
     /**

@@ -28,7 +28,7 @@ final class Ledger {
     private final Map<Integer, LedgerBook> books = new LinkedHashMap<>();
     private final Map<Integer, long[]> links = new HashMap<>();
     private final Set<Integer> touched = new TreeSet<>();
-    private int logicVersion = 1;
+    private int logicVersion;
     private long executionId;
     private LedgerOrder accepted;
     private LedgerOrder taker;
@@ -37,7 +37,12 @@ final class Ledger {
     private Event otherPrevented;
 
     Ledger(final Tally tally) {
+        this(tally, 1);
+    }
+
+    Ledger(final Tally tally, final int logicVersion) {
         this.tally = tally;
+        this.logicVersion = logicVersion;
     }
 
     void record(final List<Event> events) {
