@@ -92,6 +92,19 @@ class ReopeningTest {
 
     @Test
     @Rule("REO-2")
+    void shouldJudgeTheBandByTheBookAsItIsWhenTheStepEnds() {
+        cross(100);
+        operator(new ChangeInstrumentRules().instrument(7).indicativeIntervalNs(100 * SECOND));
+        begin(new Reopen().step(OPENING_AUCTION, 2 * SECOND, 0, 500).step(CONTINUOUS, 0));
+        cross(110);
+
+        assertThat(at(5)).as("no indicative price has told of these orders").isEmpty();
+        order(Side.SELL, 105);
+        assertThat(at(7)).endsWith("7 CONTINUOUS; fill 105; fill 105");
+    }
+
+    @Test
+    @Rule("REO-2")
     void shouldWaitForParticipantsAndForAPriceNearTheLast() {
         cross(100);
         rig.close(201);
