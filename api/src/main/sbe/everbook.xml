@@ -16,7 +16,7 @@
   of a higher version, and the sites' journals, which hold the version of each event, must stay equal.
 -->
 <sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe" package="io.everbook.protocol" id="17730" version="2"
-                   semanticVersion="1.1" description="Everbook" byteOrder="littleEndian">
+                   semanticVersion="1.2" description="Everbook" byteOrder="littleEndian">
   <types>
     <composite name="messageHeader" description="Opens every message.">
       <type name="blockLength" primitiveType="uint16"/>
@@ -376,6 +376,7 @@
       <choice name="dropCopy">4</choice>
       <choice name="status">5</choice>
       <choice name="gateway" description="Sessions of every participant.">6</choice>
+      <choice name="journal" description="Every record, in place of events. Since logic version 5.">7</choice>
     </set>
     <enum name="AuctionStage" encodingType="uint8" description="What a FeedAuction tells.">
       <validValue name="INDICATIVE" description="What the call would do if it ended now.">1</validValue>
@@ -827,6 +828,9 @@
     <field name="pad2" id="5" type="pad16"/>
   </sbe:message>
   <sbe:message name="LostCommand" id="62" semanticType="ANY" sinceVersion="2" description="Stands for a command that was lost with a quorum, so that its number is never used for another. Rejected LOST.">
+    <field name="header" id="1" type="commandHeader"/>
+  </sbe:message>
+  <sbe:message name="Remark" id="63" semanticType="TRADER" sinceVersion="2" description="MEM-1: changes nothing, and gives its Memo a place among the session's commands and events.">
     <field name="header" id="1" type="commandHeader"/>
   </sbe:message>
   <sbe:message name="CommandBatch" id="46" semanticType="ANY" sinceVersion="2" description="Opens a message of several commands, whose layout CommandBatchWriter draws. A site takes it apart; to the engine it is an unknown template.">
@@ -1440,6 +1444,9 @@
   </sbe:message>
 
   <!-- Never sent: a journal's record opens with the composite alone; this is what makes its codec. -->
+  <sbe:message name="Memo" id="221" sinceVersion="2" description="MEM-1: may follow the block of a trader's command. The record keeps it; the engine doesn't read it.">
+    <data name="text" id="1" type="varDataEncoding"/>
+  </sbe:message>
   <sbe:message name="JournalRecord" id="220">
     <field name="header" id="1" type="recordHeader"/>
   </sbe:message>
@@ -1537,6 +1544,9 @@
     <field name="firstSequence" id="2" type="id64"/>
     <field name="refusal" id="3" type="count32" description="0: none. 1: those records are deleted. 2: the chain differs."/>
     <field name="pad1" id="4" type="pad32"/>
+  </sbe:message>
+  <sbe:message name="LiveRecords" id="334" sinceVersion="2" description="From the leader to a connection whose key has the right 'journal'. Whole records with their checksums follow the block.">
+    <field name="lastSequence" id="1" type="id64" description="The newest there is; a record too long for a message is left out."/>
   </sbe:message>
   <sbe:message name="StandbyOrder" id="332" sinceVersion="2" description="An operator asks one site. An HMAC by the secret of the sites follows it.">
     <field name="correlationId" id="1" type="id64"/>

@@ -21,7 +21,7 @@ public abstract sealed class Command<C extends Command<C>> permits
     ChangeAccount, AdjustBalance, SetFees, DefineInstrument, ChangeInstrument, ChangeInstrumentRules, RemoveInstrument,
     ChangeInstrumentState, ScheduleInstrumentState, BustTrade, ChangePolicy, ChangeLogicVersion, DefineKey, RevokeKey,
     LogOutParticipant, SetQuota, RequireApproval, Explain, MoveLeader, CancelReplace, SetClientIdWindow,
-    ChangeInstrumentTerms, Reopen, SteerReopening {
+    ChangeInstrumentTerms, Reopen, SteerReopening, Remark {
     /** No command of this schema version is longer, in bytes with the message header. */
     public static final int MAX_ENCODED_LENGTH = 512;
 
@@ -29,6 +29,7 @@ public abstract sealed class Command<C extends Command<C>> permits
 
     private int instrument;
     private long validUntilNs;
+    private byte[] memo;
 
     Command() {
     }
@@ -53,6 +54,24 @@ public abstract sealed class Command<C extends Command<C>> permits
      */
     public final C validUntilNs(final long validUntilNs) {
         this.validUntilNs = validUntilNs;
+        return self();
+    }
+
+    /**
+     * Sets what the command's record is to keep beside it (rule MEM-1), such as a customer's own name of an order;
+     * {@link Memos} reads it. For what traders send, from logic version 5 on: else the command is rejected
+     * MESSAGE_TOO_LONG.
+     *
+     * @param memo not copied; null, the default: none.
+     * @return this.
+     * @throws EverbookException if the command would be longer than {@link #MAX_ENCODED_LENGTH} with it.
+     */
+    public final C memo(final byte[] memo) {
+        final int room = MAX_ENCODED_LENGTH - HEADER_LENGTH - blockLength() - Memos.HEADER_LENGTH;
+        if (memo != null && memo.length > room) {
+            throw new EverbookException("this command's memo has at most " + room + " bytes, not " + memo.length);
+        }
+        this.memo = memo;
         return self();
     }
 
@@ -82,7 +101,8 @@ public abstract sealed class Command<C extends Command<C>> permits
             .partition(partition)
             .instrument(instrument)
             .validUntilNs(validUntilNs);
-        return HEADER_LENGTH + blockLength();
+        final int length = HEADER_LENGTH + blockLength();
+        return memo == null ? length : length + Memos.put(buffer, offset + length, memo);
     }
 
     /**

@@ -17,7 +17,9 @@ public enum KeyRight {
     /** The status of sites. */
     STATUS,
     /** Sessions of other participants too, whose owners have proved themselves to its holder. */
-    GATEWAY;
+    GATEWAY,
+    /** Every record of the journal, which its connections get in place of events; needs logic version 5. */
+    JOURNAL;
 
     /** {@return its bit in the schema's set KeyRights} */
     public int bit() {

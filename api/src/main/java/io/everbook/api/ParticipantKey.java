@@ -20,7 +20,8 @@ public record ParticipantKey(
     /** The name of what the sites' configurations have for a participant, as {@code auth.N}. */
     public static final String CONFIGURED = "auth";
 
-    private static final int CONFIGURED_RIGHTS = KeyRight.bits(KeyRight.values()) & ~KeyRight.GATEWAY.bit();
+    private static final int CONFIGURED_RIGHTS =
+        KeyRight.bits(KeyRight.values()) & ~KeyRight.bits(KeyRight.GATEWAY, KeyRight.JOURNAL);
 
     /**
      * What the configuration gives a participant: all that is its own, from anywhere, until it is revoked.

@@ -27,7 +27,7 @@ import java.util.function.Function;
  * durability says; what {@link #book} and {@link #sequence} show is not yet sure to be.
  *
  * <p>Free space is watched. When it falls into the reserve for cancels, {@code submit} refuses everything but cancels,
- * mass cancels and changes of an instrument's state, with {@link TradingSession#NO_SPACE}. Nothing of that is
+ * mass cancels, remarks and changes of an instrument's state, with {@link TradingSession#NO_SPACE}. Nothing of that is
  * sequenced: it takes no space, no number, and a replay, which sees the journal alone, comes to the same events. Below
  * the floor the exchange forces what it has, tells of it, closes, and throws what to do; with room again it opens and
  * goes on.
@@ -241,9 +241,11 @@ public final class EmbeddedExchange implements AutoCloseable {
     }
 
     /**
-     * Has everybody told of everything decided.
+     * Has everybody told of everything decided, without waiting for a group of commands to fill.
+     *
+     * @throws EverbookException if the exchange is closed, or the disk failed.
      */
-    void commit() {
+    public void commit() {
         enter();
         try {
             core.commit();
@@ -253,7 +255,13 @@ public final class EmbeddedExchange implements AutoCloseable {
         }
     }
 
-    boolean isAlive() {
+    /** {@return the settings that it was opened with} */
+    public EmbeddedConfig config() {
+        return config;
+    }
+
+    /** {@return whether it takes commands: it is neither closed, nor has its journal failed} */
+    public boolean isAlive() {
         return !closed && core.isAlive();
     }
 

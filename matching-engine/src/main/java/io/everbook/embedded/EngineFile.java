@@ -33,9 +33,9 @@ final class EngineFile {
         final Path file = config.directory().resolve(NAME);
         try {
             if (!Files.exists(file)) {
-                final EngineConfig engine =
-                    lastSequence == 0 ? config.engine().beginningWith(MatchingEngine.LOGIC_VERSION) : config.engine();
-                Files.writeString(file, engine.canonical(), StandardOpenOption.CREATE, StandardOpenOption.DSYNC);
+                final EngineConfig engine = lastSequence == 0 && !config.engine().isAmongSites()
+                    ? config.engine().beginningWith(MatchingEngine.LOGIC_VERSION) : config.engine();
+                Files.writeString(file, text(engine), StandardOpenOption.CREATE, StandardOpenOption.DSYNC);
                 return engine;
             }
             return compare(config, file, Files.readString(file));
@@ -59,6 +59,11 @@ final class EngineFile {
         }
     }
 
+    /** One with the rules of sites begins as they do, so that they can go on from its journal. */
+    private static String text(final EngineConfig engine) {
+        return engine.canonical() + (engine.isAmongSites() ? "amongSites=1\n" : "");
+    }
+
     private static EngineConfig begunBy(final EngineConfig given, final String kept) {
         final Matcher version = LOGIC_VERSION.matcher(kept);
         return given.beginningWith(version.find() ? Integer.parseInt(version.group(1)) : 1);
@@ -66,9 +71,9 @@ final class EngineFile {
 
     private static EngineConfig compare(final EmbeddedConfig config, final Path file, final String kept) {
         final EngineConfig engine = begunBy(config.engine(), kept);
-        if (!kept.equals(engine.canonical())) {
+        if (!kept.equals(text(engine))) {
             throw new EverbookException("the engine's settings are not those that the exchange in "
-                + config.directory() + " began with; wanted:\n" + engine.canonical() + file + " holds:\n" + kept);
+                + config.directory() + " began with; wanted:\n" + text(engine) + file + " holds:\n" + kept);
         }
         return engine;
     }

@@ -4,6 +4,7 @@ import io.everbook.api.EverbookException;
 import io.everbook.protocol.CancelOrderEncoder;
 import io.everbook.protocol.ChangeInstrumentStateEncoder;
 import io.everbook.protocol.MassCancelEncoder;
+import io.everbook.protocol.RemarkEncoder;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.AgentRunner;
@@ -84,7 +85,7 @@ final class SpaceGuard implements Agent, AutoCloseable {
      */
     boolean takes(final int templateId) {
         return isAmple() || templateId == CancelOrderEncoder.TEMPLATE_ID || templateId == MassCancelEncoder.TEMPLATE_ID
-            || templateId == ChangeInstrumentStateEncoder.TEMPLATE_ID;
+            || templateId == ChangeInstrumentStateEncoder.TEMPLATE_ID || templateId == RemarkEncoder.TEMPLATE_ID;
     }
 
     /**

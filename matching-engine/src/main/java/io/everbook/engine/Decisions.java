@@ -54,6 +54,7 @@ import io.everbook.protocol.NewOrderDecoder;
 import io.everbook.protocol.NewOrderListDecoder;
 import io.everbook.protocol.NewSpecialOrderDecoder;
 import io.everbook.protocol.Reason;
+import io.everbook.protocol.RemarkDecoder;
 import io.everbook.protocol.RemoveInstrumentDecoder;
 import io.everbook.protocol.ReopenDecoder;
 import io.everbook.protocol.RequireApprovalDecoder;
@@ -202,7 +203,8 @@ final class Decisions {
             case LogOutParticipantDecoder.TEMPLATE_ID -> keys.logOut(command);
             case SetQuotaDecoder.TEMPLATE_ID -> keys.setQuota(command);
             case RequireApprovalDecoder.TEMPLATE_ID -> keys.requireApproval(command);
-            case ExplainDecoder.TEMPLATE_ID, MoveLeaderDecoder.TEMPLATE_ID -> keys.note(command);
+            case ExplainDecoder.TEMPLATE_ID, MoveLeaderDecoder.TEMPLATE_ID, RemarkDecoder.TEMPLATE_ID ->
+                keys.note(command);
             default -> throw new IllegalStateException("no handler for template " + command.templateId());
         };
     }

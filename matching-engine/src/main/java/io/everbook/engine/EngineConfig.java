@@ -130,6 +130,11 @@ public final class EngineConfig {
         return builder.conclude();
     }
 
+    /** {@return whether it has the rules of sites, in which keys are set by commands} */
+    public boolean isAmongSites() {
+        return bounds.amongSites();
+    }
+
     Bounds bounds() {
         return bounds;
     }
@@ -222,6 +227,7 @@ public final class EngineConfig {
             case "maxConnections" -> builder.maxConnections(value);
             case "maxInstruments" -> builder.maxInstruments(value);
             case "maxAccounts" -> builder.maxAccounts(value);
+            case "amongSites" -> builder.amongSites = value != 0;
             case LOGIC_KEY -> builder.logicVersion(value);
             default -> throw new EverbookException("not a setting of the engine: " + line);
         }

@@ -367,6 +367,11 @@ public final class MatchingEngine {
         return state.areKeysState() ? AccessView.of(state) : AccessView.NONE;
     }
 
+    /** {@return a live view of instruments, sessions and orders, for those who serve customers} */
+    public VenueView venue() {
+        return new VenueView(state);
+    }
+
     /** {@return a live view of what sites need to know around an outage} */
     public OutageView outage() {
         return new OutageView(state);

@@ -4,6 +4,7 @@ import io.everbook.api.EventDispatcher;
 import io.everbook.api.EverbookException;
 import io.everbook.api.JournalRecord;
 import io.everbook.protocol.FeedChannel;
+import io.everbook.protocol.Side;
 
 import java.util.List;
 
@@ -89,6 +90,42 @@ public final class MarketDataBuilder {
      */
     public void heartbeat(final FeedChannel channel, final PacketSink sink) {
         channel(channel).heartbeat(sink);
+    }
+
+    /**
+     * Begins behind a record whose books are known otherwise, from an engine's snapshot say: {@link #begunWith} tells
+     * each instrument and order. Packets have the right contents from then on, and other numbers than the feed's.
+     *
+     * @param lastSequence of that record.
+     */
+    public void beginBehind(final long lastSequence) {
+        sequence = lastSequence;
+    }
+
+    /**
+     * Tells of an instrument that is there at the beginning.
+     *
+     * @param instrument its id.
+     */
+    public void begunWith(final int instrument) {
+        books.add(new InstrumentFeed(instrument));
+    }
+
+    /**
+     * Tells of an order that shows at the beginning.
+     *
+     * @param instrument its id, told before.
+     * @param orderId    the exchange's.
+     * @param side       of the book.
+     * @param price      its limit.
+     * @param quantity   that shows.
+     */
+    public void begunWith(
+        final int instrument, final long orderId, final Side side, final long price, final long quantity) {
+        final InstrumentFeed feed = books.find(instrument);
+        feed.orders().add(orderId, orderId, side, price, quantity);
+        final PriceLevels levels = feed.orders().levels().side(side);
+        feed.told().side(side).set(price, levels.quantity(levels.find(price)), levels.count(levels.find(price)));
     }
 
     int partition() {

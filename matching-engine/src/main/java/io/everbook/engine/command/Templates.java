@@ -34,6 +34,7 @@ import io.everbook.protocol.MoveLeaderDecoder;
 import io.everbook.protocol.NewOrderDecoder;
 import io.everbook.protocol.NewOrderListDecoder;
 import io.everbook.protocol.NewSpecialOrderDecoder;
+import io.everbook.protocol.RemarkDecoder;
 import io.everbook.protocol.RemoveInstrumentDecoder;
 import io.everbook.protocol.ReopenDecoder;
 import io.everbook.protocol.RequireApprovalDecoder;
@@ -150,6 +151,7 @@ public final class Templates {
             new SteerReopeningDecoder().sbeSemanticType());
         add(LostCommandDecoder.TEMPLATE_ID, LostCommandDecoder.BLOCK_LENGTH,
             new LostCommandDecoder().sbeSemanticType());
+        add(RemarkDecoder.TEMPLATE_ID, RemarkDecoder.BLOCK_LENGTH, new RemarkDecoder().sbeSemanticType());
         for (int id = NewOrderDecoder.TEMPLATE_ID; id <= AmendOrderDecoder.TEMPLATE_ID; id++) {
             PLAIN_HEADERS[id & 3] = (long) NewOrderDecoder.SCHEMA_VERSION << 48 | (long) NewOrderDecoder.SCHEMA_ID << 32
                 | id << 16 | BLOCK_LENGTHS[id];
@@ -185,6 +187,11 @@ public final class Templates {
     /** Whether sessions send it to administer: no trader may. */
     public static boolean administers(final int templateId) {
         return isKnown(templateId) && ROLES[templateId] != 0 && (ROLES[templateId] & Role.TRADER) == 0;
+    }
+
+    /** Whether a memo may follow its block: it is a trader's, and in the count. */
+    public static boolean takesMemo(final int templateId) {
+        return isKnown(templateId) && (ROLES[templateId] & Role.TRADER) != 0 && isCounted(templateId);
     }
 
     /** Whether the log alone may bring it. */

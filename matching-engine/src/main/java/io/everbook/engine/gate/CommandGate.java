@@ -1,5 +1,6 @@
 package io.everbook.engine.gate;
 
+import io.everbook.api.Memos;
 import io.everbook.engine.command.FieldCheck;
 import io.everbook.engine.command.IncomingCommand;
 import io.everbook.engine.command.Templates;
@@ -16,6 +17,7 @@ import io.everbook.protocol.GenerationStartedDecoder;
 import io.everbook.protocol.MessageHeaderDecoder;
 import io.everbook.protocol.NewOrderDecoder;
 import io.everbook.protocol.Reason;
+import io.everbook.protocol.RemarkDecoder;
 
 /**
  * What a command has to pass before it is decided, in the order of SEQ-2: its form, the fence of its session, its
@@ -161,9 +163,16 @@ public class CommandGate {
     private Reason formFault(final IncomingCommand command) {
         final int block = Templates.blockLength(command.templateId(), command.version());
         final int length = command.length() - MessageHeaderDecoder.ENCODED_LENGTH;
-        return length == block && command.blockLength() == block && block > 0 && !isUnknownYet(command)
+        return (length == block || hasMemo(command, block, length - block))
+            && command.blockLength() == block && block > 0 && !isUnknownYet(command)
             ? fields.fault(command)
             : lengthFault(command, Math.min(length, command.blockLength()) < block);
+    }
+
+    private boolean hasMemo(final IncomingCommand command, final int block, final int behind) {
+        return state.hasGatewayRules() && Templates.takesMemo(command.templateId())
+            && command.length() <= IncomingCommand.MAX_LENGTH
+            && Memos.isMemo(command.buffer(), command.bodyOffset() + block, behind);
     }
 
     /** To older rules, and where it has no use, a later command is unknown, as it is to older binaries. */
@@ -178,6 +187,9 @@ public class CommandGate {
     }
 
     private boolean isKnownByNow(final int template) {
+        if (template >= RemarkDecoder.TEMPLATE_ID) {
+            return state.hasGatewayRules();
+        }
         if (template >= CancelReplaceDecoder.TEMPLATE_ID) {
             return state.hasVenueRules();
         }

@@ -1,5 +1,6 @@
 package io.everbook.engine.gate;
 
+import io.everbook.api.KeyRight;
 import io.everbook.api.ParticipantKey;
 import io.everbook.api.Quota;
 import io.everbook.engine.access.Access;
@@ -73,7 +74,8 @@ public final class KeyCommands {
     }
 
     private Reason keyFault(final ParticipantKey key, final ParticipantKey old) {
-        if (!KeyForm.isRight(key) || key.isExpired(state.timeNs())) {
+        if (!KeyForm.isRight(key) || key.isExpired(state.timeNs())
+            || key.has(KeyRight.JOURNAL) && !state.hasGatewayRules()) {
             return Reason.INVALID_FIELD;
         }
         if (!state.participants().contains(key.participant())) {

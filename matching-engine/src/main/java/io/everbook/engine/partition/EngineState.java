@@ -31,7 +31,7 @@ import java.util.Arrays;
  */
 public class EngineState {
     /** The newest version of the rules that this binary knows. */
-    public static final int LOGIC_VERSION = 4;
+    public static final int LOGIC_VERSION = 5;
 
     /** As hash and snapshot count it, whatever version an exchange began with. */
     public static final int FIRST_LOGIC_VERSION = 1;
@@ -40,6 +40,7 @@ public class EngineState {
     private static final int EXACT_CALLS = 3;
     private static final int UNCHANGED_LEGS_STAY = 3;
     private static final int VENUE_RULES = 4;
+    private static final int GATEWAY_RULES = 5;
 
     private final Bounds bounds;
     private final int partition;
@@ -291,7 +292,12 @@ public class EngineState {
         return logicVersion >= VENUE_RULES;
     }
 
-    /** Whether a command is one that comes with those rules, and they are yet to come. */
+    /** Whether commands carry memos, and keys may read the journal. */
+    public boolean hasGatewayRules() {
+        return logicVersion >= GATEWAY_RULES;
+    }
+
+    /** Whether a command is one that comes with the venues' rules, and they are yet to come. */
     public boolean awaitsVenueRules(final int template) {
         return template >= CancelReplaceDecoder.TEMPLATE_ID && !hasVenueRules();
     }

@@ -72,7 +72,7 @@ public final class CommandBytes {
     static final int SET_CLIENT_ID_WINDOW = 56;
     static final int CHANGE_INSTRUMENT_TERMS = 57;
     static final int GENERATION_STARTED = 58;
-    static final int LOST_COMMAND = 62;
+    static final int REMARK = 63;
 
     static final int SCHEMA = 17730;
     static final int VERSION = 2;

@@ -1,9 +1,12 @@
 package io.everbook.cli.journal;
 
 import io.everbook.api.JournalRecord;
+import io.everbook.api.Memos;
 import io.everbook.embedded.JournalReplay;
 import io.everbook.engine.EventBuffer;
+import io.everbook.protocol.MemoDecoder;
 import io.everbook.protocol.MessageHeaderDecoder;
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -33,9 +36,21 @@ record DecodedRecord(Map<?, ?> header, DecodedMessage command, List<DecodedMessa
      * @return all of it, independent of the view.
      */
     static DecodedRecord of(final Schema schema, final JournalRecord record) {
-        return new DecodedRecord(schema.recordHeader(record.buffer(), record.offset()),
-            schema.message(record.buffer(), record.commandOffset(), record.commandLength()),
+        return new DecodedRecord(schema.recordHeader(record.buffer(), record.offset()), command(schema, record),
             events(schema, record.buffer(), record.eventsOffset(), record.eventsLength()), record.checksum());
+    }
+
+    /** A memo is shown as its last field, with bars where FIX has its separator. */
+    private static DecodedMessage command(final Schema schema, final JournalRecord record) {
+        final byte[] memo = Memos.of(record);
+        final DecodedMessage command = schema.message(record.buffer(), record.commandOffset(), record.commandLength()
+            - (memo == null ? 0 : HEADER_LENGTH + MemoDecoder.textHeaderLength() + memo.length));
+        if (memo == null) {
+            return command;
+        }
+        final Map<String, Object> fields = new LinkedHashMap<>(command.fields());
+        fields.put("memo", new String(memo, StandardCharsets.ISO_8859_1).replace('\u0001', '|'));
+        return new DecodedMessage(command.name(), fields);
     }
 
     /**

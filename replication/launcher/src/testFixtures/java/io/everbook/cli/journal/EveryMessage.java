@@ -18,6 +18,7 @@ import io.everbook.api.MassCancel;
 import io.everbook.api.MoveLeader;
 import io.everbook.api.NewOrder;
 import io.everbook.api.NewSpecialOrder;
+import io.everbook.api.Remark;
 import io.everbook.api.Reopen;
 import io.everbook.api.RequireApproval;
 import io.everbook.api.RevokeKey;
@@ -73,6 +74,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.function.IntUnaryOperator;
@@ -280,6 +282,7 @@ final class EveryMessage implements AutoCloseable {
             new Reopen().step(InstrumentState.OPENING_AUCTION, 9, 2, 500).step(InstrumentState.CONTINUOUS, 0));
         append(new SteerReopening(), start ->
             new SessionRestatedEncoder().wrapAndApplyHeader(buffer, start, message).lastSequence(72).limit());
+        appendAccepted(new Remark().memo("35=0\u0001112=a,\"b\"\u0001".getBytes(StandardCharsets.US_ASCII)));
     }
 
     private void appendWithoutAnswer(final DirectBuffer command) {
@@ -299,7 +302,7 @@ final class EveryMessage implements AutoCloseable {
     private void append(final Command<?> sent, final IntUnaryOperator event) {
         clear();
         final int command = sent.encode(buffer, RecordLayout.HEADER_LENGTH, 1, 1, ++operatorNumber, now());
-        final int start = RecordLayout.HEADER_LENGTH + command;
+        final int start = RecordLayout.length(command, 0);
         final int next = event.applyAsInt(start);
         final CommandAcceptedEncoder accepted = new CommandAcceptedEncoder().wrapAndApplyHeader(buffer, next, message);
         accepted.commandNumber(operatorNumber).commandTemplate(sent.templateId()).header().flags().terminal(true);

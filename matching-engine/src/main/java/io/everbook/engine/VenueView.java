@@ -1,0 +1,200 @@
+package io.everbook.engine;
+
+import io.everbook.api.KeyRight;
+import io.everbook.api.ParticipantKey;
+import io.everbook.engine.book.Instrument;
+import io.everbook.engine.book.OrderId;
+import io.everbook.engine.book.OrderSlab;
+import io.everbook.engine.book.Ratio;
+import io.everbook.engine.book.SpecialTerms;
+import io.everbook.engine.partition.EngineState;
+import io.everbook.engine.session.Session;
+import io.everbook.protocol.DisconnectPolicy;
+import io.everbook.protocol.InstrumentState;
+import io.everbook.protocol.OrderType;
+import io.everbook.protocol.Side;
+import io.everbook.protocol.TimeInForce;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+
+/**
+ * What a gateway needs to know of an engine. A live view, to be read between commands on the engine's thread; what it
+ * returns are values.
+ */
+public final class VenueView {
+    /** Stands where an order has no such price. */
+    public static final long NO_PRICE = Long.MIN_VALUE;
+
+    private final EngineState state;
+
+    VenueView(final EngineState state) {
+        this.state = state;
+    }
+
+    /**
+     * One asset of an instrument, and its scale (SCL-1).
+     *
+     * @param id         0: none is named.
+     * @param decimals   of its unit.
+     * @param multiplier with the divisor, what makes its units of the instrument's numbers; 0: there is no scale.
+     * @param divisor    see the multiplier.
+     */
+    public record Asset(int id, int decimals, long multiplier, long divisor) {
+    }
+
+    /**
+     * An instrument.
+     *
+     * @param id          its id.
+     * @param state       what it takes now.
+     * @param tickSize    below the first row of its tick table.
+     * @param lotSize     of quantities.
+     * @param minPrice    inclusive.
+     * @param maxPrice    inclusive.
+     * @param minQuantity inclusive.
+     * @param maxQuantity inclusive.
+     * @param minNotional in units of the quote asset.
+     * @param base        what is traded.
+     * @param quote       what is paid.
+     */
+    public record Listing(
+        int id, InstrumentState state, long tickSize, long lotSize, long minPrice, long maxPrice, long minQuantity,
+        long maxQuantity, long minNotional, Asset base, Asset quote) {
+    }
+
+    /**
+     * A session.
+     *
+     * @param participant    whose it is.
+     * @param roles          their bits.
+     * @param account        of orders that name none; 0: none.
+     * @param keepsClientIds whether it has a window of them (ID-3).
+     * @param graceNs        after which a disconnect cancels its orders (COD-1); -1: they stay.
+     * @param isSwitchSet    whether its dead man's switch runs (DMS-1).
+     */
+    public record SessionTerms(
+        int participant, int roles, int account, boolean keepsClientIds, long graceNs, boolean isSwitchSet) {
+    }
+
+    /**
+     * An order that is live.
+     *
+     * @param orderId      the exchange's.
+     * @param clientIdHigh the first eight bytes of the client's.
+     * @param clientIdLow  the last eight.
+     * @param session      whose it is.
+     * @param instrument   its id.
+     * @param side         of the book.
+     * @param type         as it stands.
+     * @param timeInForce  as it stands.
+     * @param price        its limit, or {@link #NO_PRICE}.
+     * @param stopPrice    or {@link #NO_PRICE}.
+     * @param quantity     in all.
+     * @param leaves       what is open.
+     * @param shown        what market data shows of that.
+     */
+    public record LiveOrder(
+        long orderId, long clientIdHigh, long clientIdLow, int session, int instrument, Side side, OrderType type,
+        TimeInForce timeInForce, long price, long stopPrice, long quantity, long leaves, long shown) {
+    }
+
+    /**
+     * Looks an instrument up.
+     *
+     * @param id its id.
+     * @return null if there is none.
+     */
+    public Listing instrument(final int id) {
+        final Instrument found = state.instruments().find(id);
+        if (found == null) {
+            return null;
+        }
+        final Instrument.Filters filters = found.filters();
+        return new Listing(id, found.state(), filters.tickSize(), filters.lotSize(), filters.minPrice(),
+            filters.maxPrice(), filters.minQuantity(), filters.maxQuantity(), found.rules().minNotional(),
+            asset(found.rules().baseAsset(), found.terms().base(), found),
+            asset(found.rules().quoteAsset(), found.terms().quote(), found));
+    }
+
+    private static Asset asset(final int id, final Ratio ratio, final Instrument of) {
+        return new Asset(id, ratio.decimals(), of.terms().hasScale() ? ratio.multiplier() : 0, ratio.divisor());
+    }
+
+    /** {@return all that aren't removed, in the order in which they were defined} */
+    public List<Listing> instruments() {
+        final List<Listing> all = new ArrayList<>();
+        for (int slot = 0; slot < state.instruments().count(); slot++) {
+            if (!state.instruments().at(slot).isRemoved()) {
+                all.add(instrument(state.instruments().at(slot).id()));
+            }
+        }
+        return all;
+    }
+
+    /**
+     * Looks a session up.
+     *
+     * @param id its id.
+     * @return null if there is none.
+     */
+    public SessionTerms session(final int id) {
+        final Session found = state.sessions().find(id);
+        return found == null ? null : new SessionTerms(found.participant(), found.roles(),
+            state.accounts().idOf(found.account()), found.clientIds() != null,
+            found.disconnectPolicy() == DisconnectPolicy.KEEP ? -1 : found.graceNs(),
+            found.deadMansSwitchNs() != 0);
+    }
+
+    /**
+     * Looks a key up that the log has defined.
+     *
+     * @param participant whose it is.
+     * @param name        of who holds it.
+     * @return null if there is none.
+     */
+    public ParticipantKey key(final int participant, final String name) {
+        return state.access().keys().find(participant, name);
+    }
+
+    /**
+     * Whether a connection came by a key of the log that has a right.
+     *
+     * @param connection its id.
+     * @param right      any.
+     * @return false also if it isn't open.
+     */
+    public boolean hasRight(final long connection, final KeyRight right) {
+        final ParticipantKey key = state.access().keys().find(state.connections().keyOf(connection));
+        return key != null && key.has(right);
+    }
+
+    /**
+     * Tells of every live order, in no particular order.
+     *
+     * @param consumer must not use the engine.
+     */
+    public void forEachOrder(final Consumer<LiveOrder> consumer) {
+        final OrderSlab slab = state.orders().slab();
+        for (int slot = 0; slot < slab.used(); slot++) {
+            if (slab.isLive(slot) && !slab.isAnyOf(slot, OrderSlab.WITHDRAWN)) {
+                consumer.accept(order(slab, slot));
+            }
+        }
+    }
+
+    private LiveOrder order(final OrderSlab slab, final int slot) {
+        final boolean isParked = slab.isAnyOf(slot, OrderSlab.PARKED);
+        final SpecialTerms specials = state.orders().specials();
+        final OrderType running = slab.isMarket(slot) ? OrderType.MARKET : OrderType.LIMIT;
+        final boolean shows = !slab.isAnyOf(slot, OrderSlab.PARKED | OrderSlab.HIDDEN | OrderSlab.MARKET);
+        return new LiveOrder(OrderId.of(state.bounds().partition(), slot, slab.generation(slot)),
+            slab.clientIdHigh(slot), slab.clientIdLow(slot), state.ownerOf(slot).id(),
+            state.instruments().at(slab.instrument(slot)).id(), Side.get((short) slab.side(slot)),
+            isParked ? OrderType.get((short) specials.get(slot, SpecialTerms.TYPE)) : running,
+            TimeInForce.get((short) slab.timeInForce(slot)), slab.isMarket(slot) ? NO_PRICE : slab.price(slot),
+            isParked ? specials.get(slot, SpecialTerms.STOP_PRICE) : NO_PRICE, slab.quantity(slot), slab.leaves(slot),
+            shows ? state.orders().tip(slot) : 0);
+    }
+}
