@@ -28,6 +28,7 @@ public final class ClientConfig {
 
     private final List<SiteAddress> members = new ArrayList<>();
     private boolean concluded;
+    private boolean isForJournal;
     private int session;
     private int participant;
     private String secret;
@@ -447,6 +448,12 @@ public final class ClientConfig {
         return this;
     }
 
+    /** Of a connection that has neither a session nor events of its own. */
+    ClientConfig concludeForJournal() {
+        isForJournal = true;
+        return conclude();
+    }
+
     List<SiteAddress> members() {
         return members;
     }
@@ -461,10 +468,10 @@ public final class ClientConfig {
 
     private void checkIdentity() {
         check(!members.isEmpty(), "no member is given");
-        check(session > 0, "session must be above 0, is " + session);
+        check(isForJournal || session > 0, "session must be above 0, is " + session);
         check(participant > 0, "participant must be above 0, is " + participant);
         check(null != secret && StandardCharsets.US_ASCII.newEncoder().canEncode(secret), "secret must be ASCII");
-        check(null != listener, "listener is not given");
+        check(isForJournal || null != listener, "listener is not given");
         check(null != aeron || null != aeronDirectory, "give an Aeron client or the directory of a media driver");
         check(IP.matcher(localAddress).matches(), "localAddress must be an IP address, is " + localAddress);
     }

@@ -54,15 +54,26 @@ public final class Credentials implements CredentialsSupplier {
             return new Credentials("", credentials, null);
         }
         final String participant = text.substring(0, secret - 1);
-        return new Credentials(participant, ascii(participant + ':' + KEY), key(text.substring(secret + KEY.length())));
+        return new Credentials(participant, ascii(participant + ':' + KEY), key(text.substring(secret)));
     }
 
-    private static PrivateKey key(final String hex) {
+    /**
+     * A private key as other programs read it.
+     *
+     * @param secret {@code ed25519:KEY}.
+     * @return the bytes of its PKCS#8, which PEM has in Base64.
+     * @throws IllegalArgumentException if the key isn't hexadecimal.
+     */
+    public static byte[] pkcs8(final String secret) {
+        final byte[] bytes = HexFormat.of().parseHex(secret.substring(KEY.length()).trim());
+        final byte[] encoded = Arrays.copyOf(KEY_HEADER, KEY_HEADER.length + bytes.length);
+        System.arraycopy(bytes, 0, encoded, KEY_HEADER.length, bytes.length);
+        return encoded;
+    }
+
+    private static PrivateKey key(final String secret) {
         try {
-            final byte[] bytes = HexFormat.of().parseHex(hex.trim());
-            final byte[] encoded = Arrays.copyOf(KEY_HEADER, KEY_HEADER.length + bytes.length);
-            System.arraycopy(bytes, 0, encoded, KEY_HEADER.length, bytes.length);
-            return KeyFactory.getInstance("Ed25519").generatePrivate(new PKCS8EncodedKeySpec(encoded));
+            return KeyFactory.getInstance("Ed25519").generatePrivate(new PKCS8EncodedKeySpec(pkcs8(secret)));
         } catch (final IllegalArgumentException | GeneralSecurityException ex) {
             throw new EverbookException("the private key behind '" + KEY + "' can't be read: it has 64 hexadecimal "
                 + "digits, as './everbook key' writes them", ex);

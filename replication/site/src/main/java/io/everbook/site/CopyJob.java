@@ -15,8 +15,8 @@ import org.agrona.ExpandableArrayBuffer;
 import java.nio.file.Path;
 
 /**
- * Sends another site what it needs to come back, in pieces as the publication takes them; to who knows the sites'
- * secret. What it can't finish in its time is asked for again from where it ended.
+ * Sends another site what it needs to come back, or a gateway the journal, in pieces as the publication takes them.
+ * What it can't finish in its time is asked for again from where it ended.
  */
 final class CopyJob extends InquiryJob {
     private static final int PART_LENGTH = 16 * 1_024;
@@ -44,7 +44,16 @@ final class CopyJob extends InquiryJob {
         if (!config.clusterSecret().opens(request.credentials())) {
             throw new EverbookException("a copy was asked for without the sites' secret");
         }
-        final CopySource source = source(request, config.directory());
+        return of(aeron, request, nowNs, source(request, config.directory()));
+    }
+
+    /** For a key that reads the journal: a snapshot, or records from the first on that is still there. */
+    static CopyJob forReader(final Aeron aeron, final CopyRequest request, final long nowNs, final Path site) {
+        return of(aeron, request, nowNs,
+            request.isForSnapshot() ? source(request, site) : records(site.resolve("journal"), request, true));
+    }
+
+    private static CopyJob of(final Aeron aeron, final CopyRequest request, final long nowNs, final CopySource source) {
         try {
             return new CopyJob(aeron, request, nowNs, source);
         } catch (final Throwable ex) {
@@ -60,13 +69,13 @@ final class CopyJob extends InquiryJob {
         }
         return request.fromSequence() == 0
             ? CopySource.file(site.resolve("cluster").resolve(RecordingLog.RECORDING_LOG_FILE_NAME), 0)
-            : records(site.resolve("journal"), request);
+            : records(site.resolve("journal"), request, false);
     }
 
-    private static CopySource records(final Path journal, final CopyRequest request) {
+    private static CopySource records(final Path journal, final CopyRequest request, final boolean mayBeginLater) {
         final JournalReader reader = JournalReader.open(journal);
         try {
-            reader.seek(request.fromSequence());
+            reader.seek(Math.max(request.fromSequence(), mayBeginLater ? reader.firstSequence() : 0));
             return CopySource.records(reader, request.toSequence());
         } catch (final RecordsRemovedException ex) {
             CloseHelper.quietClose(reader);

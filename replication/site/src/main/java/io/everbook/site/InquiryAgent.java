@@ -12,6 +12,7 @@ import io.everbook.protocol.EventReplayRequestDecoder;
 import io.everbook.protocol.MessageHeaderDecoder;
 import io.everbook.protocol.SiteCopyRequestDecoder;
 import io.everbook.protocol.SiteStatusRequestDecoder;
+import io.everbook.site.access.Claim;
 import io.everbook.site.courier.Beacon;
 import io.everbook.site.generation.Standing;
 import io.everbook.site.guard.MessageShape;
@@ -136,7 +137,7 @@ final class InquiryAgent implements Agent {
         } else if (REPLAY.measure(buffer, offset, length) != MessageShape.REFUSED) {
             replay(source, buffer, offset, length);
         } else if (COPY.measure(buffer, offset, length) != MessageShape.REFUSED) {
-            places(source).begin(() -> copy(buffer, offset));
+            copy(source, buffer, offset);
         } else if (OrderDoor.SHAPE.measure(buffer, offset, length) != MessageShape.REFUSED) {
             places(source).begin(() -> orders.take(aeron, source, buffer, offset, length));
         } else {
@@ -176,13 +177,18 @@ final class InquiryAgent implements Agent {
         }
     }
 
-    private InquiryJob copy(final DirectBuffer buffer, final int offset) {
+    private void copy(final String source, final DirectBuffer buffer, final int offset) {
         if (state.standing().duty() == Standing.Duty.SUPERSEDED) {
             throw new EverbookException("a superseded site gives no copies");
         }
-        final SiteCopyRequestDecoder copyRequest =
-            new SiteCopyRequestDecoder().wrapAndApplyHeader(buffer, offset, messageHeader);
-        return CopyJob.of(aeron, CopyRequest.of(copyRequest), System.nanoTime(), config);
+        final CopyRequest request =
+            CopyRequest.of(new SiteCopyRequestDecoder().wrapAndApplyHeader(buffer, offset, messageHeader));
+        if (Claim.of(request.credentials()).isSigned()) {
+            door.copy(source, request, () -> places(source).begin(
+                () -> CopyJob.forReader(aeron, request, System.nanoTime(), config.directory())));
+        } else {
+            places(source).begin(() -> CopyJob.of(aeron, request, System.nanoTime(), config));
+        }
     }
 
     private JournalReader journal() {

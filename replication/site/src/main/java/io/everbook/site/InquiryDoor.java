@@ -111,6 +111,13 @@ final class InquiryDoor {
         }
     }
 
+    /** Has a copy begun once its key is known to read the journal. */
+    void copy(final String source, final CopyRequest request, final Runnable begin) {
+        keeper.request(Claim.of(request.credentials()), source, request.responseChannel(), clock.readNs())
+            .thenAccept(verdict -> checked.add(verdict.key() != null && verdict.key().has(KeyRight.JOURNAL) ? begin
+                : () -> refusals.add(verdict.key() == null ? verdict.refusal() : "its key reads no journal", source)));
+    }
+
     /** Whether a request for events is looked at now; it is counted as refused if not. */
     boolean hears(final String source, final ReplayRequest request) {
         final boolean hears = keeper.allows(Claim.of(request.credentials()), source, clock.readNs());

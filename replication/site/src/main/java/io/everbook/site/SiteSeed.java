@@ -139,7 +139,7 @@ public final class SiteSeed {
         }
     }
 
-    private static void requireEmpty(final Path directory) {
+    static void requireEmpty(final Path directory) {
         try {
             final List<Path> found = own(directory);
             if (!found.isEmpty()) {

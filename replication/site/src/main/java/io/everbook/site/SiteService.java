@@ -12,6 +12,7 @@ import io.everbook.api.CommandBatchReader;
 import io.everbook.api.Epoch;
 import io.everbook.api.EverbookException;
 import io.everbook.api.EverbookException.Category;
+import io.everbook.api.KeyRight;
 import io.everbook.embedded.StopPoint;
 import io.everbook.embedded.StopPoints;
 import io.everbook.engine.EventBuffer;
@@ -74,6 +75,7 @@ public final class SiteService implements ClusteredService {
     private SiteRecords records;
     private EgressPublisher.Egress streams;
     private EgressPublisher egress;
+    private RecordEgress followers;
     private Bouncer bouncer;
     private Outlook outlook;
     private Cluster cluster;
@@ -141,7 +143,9 @@ public final class SiteService implements ClusteredService {
             outlook = new Outlook(records, state);
             committed = side.committed().apply(cluster);
             streams = side.egress().apply(cluster);
-            egress = new EgressPublisher(streams, records.engine()::connectionOf);
+            followers = new RecordEgress(streams);
+            egress = new EgressPublisher(streams, this::listenerOf);
+            cluster.clientSessions().forEach(this::lookAtRights);
             bouncer = new Bouncer(cluster, records, state, this::silence);
             noteHash(cluster.time());
             tellClients();
@@ -159,6 +163,7 @@ public final class SiteService implements ClusteredService {
             tellClients();
             process(timestamp, records.commands().opened(session.id(), principal.participant(), principal.key()));
             bouncer.opened(session, timestamp);
+            lookAtRights(session);
         } catch (final Throwable ex) {
             fail("the opening of a connection", ex);
         }
@@ -168,6 +173,7 @@ public final class SiteService implements ClusteredService {
     public void onSessionClose(final ClientSession session, final long timestamp, final CloseReason closeReason) {
         try {
             tellClients();
+            followers.follows(session.id(), false);
             process(timestamp, records.commands().closed(session.id(), reason(closeReason)));
             streams.close(session.id());
             bouncer.closed(session);
@@ -247,6 +253,7 @@ public final class SiteService implements ClusteredService {
     public void onRoleChange(final Cluster.Role newRole) {
         try {
             egress.drop();
+            followers.drop();
             state.egressDropped(egress.dropped());
             if (newRole != Cluster.Role.LEADER) {
                 streams.closeAll();
@@ -288,7 +295,7 @@ public final class SiteService implements ClusteredService {
 
     /** What the log tells may end a connection: it gets what was for it first. */
     private void process(final long timestamp, final int length) {
-        egress.flush();
+        flush();
         process(timestamp, LOG, records.commands().buffer(), 0, length);
         complete(timestamp);
     }
@@ -302,7 +309,7 @@ public final class SiteService implements ClusteredService {
         divergence.applied(records.sequence(), records.chain());
         bouncer.look();
         if (cluster.role() == Cluster.Role.LEADER) {
-            publish(connection);
+            publish(connection, length);
         }
         final int taken = records.engine().templateTaken();
         if (taken == SiteDecreeDecoder.TEMPLATE_ID && records.engine().outage().nextGeneration() != 0) {
@@ -342,19 +349,35 @@ public final class SiteService implements ClusteredService {
     }
 
     /** Most commands of a site itself, a report say, tell no client anything. */
-    private void publish(final long connection) {
+    private void publish(final long connection, final int commandLength) {
         final EventBuffer events = records.events();
         if (events.eventsLength() > 0) {
             stopPoints.reached(StopPoint.AFTER_COMMIT_BEFORE_EGRESS, records.sequence());
             egress.publish(events.buffer(), events.eventsOffset(), events.eventsLength(), connection);
         }
+        followers.publish(records.sequence(), events, commandLength, records.chain());
+    }
+
+    private void lookAtRights(final ClientSession session) {
+        followers.follows(session.id(), records.engine().venue().hasRight(session.id(), KeyRight.JOURNAL));
+    }
+
+    /** Who gets the records has the events in them. */
+    private long listenerOf(final int session) {
+        final long connection = records.engine().connectionOf(session);
+        return followers.follows(connection) ? 0 : connection;
+    }
+
+    private void flush() {
+        egress.flush();
+        followers.flush();
     }
 
     /** Events are sent together as long as more of the log is committed, and is therefore about to be applied. */
     private void flushAtEnd() {
         final long end = committed.getAsLong();
         if (cluster.logPosition() >= end || (end & TERM_LENGTH_MIN - 1) == 0) {
-            egress.flush();
+            flush();
         }
     }
 
@@ -374,7 +397,7 @@ public final class SiteService implements ClusteredService {
 
     /** Connections are told to hold, behind the events of what came before. */
     private boolean isMoved(final long timestamp, final DirectBuffer buffer, final int offset) {
-        egress.flush();
+        flush();
         final boolean takesTwo = state.keyring().view().approvals().contains(MoveLeaderDecoder.TEMPLATE_ID);
         return moves.onApplied(cluster, streams, records.sequence(), timestamp, buffer, offset, takesTwo);
     }
@@ -382,7 +405,7 @@ public final class SiteService implements ClusteredService {
     /** Behind the events of all that was decided, connections are told to look for the next generation. */
     private void sendAway() {
         if (cluster.role() == Cluster.Role.LEADER) {
-            egress.flush();
+            flush();
             final UnsafeBuffer moved =
                 new UnsafeBuffer(new byte[MessageHeaderEncoder.ENCODED_LENGTH + ExchangeMovedEncoder.BLOCK_LENGTH]);
             new ExchangeMovedEncoder().wrapAndApplyHeader(moved, 0, new MessageHeaderEncoder());
@@ -391,7 +414,7 @@ public final class SiteService implements ClusteredService {
     }
 
     private void silence(final long connection) {
-        egress.flush();
+        flush();
         streams.close(connection);
     }
 

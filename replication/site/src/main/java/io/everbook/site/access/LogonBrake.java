@@ -8,7 +8,7 @@ import java.util.Map;
 /**
  * Slows down an address from which logons fail. The addresses that failed last are remembered. Thread safe.
  */
-final class LogonBrake {
+public final class LogonBrake {
     private static final int ADDRESSES = 1_024;
 
     private final int atOnce;
@@ -23,18 +23,19 @@ final class LogonBrake {
     };
 
     /** So many may fail at once, and so many a second from then on. */
-    LogonBrake(final int atOnce, final int perSecond) {
+    public LogonBrake(final int atOnce, final int perSecond) {
         this.atOnce = atOnce;
         this.perSecond = perSecond;
     }
 
     /** Whether a logon from address:port may be looked at now; if not, later. */
-    synchronized boolean allows(final String source, final long nowNs) {
+    public synchronized boolean allows(final String source, final long nowNs) {
         final Allowance left = failures.get(Networks.address(source));
         return left == null || left.isLeft(nowNs);
     }
 
-    synchronized void failed(final String source, final long nowNs) {
+    /** Counts a failure. */
+    public synchronized void failed(final String source, final long nowNs) {
         failures.computeIfAbsent(Networks.address(source), first -> new Allowance(atOnce, perSecond)).take(nowNs);
     }
 }

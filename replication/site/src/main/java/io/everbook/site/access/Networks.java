@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 /**
  * Tells whether somebody is in one of the networks that a key names.
  */
-final class Networks {
+public final class Networks {
     private Networks() {
     }
 
@@ -21,7 +21,7 @@ final class Networks {
     }
 
     /** No networks hold everybody; a name is in none, and is never looked up. */
-    static boolean hold(final String networks, final String endpoint) {
+    public static boolean hold(final String networks, final String endpoint) {
         final String address = address(endpoint);
         return networks.isEmpty() || address.matches("[^,/]+") && KeyForm.areNetworks(address)
             && Stream.of(networks.split(",")).anyMatch(network -> holds(network.split("/"), bytes(address)));

@@ -81,7 +81,7 @@ public final class Proofs {
     }
 
     /** Takes as long for a secret that is wrong as for one that is right. */
-    boolean hasSecret(final byte[] secret) {
+    public boolean hasSecret(final byte[] secret) {
         boolean found = false;
         for (final SecretDigest digest : secrets) {
             found |= digest.isOf(secret);
@@ -94,7 +94,8 @@ public final class Proofs {
         return secrets.stream().anyMatch(digest -> digest.isKnownOf(secret));
     }
 
-    boolean hasSigned(final byte[] message, final byte[] signature) {
+    /** Whether one of its keys made the signature. */
+    public boolean hasSigned(final byte[] message, final byte[] signature) {
         return keys.stream().anyMatch(key -> verifies(key, message, signature));
     }
 

@@ -1,0 +1,182 @@
+package io.everbook.client;
+
+import io.everbook.api.EverbookException;
+import io.everbook.protocol.ExchangeMovedDecoder;
+import io.everbook.protocol.LeaderMovingDecoder;
+import io.everbook.protocol.LiveRecordsDecoder;
+import io.everbook.protocol.MessageHeaderDecoder;
+import org.agrona.CloseHelper;
+import org.agrona.DirectBuffer;
+import org.agrona.LangUtil;
+
+import java.nio.file.Path;
+
+/**
+ * A gateway's one connection to the sites, whichever leads: it takes the commands of any number of sessions, and gives
+ * every record of the journal once and in order. Live records come from the leader, missed ones from any site.
+ *
+ * <p>It needs an Ed25519 key with the right JOURNAL. It knows no sessions: its owner logs them on, and reads in the
+ * records what was decided. One thread uses it; nothing blocks.
+ */
+public final class JournalClient implements AutoCloseable {
+    private static final int LIVE_HEADER = MessageHeaderDecoder.ENCODED_LENGTH + LiveRecordsDecoder.BLOCK_LENGTH;
+    private static final long HOLD_NS = 1_000_000_000L;
+    private static final long NEVER = Long.MAX_VALUE;
+
+    private final MessageHeaderDecoder header = new MessageHeaderDecoder();
+    private final LiveRecordsDecoder live = new LiveRecordsDecoder();
+    private final ClusterLink.Listener fromLink = new FromLink();
+    private final ClientConfig config;
+    private final JournalListener listener;
+    private final AeronHolder holder;
+    private final ClusterLink link;
+    private final SessionPublisher probes;
+    private final RecordStream records;
+    private final RecordCopier copier;
+    private final Backoff backoff;
+    private RuntimeException thrown;
+    private long nowNs;
+    private long retryNs = NEVER;
+    private long heardNs;
+    private long probedNs;
+    private long keptAliveNs;
+    private long holdNs;
+    private boolean hasMoved;
+
+    /**
+     * Creates the client; it begins to connect with the first poll.
+     *
+     * @param config   not concluded; its session and listener aren't used.
+     * @param snapshot where to put the snapshot that it begins with.
+     * @param listener told everything.
+     * @throws EverbookException if a setting is wrong.
+     */
+    public JournalClient(final ClientConfig config, final Path snapshot, final JournalListener listener) {
+        this.config = config.concludeForJournal();
+        this.listener = listener;
+        ClientConfig.check(config.secret().startsWith(Credentials.KEY), "the journal is read by an Ed25519 key alone");
+        holder = new AeronHolder(config);
+        link = new AeronClusterLink(holder, config);
+        probes = new SessionPublisher(link, config);
+        records = new RecordStream(listener);
+        copier = new RecordCopier(
+            config, new AeronInquiryLink(holder, config, AeronInquiryLink.INQUIRIES), records, snapshot, listener);
+        backoff = new Backoff(config.timeouts());
+        holdNs = config.nanoClock().nanoTime();
+        link.connect();
+    }
+
+    /**
+     * Does what is due: receives, tells, reconnects, asks for what is missing.
+     *
+     * @return the amount of work done, 0 when idle.
+     * @throws EverbookException if the sites have deleted records that it hasn't told yet.
+     */
+    public int poll() {
+        nowNs = config.nanoClock().nanoTime();
+        final int work = link.poll(fromLink);
+        if (thrown != null) {
+            LangUtil.rethrowUnchecked(thrown);
+        }
+        if (retryNs != NEVER && nowNs - retryNs >= 0) {
+            retryNs = NEVER;
+            link.connect();
+        } else if (link.hasLeader()) {
+            watch();
+        }
+        return work + copier.poll(nowNs);
+    }
+
+    /** A probe is refused for want of a session, and its record shows that the leader lives and nothing is missing. */
+    private void watch() {
+        final ClientTimeouts timeouts = config.timeouts();
+        if (hasMoved || nowNs - heardNs >= timeouts.testIntervalNs() + timeouts.silenceTimeoutNs()) {
+            link.disconnect();
+            fromLink.onLost(hasMoved ? "the exchange has moved to other sites"
+                : "the leader sends no records; has the key the right JOURNAL?");
+            return;
+        }
+        final boolean isQuiet = !records.isHeard() || nowNs - heardNs >= timeouts.testIntervalNs();
+        if (isQuiet && nowNs - probedNs >= timeouts.answerTimeoutNs() && probes.testRequest()) {
+            probedNs = nowNs;
+        }
+        if (nowNs - keptAliveNs >= timeouts.keepAliveIntervalNs()) {
+            keptAliveNs = nowNs;
+            link.keepAlive();
+        }
+    }
+
+    /** {@return whether there is a leader, and every record that it has sent was told} */
+    public boolean isLevel() {
+        return link.hasLeader() && records.isHeard() && !records.hasHole();
+    }
+
+    /**
+     * Sends a command, or a batch of them.
+     *
+     * @param buffer holding the message.
+     * @param offset of its first byte.
+     * @param length in bytes.
+     * @return false if it can't be sent now. What was sent may still be lost with the leader.
+     */
+    public boolean offer(final DirectBuffer buffer, final int offset, final int length) {
+        return nowNs - holdNs >= 0 && link.offer(buffer, offset, length) > 0;
+    }
+
+    @Override
+    public void close() {
+        CloseHelper.closeAll(copier, link, holder);
+    }
+
+    private final class FromLink implements ClusterLink.Listener {
+        @Override
+        public void onConnected(final long connection, final int leader, final long term) {
+            backoff.reset();
+            hasMoved = false;
+            onNewLeader(leader, term);
+        }
+
+        @Override
+        public void onNewLeader(final int leader, final long term) {
+            heardNs = nowNs;
+            holdNs = nowNs;
+            copier.prefer(leader);
+            listener.onLeader();
+        }
+
+        @Override
+        public void onConnectFailed(final String reason) {
+            onLost(reason);
+        }
+
+        @Override
+        public void onLost(final String reason) {
+            retryNs = nowNs + backoff.nextNs();
+            listener.onTrouble(reason);
+        }
+
+        /** Aeron would swallow what the listener throws, and go on. */
+        @Override
+        public void onMessage(final DirectBuffer buffer, final int offset, final int length) {
+            try {
+                if (thrown == null && length >= MessageHeaderDecoder.ENCODED_LENGTH) {
+                    take(header.wrap(buffer, offset).templateId(), buffer, offset, length);
+                }
+            } catch (final RuntimeException ex) {
+                thrown = ex;
+            }
+        }
+
+        private void take(final int template, final DirectBuffer buffer, final int offset, final int length) {
+            if (template == LiveRecordsDecoder.TEMPLATE_ID && length >= LIVE_HEADER) {
+                heardNs = nowNs;
+                records.onLive(live.wrapAndApplyHeader(buffer, offset, header).lastSequence(),
+                    buffer, offset + LIVE_HEADER, length - LIVE_HEADER);
+            } else if (template == LeaderMovingDecoder.TEMPLATE_ID) {
+                holdNs = nowNs + HOLD_NS;
+            } else if (template == ExchangeMovedDecoder.TEMPLATE_ID) {
+                hasMoved = true;
+            }
+        }
+    }
+}

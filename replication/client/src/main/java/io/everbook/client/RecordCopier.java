@@ -1,0 +1,159 @@
+package io.everbook.client;
+
+import io.everbook.api.EverbookException;
+import io.everbook.protocol.MessageHeaderDecoder;
+import io.everbook.protocol.MessageHeaderEncoder;
+import io.everbook.protocol.SiteCopyPartDecoder;
+import io.everbook.protocol.SiteCopyRequestEncoder;
+import org.agrona.DirectBuffer;
+import org.agrona.ExpandableArrayBuffer;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+
+/**
+ * Asks one site after another for a snapshot to begin with, and then for records as long as some are missing.
+ */
+final class RecordCopier implements AutoCloseable {
+    private static final int PART_HEADER = MessageHeaderDecoder.ENCODED_LENGTH + SiteCopyPartDecoder.BLOCK_LENGTH
+        + SiteCopyPartDecoder.bytesHeaderLength();
+    private static final long FOR_SNAPSHOT = -1;
+    private static final int MOST_DOUBLINGS = 4;
+
+    private final ExpandableArrayBuffer request = new ExpandableArrayBuffer();
+    private final MessageHeaderDecoder header = new MessageHeaderDecoder();
+    private final SiteCopyPartDecoder part = new SiteCopyPartDecoder();
+    private final InquiryLink.Listener onAnswer = this::onAnswer;
+    private final ClientConfig config;
+    private final Credentials credentials;
+    private final InquiryLink link;
+    private final RecordStream records;
+    private final Path snapshot;
+    private final JournalListener listener;
+    private RuntimeException thrown;
+    private boolean hasBegun;
+    private boolean isAsked;
+    private long correlationId;
+    private long received;
+    private long nowNs;
+    private long progressNs;
+    private int site;
+    private int silences;
+
+    RecordCopier(
+        final ClientConfig config,
+        final InquiryLink link,
+        final RecordStream records,
+        final Path snapshot,
+        final JournalListener listener) {
+        this.config = config;
+        this.link = link;
+        this.records = records;
+        this.snapshot = snapshot;
+        this.listener = listener;
+        credentials = config.credentials();
+        correlationId = config.epochClock().nanoTime();
+    }
+
+    /** The leader is known to live, and has every record. */
+    void prefer(final int leader) {
+        for (int i = 0; i < link.sites(); i++) {
+            site = link.member(i) == leader ? i : site;
+        }
+    }
+
+    int poll(final long now) {
+        nowNs = now;
+        final int work = link.poll(onAnswer);
+        if (thrown != null) {
+            throw thrown;
+        }
+        if (!isAsked && records.isHeard() && records.hasHole() && link.responseChannel() != null) {
+            ask();
+        } else if (isAsked && now - progressNs >= patienceNs()) {
+            isAsked = false;
+            progressNs = now;
+            link.renew(); // an answer that comes late would take its share of the time of the next
+            if (++silences % link.sites() == 0) {
+                listener.onTrouble("no site answers the request for records");
+            }
+            site = (site + 1) % link.sites();
+        }
+        return work;
+    }
+
+    /** Where sites don't answer in time, the way is long or the machines are busy: they get longer, round by round. */
+    private long patienceNs() {
+        return 2 * config.timeouts().replayTimeoutNs() << Math.min(silences, MOST_DOUBLINGS);
+    }
+
+    private void ask() {
+        final byte[] channel = link.responseChannel();
+        final byte[] proof = credentials.forRequest(channel);
+        final SiteCopyRequestEncoder encoder = new SiteCopyRequestEncoder()
+            .wrapAndApplyHeader(request, 0, new MessageHeaderEncoder())
+            .correlationId(++correlationId)
+            .fromSequence(hasBegun ? records.holeFrom() : FOR_SNAPSHOT)
+            .toSequence(records.holeTo())
+            .responseStream(link.responseStream())
+            .putResponseChannel(channel, 0, channel.length)
+            .putCredentials(proof, 0, proof.length);
+        isAsked = link.send(site, request, 0, encoder.limit());
+        if (!isAsked && nowNs - progressNs < config.timeouts().replayTimeoutNs()) {
+            return;
+        }
+        site = isAsked ? site : (site + 1) % link.sites();
+        progressNs = nowNs;
+        received = 0;
+        records.beginCopy();
+    }
+
+    /** Aeron would swallow what the listener throws, and go on. */
+    private void onAnswer(final DirectBuffer buffer, final int offset, final int length) {
+        if (thrown == null && isAsked && length >= PART_HEADER
+            && header.wrap(buffer, offset).templateId() == SiteCopyPartDecoder.TEMPLATE_ID
+            && part.wrapAndApplyHeader(buffer, offset, header).correlationId() == correlationId) {
+            try {
+                onPart(buffer, offset + PART_HEADER, length - PART_HEADER, part.last() == 1);
+            } catch (final RuntimeException ex) {
+                thrown = ex;
+            }
+        }
+    }
+
+    private void onPart(final DirectBuffer buffer, final int offset, final int length, final boolean isLast) {
+        if (hasBegun) {
+            records.onCopied(buffer, offset, length);
+        } else {
+            keep(buffer, offset, length);
+        }
+        received += length;
+        if (isLast && !hasBegun) {
+            hasBegun = true;
+            listener.onBeginning(received == 0 ? null : snapshot);
+        } else if (isLast && received == 0) {
+            return; // that site is behind: the next is asked when this one's time is over
+        }
+        isAsked = !isLast;
+        silences = 0;
+        progressNs = config.nanoClock().nanoTime();
+    }
+
+    private void keep(final DirectBuffer buffer, final int offset, final int length) {
+        final byte[] bytes = new byte[length];
+        buffer.getBytes(offset, bytes);
+        try {
+            Files.write(snapshot, bytes, StandardOpenOption.CREATE,
+                received == 0 ? StandardOpenOption.TRUNCATE_EXISTING : StandardOpenOption.APPEND);
+        } catch (final IOException ex) {
+            throw new EverbookException("can't keep a site's snapshot in " + snapshot + ": " + ex, ex);
+        }
+    }
+
+    @Override
+    public void close() {
+        link.close();
+    }
+}

@@ -1,0 +1,119 @@
+package io.everbook.client;
+
+import io.everbook.api.EverbookException;
+import io.everbook.protocol.RecordHeaderDecoder;
+import org.agrona.BitUtil;
+import org.agrona.DirectBuffer;
+import org.agrona.ExpandableDirectByteBuffer;
+
+/**
+ * Makes one order of the records that come live and those that are copied. Live ones behind a hole are held.
+ */
+final class RecordStream {
+    private static final int HELD_MAX = 16 << 20;
+
+    private final RecordHeaderDecoder header = new RecordHeaderDecoder();
+    private final ExpandableDirectByteBuffer held = new ExpandableDirectByteBuffer();
+    private final ExpandableDirectByteBuffer copied = new ExpandableDirectByteBuffer();
+    private final JournalListener listener;
+    private int heldLength;
+    private long heldFirst;
+    private long heldLast;
+    private int copiedLength;
+    private long next;
+    private long known;
+
+    RecordStream(final JournalListener listener) {
+        this.listener = listener;
+    }
+
+    boolean isHeard() {
+        return known > 0;
+    }
+
+    boolean hasHole() {
+        return next <= known;
+    }
+
+    long holeFrom() {
+        return Math.max(1, next);
+    }
+
+    long holeTo() {
+        return heldLength == 0 || next == 0 ? Long.MAX_VALUE : heldFirst - 1;
+    }
+
+    void onLive(final long lastSequence, final DirectBuffer buffer, final int offset, final int length) {
+        known = Math.max(known, lastSequence);
+        for (int at = offset, size; (size = lengthAt(buffer, at, offset + length)) > 0; at += size) {
+            if (header.sequence() == next) {
+                tell(buffer, at, size);
+                tellHeld();
+            } else if (header.sequence() > next) {
+                hold(buffer, at, size);
+            }
+        }
+    }
+
+    private void hold(final DirectBuffer buffer, final int offset, final int length) {
+        if (heldLength == 0 || header.sequence() != heldLast + 1 || heldLength + length > HELD_MAX) {
+            heldLength = 0;
+            heldFirst = header.sequence();
+        }
+        heldLast = header.sequence();
+        held.putBytes(heldLength, buffer, offset, length);
+        heldLength += length;
+    }
+
+    private void tellHeld() {
+        if (heldLength > 0 && heldFirst <= next) {
+            tellWhole(held, heldLength);
+            heldLength = 0;
+        }
+    }
+
+    /** What was left of an earlier copy is no part of the next. */
+    void beginCopy() {
+        copiedLength = 0;
+    }
+
+    /** Takes the next bytes of a copy, however they lie in records. */
+    void onCopied(final DirectBuffer buffer, final int offset, final int length) {
+        copied.putBytes(copiedLength, buffer, offset, length);
+        copiedLength += length;
+        final int told = tellWhole(copied, copiedLength);
+        copied.putBytes(0, copied, told, copiedLength - told);
+        copiedLength -= told;
+        tellHeld();
+    }
+
+    private int tellWhole(final DirectBuffer buffer, final int end) {
+        int at = 0;
+        for (int size; (size = lengthAt(buffer, at, end)) > 0; at += size) {
+            if (next > 0 && header.sequence() > next) {
+                throw new EverbookException("the sites have deleted the records from sequence " + next
+                    + " on before they could be read; start again");
+            }
+            if (header.sequence() >= next) {
+                tell(buffer, at, size);
+            }
+        }
+        return at;
+    }
+
+    private void tell(final DirectBuffer buffer, final int offset, final int length) {
+        next = header.sequence() + 1;
+        listener.onRecord(buffer, offset, length);
+    }
+
+    /** Of the record whose header is read then; 0 unless all of it is there. */
+    private int lengthAt(final DirectBuffer buffer, final int offset, final int end) {
+        if (end - offset < RecordHeaderDecoder.ENCODED_LENGTH) {
+            return 0;
+        }
+        header.wrap(buffer, offset);
+        final long length = (long) RecordHeaderDecoder.ENCODED_LENGTH
+            + BitUtil.align(header.commandLength(), Long.BYTES) + header.eventsLength() + Long.BYTES;
+        return header.commandLength() < 0 || header.eventsLength() < 0 || length > end - offset ? 0 : (int) length;
+    }
+}

@@ -1,0 +1,67 @@
+package io.everbook.site;
+
+import io.everbook.api.Epoch;
+import io.everbook.api.EverbookException;
+import io.everbook.engine.EngineConfig;
+import io.everbook.journal.JournalConfig;
+import io.everbook.journal.JournalWriter;
+import io.everbook.site.generation.Generation;
+import io.everbook.site.generation.SyncedFile;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+
+/**
+ * Makes what an embedded exchange has stored the first state of sites. That exchange must have run with the sites'
+ * engine, {@link EngineConfig#amongSites} included; each member is given a copy of the same directory.
+ */
+public final class SiteBeginning {
+    private SiteBeginning() {
+    }
+
+    /**
+     * Fills a site's directory, so that the sites' log begins behind the exchange's last record.
+     *
+     * @param config   of a site whose directory is empty.
+     * @param exchange the directory of an embedded exchange that is closed, and must never be opened again.
+     * @throws EverbookException if either isn't so, or the engines differ.
+     */
+    public static void prepare(final SiteConfig config, final Path exchange) {
+        try {
+            requireSameEngine(config.engine(), exchange.resolve("engine.config"));
+            SiteSeed.requireEmpty(config.directory());
+            try (JournalWriter journal =
+                JournalWriter.open(JournalConfig.builder().directory(exchange.resolve("journal")).conclude());
+                SiteDirectory site = SiteDirectory.open(config.directory())) {
+                copy(exchange.resolve("journal"), site.journal(), ".cq4");
+                copy(exchange.resolve("snapshots"), site.snapshots(), ".everbook");
+                Generation.planned(Epoch.generationAfter(0, 0), Roster.bits(config.members()), journal.lastSequence(),
+                    journal.chain()).write(config.directory());
+            }
+        } catch (final IOException ex) {
+            throw new EverbookException("can't begin " + config.directory() + " with " + exchange + ": " + ex, ex);
+        }
+    }
+
+    private static void requireSameEngine(final EngineConfig own, final Path file) throws IOException {
+        final EngineConfig kept = EngineConfig.ofCanonical(Files.readString(file));
+        if (!kept.isAmongSites()) {
+            throw new EverbookException(file.getParent() + " didn't run with the rules of sites, as 'serve' does");
+        }
+        if (!kept.canonical().equals(own.canonical())) {
+            throw new EverbookException("the site's engine.* settings must be those of " + file + ":\n"
+                + kept.canonical());
+        }
+    }
+
+    private static void copy(final Path from, final Path to, final String kind) throws IOException {
+        try (Stream<Path> files = Files.isDirectory(from) ? Files.list(from) : Stream.empty()) {
+            for (final Path file : files.filter(each -> each.getFileName().toString().contains(kind)).toList()) {
+                SyncedFile.force(Files.copy(file, to.resolve(file.getFileName())));
+            }
+        }
+        SyncedFile.force(to);
+    }
+}
