@@ -61,6 +61,8 @@
     <picocli.version>4.7.7</picocli.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <commons-csv.version>1.14.1</commons-csv.version>
+    <quickfixj.version>3.0.0</quickfixj.version>
+    <netty.version>4.2.21.Final</netty.version>
     <gson.version>2.13.2</gson.version>
     <progressbar.version>0.10.1</progressbar.version>
     <junit.version>5.14.4</junit.version>
@@ -105,6 +107,11 @@
       <dependency>
         <groupId>io.everbook</groupId>
         <artifactId>everbook-replication</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.everbook</groupId>
+        <artifactId>everbook-gateway</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -163,6 +170,22 @@
         <groupId>org.hdrhistogram</groupId>
         <artifactId>HdrHistogram</artifactId>
         <version>${hdrhistogram.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.quickfixj</groupId>
+        <artifactId>quickfixj-core</artifactId>
+        <version>${quickfixj.version}</version>
+        <exclusions>
+          <exclusion>
+            <groupId>com.zaxxer</groupId>
+            <artifactId>HikariCP</artifactId>
+          </exclusion>
+        </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>io.netty</groupId>
+        <artifactId>netty-codec-http</artifactId>
+        <version>${netty.version}</version>
       </dependency>
       <dependency>
         <groupId>com.google.code.gson</groupId>
@@ -246,7 +269,7 @@
               <arg>-Werror</arg>
               <arg>-Xdoclint:all/protected</arg>
               <!-- No program calls the rooms of the engine or a site's doors: one line says there what a reader needs, without tags. -->
-              <arg>-Xdoclint/package:-io.everbook.protocol,-io.everbook.engine.command,-io.everbook.engine.policy,-io.everbook.engine.partition,-io.everbook.engine.event,-io.everbook.engine.trade,-io.everbook.engine.order,-io.everbook.engine.gate,-io.everbook.engine.phase,-io.everbook.engine.admin,-io.everbook.engine.snapshot,-io.everbook.engine.access,-io.everbook.site.access,-io.everbook.site.generation,-io.everbook.site.courier</arg>
+              <arg>-Xdoclint/package:-io.everbook.protocol,-io.everbook.engine.command,-io.everbook.engine.policy,-io.everbook.engine.partition,-io.everbook.engine.event,-io.everbook.engine.trade,-io.everbook.engine.order,-io.everbook.engine.gate,-io.everbook.engine.phase,-io.everbook.engine.admin,-io.everbook.engine.snapshot,-io.everbook.engine.access,-io.everbook.site.access,-io.everbook.site.generation,-io.everbook.site.courier,-io.everbook.gateway.*</arg>
             </compilerArgs>
             <testCompilerArgument>-Xdoclint:none</testCompilerArgument>
           </configuration>

@@ -15,6 +15,7 @@
   <modules>
     <module>client</module>
     <module>site</module>
+    <module>gateway</module>
     <module>launcher</module>
     <module>rehearsal</module>
   </modules>

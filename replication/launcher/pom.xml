@@ -30,6 +30,10 @@
       <artifactId>everbook-replication</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.everbook</groupId>
+      <artifactId>everbook-gateway</artifactId>
+    </dependency>
+    <dependency>
       <groupId>io.aeron</groupId>
       <artifactId>aeron-cluster</artifactId>
     </dependency>

@@ -44,7 +44,7 @@ public final class Everbook implements Runnable {
         AuditCommand.class, DropCopyCommand.class, JournalCommand.class, KeyCommand.class, MarketDataCommand.class,
         NetworkCommand.class, ParticipantsCommand.class, QuarantineCommand.class, ReadersCommand.class,
         SiteCommand.class, StatusCommand.class, SwitchoverCommand.class, UpgradeCommand.class,
-        PromoteCommand.class, ReopenCommand.class, StandbyCommand.class);
+        PromoteCommand.class, ReopenCommand.class, StandbyCommand.class, GatewayCommand.class);
 
     @Spec
     private CommandSpec spec;

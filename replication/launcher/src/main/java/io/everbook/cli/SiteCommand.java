@@ -4,6 +4,7 @@ import io.everbook.embedded.StopPoints;
 import io.everbook.cli.feed.ReadersCommand;
 import io.everbook.publish.Readers;
 import io.everbook.site.Site;
+import io.everbook.site.SiteBeginning;
 import io.everbook.site.SiteConfig;
 import io.everbook.site.SiteSeed;
 import org.agrona.CloseHelper;
@@ -29,6 +30,11 @@ public final class SiteCommand implements Callable<Integer> {
             + " must be empty, or of a generation that is over, which is kept as evidence.")
     private String peer;
 
+    @Option(names = "--begin-with", paramLabel = "DIR",
+        description = "At the very first start: what 'serve' has stored becomes the sites' first state. Give every"
+            + " member a copy of the same directory.")
+    private Path beginning;
+
     @Mixin
     private Report report;
 
@@ -40,6 +46,9 @@ public final class SiteCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
+        if (beginning != null) {
+            SiteBeginning.prepare(SiteConfig.load(config), beginning);
+        }
         if (peer != null) {
             SiteSeed.prepare(SiteConfig.load(config), peer);
         }

@@ -1,0 +1,78 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>io.everbook</groupId>
+    <artifactId>everbook-replication-parent</artifactId>
+    <version>0.1.0-SNAPSHOT</version>
+  </parent>
+  <artifactId>everbook-gateway</artifactId>
+  <name>Everbook Gateway</name>
+  <description>FIX and JSON in front of an exchange; holds nothing.</description>
+
+  <properties>
+    <module.name>io.everbook.gateway</module.name>
+    <unpublished>false</unpublished>
+  </properties>
+
+  <dependencies>
+    <dependency>
+      <groupId>io.everbook</groupId>
+      <artifactId>everbook-api</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.everbook</groupId>
+      <artifactId>everbook-matching-engine</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.everbook</groupId>
+      <artifactId>everbook-client</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.everbook</groupId>
+      <artifactId>everbook-replication</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.quickfixj</groupId>
+      <artifactId>quickfixj-core</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.netty</groupId>
+      <artifactId>netty-codec-http</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>com.google.code.gson</groupId>
+      <artifactId>gson</artifactId>
+    </dependency>
+  </dependencies>
+
+  <build>
+    <plugins>
+      <!-- The dictionary alone: the jar that has it holds 22 MB of classes for every version of FIX. -->
+      <plugin>
+        <artifactId>maven-dependency-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>dictionary</id>
+            <phase>generate-resources</phase>
+            <goals>
+              <goal>unpack</goal>
+            </goals>
+            <configuration>
+              <artifactItems>
+                <artifactItem>
+                  <groupId>org.quickfixj</groupId>
+                  <artifactId>quickfixj-messages-all</artifactId>
+                  <version>${quickfixj.version}</version>
+                  <includes>FIX44.xml</includes>
+                  <outputDirectory>${project.build.outputDirectory}/io/everbook/gateway/fix</outputDirectory>
+                </artifactItem>
+              </artifactItems>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
+</project>

@@ -1,0 +1,117 @@
+package io.everbook.gateway;
+
+import io.everbook.api.EverbookException;
+import io.everbook.embedded.EmbeddedExchange;
+import io.everbook.gateway.link.EmbeddedLink;
+import io.everbook.gateway.link.Link;
+import io.everbook.gateway.link.SitesLink;
+import io.everbook.gateway.venue.Venue;
+
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.function.Function;
+
+/**
+ * Doors for FIX and JSON in front of an exchange. It holds nothing that isn't in the log, so any gateway serves any
+ * session, and another takes over in the middle. It runs on a thread of its own; any thread may call its methods.
+ */
+public final class Gateway implements AutoCloseable {
+    private final CompletableFuture<GatewayAgent> started = new CompletableFuture<>();
+    private final CompletableFuture<Void> ended = new CompletableFuture<>();
+    private volatile boolean isClosing;
+
+    private Gateway(final GatewayConfig config, final int partition, final Function<Venue, Link> link) {
+        config.check();
+        new Thread(() -> run(config, partition, link), "gateway").start();
+        join(started);
+    }
+
+    /**
+     * Starts a gateway of sites. It serves once it has read the journal.
+     *
+     * @param config with {@link GatewayConfig#sites}.
+     * @return the gateway, to be closed.
+     * @throws EverbookException if a setting is wrong, or a port or the directory is taken.
+     */
+    public static Gateway launch(final GatewayConfig config) {
+        GatewayConfig.require(config.sites != null, "no sites are given");
+        return new Gateway(config, config.engine.partition(),
+            venue -> new SitesLink(venue, config.sites, config.engine, config.directory, config.messages));
+    }
+
+    /**
+     * Starts a gateway of an embedded exchange, and runs its {@link EmbeddedExchange#agent}: from now on others use it
+     * through its submitters and calls.
+     *
+     * @param config   its sites and engine aren't used.
+     * @param exchange to be closed after the gateway.
+     * @return the gateway, to be closed.
+     * @throws EverbookException if a setting is wrong, or a port or the directory is taken.
+     */
+    public static Gateway launch(final GatewayConfig config, final EmbeddedExchange exchange) {
+        return new Gateway(config, exchange.config().engine().partition(),
+            venue -> new EmbeddedLink(venue, exchange, config.messages));
+    }
+
+    private void run(final GatewayConfig config, final int partition, final Function<Venue, Link> link) {
+        try (GatewayAgent agent = new GatewayAgent(config, partition)) {
+            agent.start(link);
+            started.complete(agent);
+            while (!isClosing) {
+                agent.cycle();
+            }
+        } catch (final Throwable ex) {
+            started.completeExceptionally(ex);
+            ended.completeExceptionally(ex);
+        }
+        ended.complete(null);
+    }
+
+    /** {@return the port of its FIX door; 0 if it has none} */
+    public int fixPort() {
+        return started.join().fixPort();
+    }
+
+    /** {@return the port of its JSON door; 0 if it has none} */
+    public int jsonPort() {
+        return started.join().jsonPort();
+    }
+
+    /** {@return how it is} */
+    public GatewayStatus status() {
+        return started.join().status();
+    }
+
+    /**
+     * Waits until it serves customers.
+     *
+     * @throws EverbookException if it has ended before, saying why.
+     */
+    public void awaitReady() {
+        join(CompletableFuture.anyOf(started.join().ready(), ended));
+    }
+
+    /**
+     * Waits until it is closed.
+     *
+     * @throws EverbookException if it couldn't go on, saying why; its doors are closed then.
+     */
+    public void awaitEnd() {
+        join(ended);
+    }
+
+    private static void join(final CompletableFuture<?> future) {
+        try {
+            future.join();
+        } catch (final CompletionException ex) {
+            throw new EverbookException(ex.getCause() instanceof EverbookException ? ex.getCause().getMessage()
+                : "the gateway has failed: " + ex.getCause(), ex.getCause());
+        }
+    }
+
+    @Override
+    public void close() {
+        isClosing = true;
+        ended.exceptionally(failure -> null).join();
+    }
+}

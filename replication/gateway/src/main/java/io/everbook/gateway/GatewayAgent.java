@@ -1,0 +1,201 @@
+package io.everbook.gateway;
+
+import io.everbook.api.EverbookException;
+import io.everbook.gateway.door.Customers;
+import io.everbook.gateway.door.Door;
+import io.everbook.gateway.door.Lobby;
+import io.everbook.gateway.door.Ports;
+import io.everbook.gateway.fix.FixDoor;
+import io.everbook.gateway.json.JsonDoor;
+import io.everbook.gateway.link.Desk;
+import io.everbook.gateway.link.Link;
+import io.everbook.gateway.venue.Venue;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ManualIoEventLoop;
+import io.netty.channel.nio.NioIoHandler;
+import org.agrona.CloseHelper;
+import org.agrona.concurrent.BackoffIdleStrategy;
+import org.agrona.concurrent.IdleStrategy;
+
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.channels.FileChannel;
+import java.nio.channels.OverlappingFileLockException;
+import java.nio.file.Files;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+
+/**
+ * A gateway's duty cycle: sockets, the link, and time, all on one thread.
+ */
+final class GatewayAgent implements AutoCloseable {
+    private static final long TICK_NS = TimeUnit.MILLISECONDS.toNanos(100);
+    private static final long SLEEP_NS = TimeUnit.MILLISECONDS.toNanos(1);
+    /** A failover is a pause for customers; after this long they are better off at another gateway. */
+    private static final long OUTAGE_NS = TimeUnit.SECONDS.toNanos(5);
+
+    private final ManualIoEventLoop loop = new ManualIoEventLoop(Thread.currentThread(), NioIoHandler.newFactory());
+    private final IdleStrategy idle = new BackoffIdleStrategy(0, 4, 10_000, 20_000);
+    private final CompletableFuture<Void> ready = new CompletableFuture<>();
+    private final List<Door> doors = new ArrayList<>();
+    private final GatewayConfig config;
+    private final Venue venue;
+    private FileChannel lock;
+    private Link link;
+    private Desk desk;
+    private Ports ports;
+    private FixDoor fix;
+    /** Closed while nobody is served: FIX engines try their next address only where they can't connect. */
+    private Channel fixServer;
+    private int fixPort;
+    private int jsonPort;
+    private String obstacle = "the gateway is starting";
+    private long servedNs;
+    private long tickedNs = System.nanoTime() - TICK_NS;
+    private volatile GatewayStatus status = new GatewayStatus(obstacle, 0, 0, 0, 0, 0);
+
+    GatewayAgent(final GatewayConfig config, final int partition) {
+        this.config = config;
+        venue = new Venue(config.symbols, partition);
+    }
+
+    void start(final Function<Venue, Link> links) {
+        lockDirectory();
+        ports = new Ports(loop, config.certificate == null ? null : Ports.tls(config.certificate, config.privateKey),
+            config.maxConnections, config.maxConnectionsOfAddress);
+        link = links.apply(venue);
+        desk = new Desk(venue, link);
+        final Lobby lobby =
+            new Lobby(venue, desk, new Customers(venue, config.keys, loop), () -> obstacle, config.messages);
+        if (config.fix != null) {
+            fix = new FixDoor(lobby, config.compId, config.directory, config.spoolMb);
+            fixPort = open(config.fix, fix);
+            fixServer.close();
+        }
+        if (config.json != null) {
+            jsonPort = open(config.json, new JsonDoor(lobby, config.weightLimit, config.orderLimit));
+        }
+        venue.add(desk);
+    }
+
+    private void lockDirectory() {
+        try {
+            lock = FileChannel.open(Files.createDirectories(config.directory).resolve("gateway.lock"),
+                StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+            GatewayConfig.require(lock.tryLock() != null, "another gateway uses " + config.directory);
+        } catch (final IOException | OverlappingFileLockException ex) {
+            throw new EverbookException("the gateway can't have " + config.directory + " for itself: " + ex, ex);
+        }
+    }
+
+    private int open(final InetSocketAddress address, final Door door) {
+        doors.add(door);
+        venue.add(door);
+        return listen(address, door);
+    }
+
+    private int listen(final InetSocketAddress address, final Door door) {
+        final ChannelFuture bound = ports.open(address, door);
+        while (!bound.isDone()) {
+            loop.runNow();
+        }
+        if (!bound.isSuccess()) {
+            throw new EverbookException("can't listen at " + address.getHostString() + ":" + address.getPort() + ": "
+                + bound.cause().getMessage(), bound.cause());
+        }
+        fixServer = door == fix ? bound.channel() : fixServer;
+        return ((InetSocketAddress) bound.channel().localAddress()).getPort();
+    }
+
+    /** A socket wakes it at once; the link doesn't, so it sleeps for long only while it expects nothing there. */
+    void cycle() {
+        int work = link.poll();
+        for (final Door door : doors) {
+            work += door.flush();
+        }
+        final long nowNs = System.nanoTime();
+        if (nowNs - tickedNs >= TICK_NS) {
+            tickedNs = nowNs;
+            tick(nowNs);
+        }
+        if (work == 0 && desk.waiting() == 0 && !config.spins) {
+            loop.run(SLEEP_NS);
+            idle.reset();
+        } else if (!config.spins) {
+            idle.idle(work + loop.runNow());
+        } else {
+            loop.runNow();
+        }
+    }
+
+    private void tick(final long nowNs) {
+        final String now = desk.obstacle();
+        if (now == null) {
+            venue.settle();
+            servedNs = nowNs;
+            obstacle = null;
+            if (fix != null && !fixServer.isOpen()) {
+                listen(new InetSocketAddress(config.fix.getAddress(), fixPort), fix);
+            }
+        } else if (obstacle != null || nowNs - servedNs >= OUTAGE_NS) {
+            stopServing(now);
+        }
+        doors.forEach(door -> door.tick(nowNs));
+        status = new GatewayStatus(obstacle == null ? "" : obstacle, venue.sequence(), ports.connections(),
+            ports.refused(), desk.waiting(), desk.decided());
+        if (obstacle == null) {
+            ready.complete(null);
+        }
+    }
+
+    private void stopServing(final String reason) {
+        final boolean served = obstacle == null;
+        if (!reason.equals(obstacle) && (served || link.isLevel())) {
+            config.messages.accept(reason);
+        }
+        obstacle = reason;
+        if (served) {
+            Optional.ofNullable(fixServer).ifPresent(Channel::close);
+            desk.abandon(reason);
+            doors.forEach(door -> door.dismiss(reason));
+        }
+    }
+
+    int fixPort() {
+        return fixPort;
+    }
+
+    int jsonPort() {
+        return jsonPort;
+    }
+
+    GatewayStatus status() {
+        return status;
+    }
+
+    CompletableFuture<Void> ready() {
+        return ready;
+    }
+
+    @Override
+    public void close() {
+        obstacle = "the gateway has ended";
+        status = new GatewayStatus(obstacle, venue.sequence(), 0, 0, 0, 0);
+        if (desk != null) {
+            desk.abandon(obstacle);
+        }
+        doors.forEach(door -> door.dismiss(obstacle));
+        CloseHelper.close(ports);
+        loop.shutdownGracefully(0, 0, TimeUnit.SECONDS);
+        while (!loop.isTerminated()) {
+            loop.runNow();
+        }
+        CloseHelper.closeAll(link, fix, lock);
+    }
+}

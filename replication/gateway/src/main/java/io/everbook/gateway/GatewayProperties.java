@@ -1,0 +1,118 @@
+package io.everbook.gateway;
+
+import io.everbook.api.EverbookException;
+import io.everbook.client.ClientConfig;
+import io.everbook.client.Credentials;
+import io.everbook.engine.EngineConfig;
+import io.everbook.site.access.SavedText;
+
+import java.io.IOException;
+import java.io.StringReader;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Properties;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/**
+ * Reads a gateway's properties file.
+ */
+final class GatewayProperties {
+    private static final Pattern ENDPOINT =
+        Pattern.compile("(\\d{1,3}(?:\\.\\d{1,3}){3}|\\[[0-9a-fA-F:.]+\\]):(\\d{1,5})");
+    private static final Pattern CREDENTIALS = Pattern.compile("(\\d{1,9}):(" + Credentials.KEY + ".*)");
+    private static final int PORT_MAX = 65_535;
+
+    private final GatewayConfig config = new GatewayConfig();
+    private final Map<String, String> unread = new TreeMap<>();
+
+    private GatewayProperties(final Properties properties) {
+        properties.stringPropertyNames().forEach(key -> unread.put(key, properties.getProperty(key).strip()));
+    }
+
+    static GatewayConfig load(final Path file) {
+        final Properties properties = new Properties();
+        try {
+            properties.load(new StringReader(SavedText.read("the configuration", file)));
+        } catch (final IOException | IllegalArgumentException ex) {
+            throw new EverbookException("can't read the configuration " + file + ": " + ex, ex);
+        }
+        return new GatewayProperties(properties).read();
+    }
+
+    private GatewayConfig read() {
+        config.directory(Path.of(required("gateway.dir"))).sites(sites()).engine(engine())
+            .maxConnections(number("gateway.maxConnections", config.maxConnections),
+                number("gateway.maxConnectionsPerAddress", config.maxConnectionsOfAddress))
+            .spoolMb(number("fix.spoolMb", config.spoolMb))
+            .jsonLimits(number("json.weight", config.weightLimit), number("json.orders", config.orderLimit));
+        optional("fix.listen", text -> config.fix(endpoint("fix.listen", text)));
+        optional("json.listen", text -> config.json(endpoint("json.listen", text)));
+        optional("fix.compId", config::compId);
+        optional("gateway.spin", text -> {
+            GatewayConfig.require(text.matches("(?i)true|false"), "gateway.spin is neither true nor false");
+            config.spins(Boolean.parseBoolean(text));
+        });
+        if (unread.containsKey("tls.certificate") || unread.containsKey("tls.key")) {
+            config.tls(Path.of(required("tls.certificate")), Path.of(required("tls.key")));
+        }
+        all("symbol.").forEach((id, name) -> config.symbol(parse("symbol." + id, id), name));
+        GatewayConfig.require(unread.isEmpty(), "the configuration has unknown keys: " + unread.keySet());
+        return config;
+    }
+
+    private ClientConfig sites() {
+        final Path file = Path.of(required("gateway.credentialsFile"));
+        final Matcher key = CREDENTIALS.matcher(SavedText.secret("gateway.credentialsFile", file));
+        GatewayConfig.require(key.matches(), file + " holds no Ed25519 key as './everbook key' writes it");
+        final ClientConfig client = new ClientConfig().members(required("cluster.members"))
+            .localAddress(required("gateway.host")).participant(Integer.parseInt(key.group(1))).secret(key.group(2));
+        optional("cluster.standbys", client::standbys);
+        return client;
+    }
+
+    private EngineConfig engine() {
+        unread.remove("engine.risk", "NONE");
+        return EngineConfig.ofCanonical(all("engine.").entrySet().stream()
+            .map(setting -> setting.getKey() + '=' + setting.getValue()).collect(Collectors.joining("\n")));
+    }
+
+    private static InetSocketAddress endpoint(final String key, final String text) {
+        final Matcher endpoint = ENDPOINT.matcher(text);
+        GatewayConfig.require(endpoint.matches() && Integer.parseInt(endpoint.group(2)) <= PORT_MAX,
+            key + "=" + text + " is no IP address with a port, such as 0.0.0.0:9880");
+        return new InetSocketAddress(endpoint.group(1), Integer.parseInt(endpoint.group(2)));
+    }
+
+    /** By what follows the prefix. */
+    private Map<String, String> all(final String prefix) {
+        final Map<String, String> found = new TreeMap<>();
+        List.copyOf(unread.keySet()).stream().filter(key -> key.startsWith(prefix))
+            .forEach(key -> found.put(key.substring(prefix.length()), unread.remove(key)));
+        return found;
+    }
+
+    private String required(final String key) {
+        GatewayConfig.require(!unread.getOrDefault(key, "").isEmpty(), key + " is not given");
+        return unread.remove(key);
+    }
+
+    private void optional(final String key, final Consumer<String> setter) {
+        Optional.ofNullable(unread.remove(key)).filter(text -> !text.isEmpty()).ifPresent(setter);
+    }
+
+    private int number(final String key, final int otherwise) {
+        return unread.containsKey(key) ? parse(key, unread.remove(key)) : otherwise;
+    }
+
+    private static int parse(final String key, final String text) {
+        GatewayConfig.require(text.matches("\\d{1,9}"), key + ": '" + text + "' is no whole number");
+        return Integer.parseInt(text);
+    }
+}

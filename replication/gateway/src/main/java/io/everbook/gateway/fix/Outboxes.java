@@ -1,0 +1,101 @@
+package io.everbook.gateway.fix;
+
+import io.everbook.gateway.venue.Answer;
+import io.everbook.gateway.venue.Decision;
+import io.everbook.gateway.venue.Execution;
+import io.everbook.gateway.venue.Memo;
+import io.everbook.gateway.venue.Venue;
+import io.everbook.protocol.RemarkDecoder;
+import org.agrona.collections.Int2ObjectHashMap;
+
+import java.util.concurrent.TimeUnit;
+import java.util.function.IntFunction;
+
+/**
+ * Makes the rows of every record, whoever serves their sessions. How many there are depends on the record alone.
+ */
+final class Outboxes {
+    /** In a memo: a connection takes the session. */
+    static final int GREETING = 9001;
+    /** In a memo: the session's last event when it was written. */
+    static final int LAST_EVENT = 9002;
+    /** In a memo: the number of the row that followed that event. */
+    static final int NEXT_NUMBER = 9003;
+    /** In a memo: its message has the number 1. */
+    static final int ANEW = 9004;
+    /** In a memo: the number of the next message that the customer owes. */
+    static final int NEXT_INCOMING = 9005;
+    /** The fields of the messages that gateways say by themselves, in their order. */
+    static final int[] SAID = {98, 108, 141, 112, 7, 16, 45, 371, 372, 373, 380, Tags.TEXT};
+
+    private static final String SAID_TYPES = "01235Aj";
+
+    private final Int2ObjectHashMap<Outbox> outboxes = new Int2ObjectHashMap<>();
+    private final Venue venue;
+    private final Spool spool;
+    private final Reports reports;
+
+    Outboxes(final Venue venue, final Spool spool) {
+        this.venue = venue;
+        this.spool = spool;
+        reports = new Reports(venue);
+    }
+
+    Outbox of(final int session) {
+        return outboxes.computeIfAbsent(session, (IntFunction<Outbox>) id -> new Outbox(spool));
+    }
+
+    void onDecision(final Decision decision) {
+        final Answer answer = decision.answer();
+        final long timeMs = TimeUnit.NANOSECONDS.toMillis(decision.timeNs());
+        if (answer != null) {
+            count(of(answer.session()), answer);
+        }
+        for (final Execution execution : decision.executions()) {
+            add(execution.order().session(), execution.id(), timeMs, new Reports.Report(
+                '8', true, reports.execution(execution, execution.isAnswer() ? answer.memo() : null, timeMs)));
+        }
+        if (answer != null) {
+            final String type = answer.memo().get(Memo.MSG_TYPE);
+            final boolean isSaid = type != null && type.length() == 1 && SAID_TYPES.contains(type)
+                && answer.template() == RemarkDecoder.TEMPLATE_ID;
+            add(answer.session(), answer.id(), timeMs,
+                isSaid ? said(type.charAt(0), answer) : reports.answer(answer, timeMs));
+        }
+    }
+
+    /** A gateway that has begun behind a session's first Logon learns its numbers from the others' memos. */
+    private static void count(final Outbox outbox, final Answer answer) {
+        final Memo memo = answer.memo();
+        final long nextIncoming = memo.number(NEXT_INCOMING);
+        if (nextIncoming == 0) {
+            if (memo.number(GREETING) != 0) {
+                outbox.hold(memo.number(Memo.TICKET));
+            }
+            return;
+        }
+        outbox.nextIncoming((int) Math.min(nextIncoming, Integer.MAX_VALUE));
+        if (!outbox.isNumbered() && memo.number(NEXT_NUMBER) > 0 && memo.number(LAST_EVENT) == answer.eventsBefore()) {
+            outbox.number(memo.number(NEXT_NUMBER));
+        }
+    }
+
+    private Reports.Report said(final char type, final Answer answer) {
+        if (answer.memo().number(ANEW) != 0) {
+            of(answer.session()).number(1);
+        }
+        final Body body = new Body();
+        for (final int tag : SAID) {
+            body.add(tag, answer.memo().get(tag));
+        }
+        return new Reports.Report(type, false, body);
+    }
+
+    private void add(final int session, final long executionId, final long timeMs, final Reports.Report report) {
+        if (report != null) {
+            final Outbox outbox = of(session);
+            outbox.add(new Row(outbox.last(), executionId, timeMs, venue.seat(session).participant(), session,
+                report.type(), report.isCopied(), report.body().toString()));
+        }
+    }
+}

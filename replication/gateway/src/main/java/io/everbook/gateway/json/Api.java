@@ -1,0 +1,163 @@
+package io.everbook.gateway.json;
+
+import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
+import io.everbook.gateway.door.Lobby;
+import io.everbook.gateway.venue.Memo;
+import io.everbook.protocol.Contingency;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/**
+ * Every method: its name over WebSocket, its route over HTTP, and its weight.
+ */
+final class Api {
+    private static final String V3 = " /api/v3/";
+
+    private final Map<String, Method> methods = new LinkedHashMap<>();
+    private final Limit<String> weights;
+    private final Limit<Integer> orders;
+    private final Lobby lobby;
+    private final Signatures signatures;
+
+    private record Method(int weight, boolean isSigned, int orders, Consumer<Call> handler) {
+    }
+
+    Api(final Lobby lobby, final Streams streams, final int weightLimit, final int orderLimit) {
+        this.lobby = lobby;
+        weights = new Limit<>("REQUEST_WEIGHT", 1, TimeUnit.MINUTES, weightLimit);
+        orders = new Limit<>("ORDERS", 10, TimeUnit.SECONDS, orderLimit);
+        signatures = new Signatures(lobby.customers());
+        addMarkets(new MarketApi(lobby.venue(), Json.array(weights.terms(), orders.terms())));
+        addTrading(new TradingApi(lobby), new AccountApi(lobby));
+        addSockets(streams);
+    }
+
+    private void addMarkets(final MarketApi markets) {
+        open("ping", "GET" + V3 + "ping", 1, params -> new JsonObject());
+        open("time", "GET" + V3 + "time", 1, params -> Json.object("serverTime", System.currentTimeMillis()));
+        open("exchangeInfo", "GET" + V3 + "exchangeInfo", 20, markets::exchangeInfo);
+        open("depth", "GET" + V3 + "depth", 25, markets::depth);
+        open("trades.recent", "GET" + V3 + "trades", 25, markets::trades);
+        open("trades.aggregate", "GET" + V3 + "aggTrades", 4, markets::aggregateTrades);
+        open("klines", "GET" + V3 + "klines", 4, markets::klines);
+        open("ticker.book", "GET" + V3 + "ticker/bookTicker", 4, params -> markets.each(params, markets::best));
+        open("ticker.price", "GET" + V3 + "ticker/price", 4, params -> markets.each(params, markets::price));
+        open("ticker.24hr", "GET" + V3 + "ticker/24hr", 40, params -> markets.each(params, markets::day));
+        // Libraries ask for every kind of market before they trade in one.
+        for (final String path : List.of("fapi/v1/exchangeInfo", "dapi/v1/exchangeInfo",
+            "sapi/v1/equity/market/exchangeInfo")) {
+            methods.put("GET /" + path,
+                new Method(1, false, 0, call -> call.reply(Json.object("symbols", Json.array()))));
+        }
+        for (final String path : List.of("margin/allPairs", "margin/isolated/allPairs", "capital/config/getall")) {
+            methods.put("GET /sapi/v1/" + path, new Method(1, false, 0, call -> call.reply(Json.array())));
+        }
+    }
+
+    private void addTrading(final TradingApi trading, final AccountApi account) {
+        signed("order.place", "POST" + V3 + "order", 1, 1, trading::place);
+        signed("order.test", "POST" + V3 + "order/test", 1, 0, trading::test);
+        signed("order.cancel", "DELETE" + V3 + "order", 1, 0, trading::cancel);
+        signed("order.cancelReplace", "POST" + V3 + "order/cancelReplace", 1, 1, trading::replace);
+        signed("order.amend.keepPriority", "PUT" + V3 + "order/amend/keepPriority", 4, 0, trading::amend);
+        signed("openOrders.cancelAll", "DELETE" + V3 + "openOrders", 1, 0, trading::cancelAll);
+        signed("orderList.place.oco", "POST" + V3 + "orderList/oco", 1, 2, call -> trading.list(call, Contingency.OCO));
+        signed("orderList.place.oto", "POST" + V3 + "orderList/oto", 1, 2, call -> trading.list(call, Contingency.OTO));
+        signed("orderList.place.otoco", "POST" + V3 + "orderList/otoco", 1, 3,
+            call -> trading.list(call, Contingency.OTOCO));
+        signed("order.status", "GET" + V3 + "order", 4, 0, account::order);
+        signed("openOrders.status", "GET" + V3 + "openOrders", 6, 0, account::openOrders);
+        signed("allOrders", "GET" + V3 + "allOrders", 20, 0, account::allOrders);
+        signed("myTrades", "GET" + V3 + "myTrades", 20, 0, account::trades);
+        signed("account.status", "GET" + V3 + "account", 20, 0, account::balances);
+    }
+
+    private void addSockets(final Streams streams) {
+        signed("session.logon", null, 2, 0, call -> call.reply(call.socket().logOn(call.customer)));
+        methods.put("session.status", new Method(2, false, 0, call -> call.reply(call.socket().status())));
+        methods.put("session.logout", new Method(2, false, 0, call -> call.reply(call.socket().logOn(null))));
+        signed("userDataStream.subscribe.signature", null, 2, 0,
+            call -> call.reply(streams.follow(call.socket(), call.customer)));
+        methods.put("userDataStream.subscribe", new Method(2, false, 0, call -> {
+            Fault.KEY_REJECTED.unless(call.socket().customer() != null, "That needs session.logon first.");
+            call.reply(streams.follow(call.socket(), call.socket().customer()));
+        }));
+        methods.put("userDataStream.unsubscribe", new Method(2, false, 0, call -> {
+            streams.unfollow(call.socket());
+            call.reply(new JsonObject());
+        }));
+    }
+
+    private void open(
+        final String name, final String route, final int weight, final Function<Params, JsonElement> get) {
+        add(name, route, new Method(weight, false, 0, call -> {
+            final JsonElement result = get.apply(call.params);
+            call.params.requireAllRead();
+            call.reply(result);
+        }));
+    }
+
+    private void signed(
+        final String name, final String route, final int weight, final int count, final Consumer<Call> handler) {
+        add(name, route, new Method(weight, true, count, handler));
+    }
+
+    private void add(final String name, final String route, final Method method) {
+        methods.put(name, method);
+        if (route != null) {
+            methods.put(route, method);
+        }
+    }
+
+    /** Each name and route, with its weight. */
+    Map<String, Integer> weights() {
+        final Map<String, Integer> all = new LinkedHashMap<>();
+        methods.forEach((name, method) -> all.put(name, method.weight()));
+        return all;
+    }
+
+    Limit<String> weightLimit() {
+        return weights;
+    }
+
+    Limit<Integer> orderLimit() {
+        return orders;
+    }
+
+    /** Answers it, now or later. */
+    void take(final String name, final Call call) {
+        final Method method = methods.get(name);
+        weigh(call.address, method == null ? 1 : method.weight());
+        if (method == null) {
+            throw Fault.UNSUPPORTED.of("There is no " + Memo.printable(name) + ".");
+        }
+        requireReady();
+        if (!method.isSigned()) {
+            method.handler().accept(call);
+            return;
+        }
+        signatures.check(call, () -> {
+            requireReady();
+            Fault.TOO_MANY_ORDERS.unless(orders.takes(call.customer.session(), method.orders()),
+                "Too many new orders.");
+            method.handler().accept(call);
+        });
+    }
+
+    void weigh(final String address, final int weight) {
+        Fault.TOO_MANY_REQUESTS.unless(weights.takes(address, weight), "Too much request weight used in this minute.");
+    }
+
+    void requireReady() {
+        final String obstacle = lobby.obstacle().get();
+        if (obstacle != null) {
+            throw Fault.UNAVAILABLE.of("Not taken: " + obstacle + ".");
+        }
+    }
+}

@@ -1,0 +1,57 @@
+package io.everbook.gateway.json;
+
+import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
+import io.everbook.protocol.Reason;
+
+/**
+ * Ends a request with an error.
+ */
+final class ApiException extends RuntimeException {
+    private static final long serialVersionUID = 1;
+
+    private final Fault fault;
+    private final transient JsonElement data;
+
+    ApiException(final Fault fault, final String message, final JsonElement data) {
+        super(message, null, false, false);
+        this.fault = fault;
+        this.data = data;
+    }
+
+    /** Where Binance has words for a reason, programs know those; the engine's name of it goes with them. */
+    static ApiException rejected(final Fault otherwise, final Reason reason, final JsonObject order) {
+        final JsonObject data = Json.object("reason", reason.name());
+        final ApiException said = switch (reason) {
+            case STALE -> Fault.OUTSIDE_WINDOW.of(Signatures.OUTSIDE);
+            case UNKNOWN_INSTRUMENT -> Fault.UNKNOWN_SYMBOL.of("Invalid symbol.");
+            case THROTTLED -> Fault.TOO_MANY_ORDERS.of("Too many new orders.");
+            case PRICE_OFF_TICK, PRICE_BELOW_MINIMUM, PRICE_ABOVE_MAXIMUM -> filter("PRICE_FILTER");
+            case QUANTITY_OFF_LOT, QUANTITY_BELOW_MINIMUM, QUANTITY_ABOVE_MAXIMUM -> filter("LOT_SIZE");
+            case NOTIONAL_BELOW_MINIMUM, NOTIONAL_OVERFLOW -> filter("NOTIONAL");
+            case PRICE_OUTSIDE_BAND -> filter("PERCENT_PRICE");
+            case TOO_MANY_OPEN_ORDERS -> filter("MAX_NUM_ORDERS");
+            case DUPLICATE_CLIENT_ORDER_ID -> otherwise.of("Duplicate order sent.");
+            case INSUFFICIENT_BALANCE -> otherwise.of("Account has insufficient balance for requested action.");
+            case POST_ONLY_WOULD_TRADE -> otherwise.of("Order would immediately match and take.");
+            case WOULD_TRIGGER -> otherwise.of("Order would trigger immediately.");
+            case WRONG_STATE -> otherwise.of("Market is closed.");
+            case UNKNOWN_ORDER, NOT_OWNER -> otherwise.of("Unknown order sent.");
+            default -> otherwise.of("Rejected: " + reason + ".");
+        };
+        return new ApiException(said.fault, said.getMessage(), order == null ? data : Json.with(data, "order", order));
+    }
+
+    private static ApiException filter(final String name) {
+        return Fault.FILTER.of("Filter failure: " + name);
+    }
+
+    int status() {
+        return fault.status();
+    }
+
+    JsonObject json() {
+        final JsonObject error = Json.object("code", fault.code(), "msg", getMessage());
+        return data == null ? error : Json.with(error, "data", data);
+    }
+}

@@ -1,0 +1,48 @@
+package io.everbook.gateway.json;
+
+import com.google.gson.JsonElement;
+import io.everbook.api.ParticipantKey;
+
+/**
+ * One request, over HTTP or WebSocket, until it is answered.
+ */
+abstract class Call {
+    final Params params = new Params();
+    final String address;
+    /** Who asks; null while nobody has proved that. */
+    Customer customer;
+    /** The last engine time at which its command may be decided. */
+    long validUntilNs;
+
+    /** A trading session, and the key that has opened it. */
+    record Customer(int session, ParticipantKey key) {
+    }
+
+    Call(final String address) {
+        this.address = address;
+    }
+
+    /** The API key that it names; null if none. */
+    abstract String apiKey();
+
+    /** The text that its signature is of. */
+    abstract String signed();
+
+    /** The WebSocket that it came by; null over HTTP. */
+    abstract Socket socket();
+
+    abstract void answer(int status, JsonElement body);
+
+    /** Runs a step of it, which may end it with an error. */
+    final void attempt(final Runnable step) {
+        try {
+            step.run();
+        } catch (final ApiException ex) {
+            answer(ex.status(), ex.json());
+        }
+    }
+
+    final void reply(final JsonElement result) {
+        answer(200, result);
+    }
+}

@@ -1,0 +1,54 @@
+package io.everbook.gateway.json;
+
+/**
+ * Why a request fails: the status of HTTP, and the code that Binance has for it.
+ */
+enum Fault {
+    UNAVAILABLE(503, -1001),
+    TOO_MANY_REQUESTS(429, -1003),
+    IN_DOUBT(503, -1007),
+    FILTER(400, -1013),
+    TOO_MANY_ORDERS(429, -1015),
+    UNSUPPORTED(404, -1020),
+    OUTSIDE_WINDOW(400, -1021),
+    MALFORMED(400, -1100),
+    TOO_LARGE(413, -1101),
+    TOO_SLOW(408, -1101),
+    MISSING(400, -1102),
+    UNREAD(400, -1104),
+    PRECISION(400, -1111),
+    UNKNOWN_SYMBOL(400, -1121),
+    ORDER_REJECTED(400, -2010),
+    CANCEL_REJECTED(400, -2011),
+    NO_SUCH_ORDER(400, -2013),
+    KEY_REJECTED(401, -2015),
+    REPLACE_PARTLY_FAILED(409, -2021),
+    REPLACE_FAILED(400, -2022),
+    AMEND_REJECTED(400, -2038);
+
+    private final int status;
+    private final int code;
+
+    Fault(final int status, final int code) {
+        this.status = status;
+        this.code = code;
+    }
+
+    int status() {
+        return status;
+    }
+
+    int code() {
+        return code;
+    }
+
+    ApiException of(final String message) {
+        return new ApiException(this, message, null);
+    }
+
+    void unless(final boolean holds, final String message) {
+        if (!holds) {
+            throw of(message);
+        }
+    }
+}

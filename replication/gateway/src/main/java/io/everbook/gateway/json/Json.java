@@ -1,0 +1,64 @@
+package io.everbook.gateway.json;
+
+import com.google.gson.JsonArray;
+import com.google.gson.JsonElement;
+import com.google.gson.JsonNull;
+import com.google.gson.JsonObject;
+import com.google.gson.JsonPrimitive;
+
+import java.math.BigDecimal;
+import java.util.Arrays;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+/**
+ * Makes JSON of names and values. A number that 2^53 doesn't hold is written as text, and so is every decimal.
+ */
+final class Json {
+    private static final long EXACT_MAX = (1L << 53) - 1;
+
+    private Json() {
+    }
+
+    static JsonObject object(final Object... namesAndValues) {
+        return with(new JsonObject(), namesAndValues);
+    }
+
+    static JsonObject with(final JsonObject object, final Object... namesAndValues) {
+        for (int i = 0; i < namesAndValues.length; i += 2) {
+            object.add((String) namesAndValues[i], of(namesAndValues[i + 1]));
+        }
+        return object;
+    }
+
+    static JsonArray array(final Object... values) {
+        return array(Arrays.stream(values));
+    }
+
+    static JsonArray array(final Stream<?> values) {
+        final JsonArray array = new JsonArray();
+        values.forEachOrdered(value -> array.add(of(value)));
+        return array;
+    }
+
+    static long ms(final long timeNs) {
+        return TimeUnit.NANOSECONDS.toMillis(timeNs);
+    }
+
+    private static JsonElement of(final Object value) {
+        if (value instanceof String text) {
+            return new JsonPrimitive(text);
+        }
+        if (value instanceof BigDecimal decimal) {
+            return new JsonPrimitive(decimal.toPlainString());
+        }
+        if (value instanceof Number number) {
+            return number.longValue() >= -EXACT_MAX && number.longValue() <= EXACT_MAX
+                ? new JsonPrimitive(number) : new JsonPrimitive(number.toString());
+        }
+        if (value instanceof Boolean truth) {
+            return new JsonPrimitive(truth);
+        }
+        return value == null ? JsonNull.INSTANCE : (JsonElement) value;
+    }
+}

@@ -1,0 +1,120 @@
+package io.everbook.gateway.json;
+
+import io.everbook.gateway.venue.ClientIds;
+import io.everbook.gateway.venue.Decimals;
+import io.everbook.gateway.venue.Memo;
+import io.everbook.gateway.venue.Symbol;
+import io.everbook.gateway.venue.Venue;
+
+import java.util.Arrays;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/**
+ * The parameters of a request. One that nobody reads is an error, so that nothing is ignored.
+ */
+final class Params {
+    private static final Pattern WHOLE = Pattern.compile("\\d{1,18}");
+
+    private final Map<String, String> unread = new TreeMap<>();
+
+    void put(final String name, final String value) {
+        if (unread.put(name, value) != null) {
+            throw Fault.MALFORMED.of("Parameter '" + Memo.printable(name) + "' was sent twice.");
+        }
+    }
+
+    /** All but the signature, in the order of their names: what a request over WebSocket signs. */
+    String signed() {
+        return unread.entrySet().stream().filter(each -> !each.getKey().equals("signature"))
+            .map(each -> each.getKey() + '=' + each.getValue()).collect(Collectors.joining("&"));
+    }
+
+    boolean has(final String name) {
+        return !unread.getOrDefault(name, "").isEmpty();
+    }
+
+    String text(final String name, final String otherwise) {
+        final String value = unread.remove(name);
+        return value == null || value.isEmpty() ? otherwise : value;
+    }
+
+    String text(final String name) {
+        if (!has(name)) {
+            throw Fault.MISSING.of("Mandatory parameter '" + name + "' was not sent, or is empty.");
+        }
+        return unread.remove(name);
+    }
+
+    /** One of some words; the first of them if the parameter isn't there. */
+    String word(final String name, final String... words) {
+        final String word = text(name, words[0]);
+        if (!Arrays.asList(words).contains(word)) {
+            throw malformed(name, "is none of " + String.join(", ", words));
+        }
+        return word;
+    }
+
+    String requiredWord(final String name, final String... words) {
+        put(name, text(name));
+        return word(name, words);
+    }
+
+    long whole(final String name) {
+        final String text = text(name);
+        if (!WHOLE.matcher(text).matches()) {
+            throw malformed(name, "is no whole number");
+        }
+        return Long.parseLong(text);
+    }
+
+    long whole(final String name, final long otherwise) {
+        if (has(name)) {
+            return whole(name);
+        }
+        unread.remove(name);
+        return otherwise;
+    }
+
+    int limit(final int otherwise, final int most) {
+        return (int) Math.min(most, whole("limit", otherwise));
+    }
+
+    long decimal(final String name, final Decimals decimals) {
+        try {
+            return decimals.parse(text(name));
+        } catch (final NumberFormatException ex) {
+            throw malformed(name, ex.getMessage());
+        } catch (final IllegalArgumentException ex) {
+            throw Fault.PRECISION.of("Parameter '" + name + "' " + ex.getMessage() + ".");
+        }
+    }
+
+    /** A client order id; the other where it isn't there. */
+    String name(final String name, final Supplier<String> otherwise) {
+        final String id = text(name, null);
+        if (id != null && !ClientIds.isName(id)) {
+            throw malformed(name, "isn't " + ClientIds.FORM);
+        }
+        return id == null ? otherwise.get() : id;
+    }
+
+    Symbol symbol(final Venue venue) {
+        final Symbol symbol = venue.symbols().find(text("symbol"));
+        Fault.UNKNOWN_SYMBOL.unless(symbol != null, "Invalid symbol.");
+        return symbol;
+    }
+
+    void requireAllRead() {
+        if (!unread.isEmpty()) {
+            throw Fault.UNREAD.of("Not all sent parameters were read: " + Memo.printable(unread.keySet().toString()));
+        }
+    }
+
+    static ApiException malformed(final String name, final String what) {
+        return Fault.MALFORMED.of("Parameter '" + name + "' " + what + ".");
+    }
+}

@@ -1,0 +1,51 @@
+package io.everbook.gateway.json;
+
+import io.everbook.gateway.door.Lobby;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.SimpleChannelInboundHandler;
+import io.netty.handler.codec.CodecException;
+
+import java.io.IOException;
+
+/**
+ * A connection to the door, while it speaks HTTP or once it is a WebSocket.
+ *
+ * @param <T> what it receives.
+ */
+abstract class Peer<T> extends SimpleChannelInboundHandler<T> {
+    static final int LENGTH_MAX = 16 * 1_024;
+
+    final JsonDoor door;
+    final Channel channel;
+    final String address;
+
+    Peer(final JsonDoor door, final Channel channel) {
+        this.door = door;
+        this.channel = channel;
+        address = Lobby.address(channel);
+    }
+
+    abstract void tick(long nowNs);
+
+    /** Ends it, since the gateway serves nobody. */
+    abstract void dismiss(String reason);
+
+    @Override
+    public void handlerAdded(final ChannelHandlerContext context) {
+        door.add(this);
+    }
+
+    @Override
+    public void handlerRemoved(final ChannelHandlerContext context) {
+        door.remove(this);
+    }
+
+    @Override
+    public void exceptionCaught(final ChannelHandlerContext context, final Throwable cause) {
+        if (!(cause instanceof IOException || cause instanceof CodecException)) {
+            door.complain("a JSON connection was closed because of " + cause);
+        }
+        channel.close();
+    }
+}

@@ -1,0 +1,116 @@
+package io.everbook.gateway.link;
+
+import io.everbook.api.Command;
+import io.everbook.api.SetClientIdWindow;
+import io.everbook.gateway.venue.Answer;
+import io.everbook.gateway.venue.Decision;
+import io.everbook.gateway.venue.Memo;
+import io.everbook.gateway.venue.Seat;
+import io.everbook.gateway.venue.Venue;
+import io.everbook.gateway.venue.VenueListener;
+import org.agrona.collections.IntHashSet;
+
+import java.security.SecureRandom;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
+
+/**
+ * Takes the doors' commands, and tells each asker its record. The last of the venue's listeners, so that everything
+ * else knows of a record by then.
+ */
+public final class Desk implements VenueListener {
+    private static final long TICKETS = 100_000_000_000_000_000L;
+    private static final int MEMOS_SINCE = 5;
+    private static final Asker NOBODY = new Asker() {
+        @Override
+        public void onDecided(final Decision decision) {
+        }
+
+        @Override
+        public void onFailed(final String reason, final boolean isInDoubt) {
+        }
+    };
+
+    private final Map<Long, Request> waiting = new LinkedHashMap<>();
+    private final IntHashSet equipped = new IntHashSet();
+    private final BiConsumer<Request, String> back = this::onHandedBack;
+    private final Venue venue;
+    private final Link link;
+    private long nextTicket = 1 + new SecureRandom().nextLong(TICKETS);
+    private long decided;
+
+    /** Of a venue that the link feeds. */
+    public Desk(final Venue venue, final Link link) {
+        this.venue = venue;
+        this.link = link;
+    }
+
+    /** {@return why no command can be submitted now; null if one can} */
+    public String obstacle() {
+        if (!link.isLevel()) {
+            return "the gateway has no leader, or is reading the journal";
+        }
+        return venue.engine().logicVersion() >= MEMOS_SINCE ? null
+            : "gateways need logic version " + MEMOS_SINCE + ": run './everbook upgrade commit'";
+    }
+
+    /** Submits a command of a session that the engine has; gives its ticket. */
+    public long submit(
+        final int session, final Command<?> command, final Memo memo, final BooleanSupplier isWanted,
+        final Asker asker) {
+        if (equipped.add(session) && !venue.view().session(session).keepsClientIds()) {
+            submit(session, new SetClientIdWindow().orders(Seat.KEPT));
+        }
+        final long ticket = nextTicket++;
+        final Request request = new Request(ticket, session, command.memo(memo.add(Memo.TICKET, ticket).bytes()),
+            () -> waiting.containsKey(ticket) && isWanted.getAsBoolean(), asker);
+        waiting.put(ticket, request);
+        link.send(request, back);
+        return ticket;
+    }
+
+    /** Submits one whose answer concerns nobody. */
+    public void submit(final int session, final Command<?> command) {
+        submit(session, command, new Memo(), () -> true, NOBODY);
+    }
+
+    /** {@return how many aren't decided yet} */
+    public int waiting() {
+        return waiting.size();
+    }
+
+    /** {@return how many were} */
+    public long decided() {
+        return decided;
+    }
+
+    /** Gives up all that wait. */
+    public void abandon(final String reason) {
+        final List<Request> all = List.copyOf(waiting.values());
+        waiting.clear();
+        equipped.clear();
+        all.forEach(request -> request.asker().onFailed(reason, true));
+    }
+
+    @Override
+    public void onDecision(final Decision decision) {
+        final Answer answer = decision.answer();
+        final Request request = answer == null ? null : waiting.get(answer.memo().number(Memo.TICKET));
+        if (request != null && request.session() == answer.session()) {
+            waiting.remove(request.ticket());
+            link.decided(request);
+            decided++;
+            request.asker().onDecided(decision);
+        }
+    }
+
+    private void onHandedBack(final Request request, final String reason) {
+        if (waiting.remove(request.ticket()) != null) {
+            equipped.remove(request.session());
+            request.asker().onFailed(reason, false);
+        }
+    }
+}

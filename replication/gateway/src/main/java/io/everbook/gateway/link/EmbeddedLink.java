@@ -1,0 +1,148 @@
+package io.everbook.gateway.link;
+
+import io.everbook.api.EventListener;
+import io.everbook.api.EverbookException;
+import io.everbook.api.TradingSession;
+import io.everbook.embedded.EmbeddedExchange;
+import io.everbook.embedded.EngineStart;
+import io.everbook.gateway.venue.Venue;
+import io.everbook.gateway.venue.VenueListener;
+import io.everbook.journal.JournalReader;
+import io.everbook.journal.RecordView;
+import org.agrona.CloseHelper;
+import org.agrona.collections.Int2ObjectHashMap;
+import org.agrona.concurrent.Agent;
+import org.agrona.concurrent.AgentTerminationException;
+
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.concurrent.Callable;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+
+/**
+ * The way to an exchange in the same process, whose duty cycle runs within its polls. Records are read only once the
+ * exchange has made them as durable as it promises.
+ */
+public final class EmbeddedLink extends Link implements VenueListener {
+    private static final int RECORDS_A_POLL = 2_048;
+    private static final EventListener NOBODY = new EventListener() {
+    };
+
+    private final Int2ObjectHashMap<TradingSession> sessions = new Int2ObjectHashMap<>();
+    private final Deque<Callable<Integer>> unsent = new ArrayDeque<>();
+    private final RecordView record = new RecordView();
+    private final Venue venue;
+    private final EmbeddedExchange exchange;
+    private final Consumer<String> messages;
+    private final Agent agent;
+    private final JournalReader journal;
+    private boolean isLevel;
+
+    /** The calling thread is the exchange's from now on. */
+    public EmbeddedLink(final Venue venue, final EmbeddedExchange exchange, final Consumer<String> messages) {
+        this.venue = venue;
+        this.messages = messages;
+        this.exchange = exchange;
+        final Path directory = exchange.config().directory();
+        agent = exchange.agent();
+        journal = JournalReader.open(directory.resolve("journal"));
+        try {
+            venue.begin(new EngineStart(exchange.config().engine(), directory.resolve("snapshots")).earliest(journal));
+            if (journal.lastSequence() > 0) {
+                journal.seek(journal.firstSequence());
+            }
+            venue.add(this);
+            agent.onStart();
+        } catch (final RuntimeException ex) {
+            journal.close();
+            throw ex;
+        }
+    }
+
+    /** What others have decided is read first: it may have ended a session's connection. */
+    @Override
+    public int poll() {
+        int work = guarded(agent::doWork) + read();
+        for (int left = isAtEnd() ? unsent.size() : 0; left > 0; left--) {
+            work += guarded(unsent.removeFirst());
+        }
+        return work + read();
+    }
+
+    private int read() {
+        guarded(() -> {
+            exchange.commit();
+            return 0;
+        });
+        int count = 0;
+        for (; count < RECORDS_A_POLL && !isAtEnd() && journal.next(record); count++) {
+            venue.onRecord(record);
+        }
+        isLevel |= isAtEnd();
+        return count;
+    }
+
+    private boolean isAtEnd() {
+        return journal.nextSequence() > exchange.sequence();
+    }
+
+    /** What the embedder's listeners throw is no reason to end; that the exchange has ended is. */
+    private int guarded(final Callable<Integer> step) {
+        try {
+            return step.call();
+        } catch (final Exception ex) {
+            if (ex instanceof AgentTerminationException || !exchange.isAlive()) {
+                throw new EverbookException("the exchange has ended: " + (ex.getCause() == null ? ex : ex.getCause()),
+                    ex);
+            }
+            messages.accept("a listener threw on the gateway's thread, which goes on: " + ex);
+            return 1;
+        }
+    }
+
+    @Override
+    public void onLoggedOut(final int participant) {
+        sessions.keySet().removeIf(session -> venue.seat(session).participant() == participant);
+    }
+
+    @Override
+    public boolean isLevel() {
+        return isLevel;
+    }
+
+    @Override
+    void send(final Request request, final BiConsumer<Request, String> back) {
+        unsent.addLast(() -> {
+            final String refusal = request.isWanted().getAsBoolean() ? submit(request) : "it was withdrawn";
+            if (refusal != null) {
+                back.accept(request, refusal);
+            }
+            return 1;
+        });
+    }
+
+    private String submit(final Request request) {
+        final TradingSession known = sessions.get(request.session());
+        long result = known == null ? TradingSession.CLOSED : known.submit(request.command());
+        if (result == TradingSession.CLOSED) {
+            try {
+                sessions.put(request.session(), exchange.logon(request.session(), NOBODY));
+            } catch (final EverbookException ex) {
+                return ex.getMessage();
+            }
+            result = sessions.get(request.session()).submit(request.command());
+        }
+        return result > 0 ? null : "the exchange is short of disk space, and takes cancels alone";
+    }
+
+    @Override
+    void decided(final Request request) {
+    }
+
+    @Override
+    public void close() {
+        CloseHelper.closeAll(journal, agent::onClose);
+    }
+}

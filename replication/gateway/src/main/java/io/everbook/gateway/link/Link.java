@@ -1,0 +1,26 @@
+package io.everbook.gateway.link;
+
+import java.util.function.BiConsumer;
+
+/**
+ * Gives a venue every record, and has the commands of each session decided once and in their order. Nothing blocks.
+ */
+public abstract sealed class Link implements AutoCloseable permits SitesLink, EmbeddedLink {
+    Link() {
+    }
+
+    /** Sends what waits, and takes what has come; tells how much that was. */
+    public abstract int poll();
+
+    /** Whether the venue has all that is known to be decided, and commands can be sent. */
+    public abstract boolean isLevel();
+
+    /** Takes a request; it is handed back, with a reason, if it will never be decided. */
+    abstract void send(Request request, BiConsumer<Request, String> back);
+
+    /** Its record has come. */
+    abstract void decided(Request request);
+
+    @Override
+    public abstract void close();
+}

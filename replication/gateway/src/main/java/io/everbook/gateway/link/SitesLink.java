@@ -1,0 +1,219 @@
+package io.everbook.gateway.link;
+
+import io.aeron.Aeron;
+import io.aeron.driver.MediaDriver;
+import io.aeron.driver.ThreadingMode;
+import io.everbook.api.EventCursor;
+import io.everbook.api.EverbookException;
+import io.everbook.api.Xxh64;
+import io.everbook.client.ClientConfig;
+import io.everbook.client.JournalClient;
+import io.everbook.client.JournalListener;
+import io.everbook.embedded.SnapshotFile;
+import io.everbook.engine.EngineConfig;
+import io.everbook.engine.MatchingEngine;
+import io.everbook.gateway.venue.Venue;
+import io.everbook.journal.RecordLayout;
+import io.everbook.journal.RecordView;
+import io.everbook.protocol.CommandHeaderDecoder;
+import io.everbook.protocol.CommandRefusedDecoder;
+import io.everbook.protocol.LogonAcceptedDecoder;
+import io.everbook.protocol.LogonDecoder;
+import io.everbook.protocol.MessageHeaderDecoder;
+import io.everbook.site.IpOnlyResolver;
+import org.agrona.CloseHelper;
+import org.agrona.DirectBuffer;
+import org.agrona.IoUtil;
+import org.agrona.collections.Int2ObjectHashMap;
+
+import java.io.IOException;
+import java.net.StandardSocketOptions;
+import java.nio.channels.DatagramChannel;
+import java.nio.file.Path;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.IntFunction;
+
+/**
+ * The way to an exchange of several sites: one connection for all sessions. Its media driver runs within its polls, so
+ * that no command waits for another thread.
+ */
+public final class SitesLink extends Link implements JournalListener {
+    private static final int BLOCK = MessageHeaderDecoder.ENCODED_LENGTH;
+    private static final int WINDOW = 1 << 20;
+
+    private final Int2ObjectHashMap<Lane> lanes = new Int2ObjectHashMap<>();
+    private final Set<Lane> busy = new LinkedHashSet<>();
+    private final RecordView record = new RecordView();
+    private final EventCursor events = new EventCursor();
+    private final MessageHeaderDecoder header = new MessageHeaderDecoder();
+    private final CommandHeaderDecoder command = new CommandHeaderDecoder();
+    private final Venue venue;
+    private final EngineConfig engine;
+    private final Consumer<String> messages;
+    private MediaDriver driver;
+    private Aeron aeron;
+    private JournalClient client;
+    private Batch batch;
+    private long snapshotSequence;
+    private long snapshotChain;
+    private long chain;
+    private String trouble = "";
+
+    /** Keeps a snapshot in the directory until it has read it. */
+    public SitesLink(
+        final Venue venue, final ClientConfig config, final EngineConfig engine, final Path directory,
+        final Consumer<String> messages) {
+        this.venue = venue;
+        this.engine = engine.amongSites();
+        this.messages = messages;
+        try {
+            connect(config.partition(engine.partition()), directory);
+        } catch (final RuntimeException ex) {
+            close();
+            throw ex;
+        }
+    }
+
+    private void connect(final ClientConfig config, final Path directory) {
+        driver = MediaDriver.launch(new MediaDriver.Context()
+            .aeronDirectoryName(directory.resolve("aeron").toString()).dirDeleteOnStart(true).dirDeleteOnShutdown(true)
+            .threadingMode(ThreadingMode.INVOKER).termBufferSparseFile(true).nameResolver(new IpOnlyResolver())
+            .socketRcvbufLength(receiveBuffer()).initialWindowLength(receiveBuffer())
+            .errorHandler(error -> onTrouble(String.valueOf(error))));
+        aeron = Aeron.connect(new Aeron.Context().aeronDirectoryName(driver.aeronDirectoryName())
+            .useConductorAgentInvoker(true).driverAgentInvoker(driver.sharedAgentInvoker())
+            .errorHandler(error -> onTrouble(String.valueOf(error))));
+        client = new JournalClient(config.aeron(aeron), directory.resolve("copy" + SnapshotFile.UNFINISHED), this);
+        batch = new Batch(client, engine.partition());
+    }
+
+    /** As much as the machine gives to a socket. */
+    private static int receiveBuffer() {
+        try (DatagramChannel probe = DatagramChannel.open()) {
+            return Math.min(WINDOW,
+                probe.setOption(StandardSocketOptions.SO_RCVBUF, WINDOW).getOption(StandardSocketOptions.SO_RCVBUF));
+        } catch (final IOException ex) {
+            throw new EverbookException("no UDP socket can be opened: " + ex, ex);
+        }
+    }
+
+    @Override
+    public int poll() {
+        if (aeron.isClosed()) {
+            throw new EverbookException("the gateway stood still for so long that its media driver gave it up");
+        }
+        final int sent = client.isLevel() && !busy.isEmpty() ? send(System.nanoTime()) : 0;
+        return sent + driver.sharedAgentInvoker().invoke() + aeron.conductorAgentInvoker().invoke() + client.poll();
+    }
+
+    /** A lane that had its turn goes to the end, so that none waits for a busy neighbour. */
+    private int send(final long nowNs) {
+        int work = 0;
+        for (final Lane lane : List.copyOf(busy)) {
+            final int sent = lane.send(batch, nowNs);
+            if ((sent > 0 || lane.isIdle()) && busy.remove(lane) && !lane.isIdle()) {
+                busy.add(lane);
+            }
+            work += sent;
+        }
+        batch.flush();
+        return work;
+    }
+
+    @Override
+    public boolean isLevel() {
+        return client.isLevel();
+    }
+
+    @Override
+    void send(final Request request, final BiConsumer<Request, String> back) {
+        final Lane lane = lanes.computeIfAbsent(request.session(), (IntFunction<Lane>) id -> new Lane(id, back));
+        lane.add(request);
+        busy.add(lane);
+    }
+
+    @Override
+    void decided(final Request request) {
+        lanes.get(request.session()).decided(request, System.nanoTime());
+    }
+
+    @Override
+    public void onBeginning(final Path copy) {
+        if (copy == null) {
+            venue.begin(new MatchingEngine(engine));
+            return;
+        }
+        final SnapshotFile snapshot = SnapshotFile.adopt(copy);
+        snapshotSequence = snapshot.sequence();
+        snapshotChain = snapshot.chain();
+        venue.begin(snapshot.restore(engine));
+        IoUtil.delete(snapshot.path().toFile(), true);
+    }
+
+    @Override
+    public void onRecord(final DirectBuffer buffer, final int offset, final int length) {
+        record.wrap(buffer, offset, length);
+        verify();
+        venue.onRecord(record);
+        if (record.commandLength() >= BLOCK + LogonDecoder.BLOCK_LENGTH
+            && header.wrap(record.buffer(), record.commandOffset()).templateId() == LogonDecoder.TEMPLATE_ID) {
+            onLogon(lanes.get(command.wrap(record.buffer(), record.commandOffset() + BLOCK).session()));
+        }
+    }
+
+    /** The chain before the oldest record that a site has is unknown; from the snapshot on it is the snapshot's. */
+    private void verify() {
+        final boolean isFirst = venue.sequence() == 0;
+        if (isFirst && record.sequence() > snapshotSequence + 1) {
+            throw new EverbookException("the sites' journals begin behind their snapshot; start the gateway again");
+        }
+        final long before = record.sequence() == snapshotSequence + 1 ? snapshotChain : chain;
+        chain = record.checksum();
+        if ((!isFirst || record.sequence() > snapshotSequence)
+            && Xxh64.hash(record.buffer(), 0, record.length() - RecordLayout.CHECKSUM_LENGTH, before) != chain) {
+            throw new EverbookException("record " + record.sequence() + " doesn't follow from those that the gateway"
+                + " has read, as after a promotion that lost some; start the gateway again");
+        }
+    }
+
+    private void onLogon(final Lane lane) {
+        for (events.wrap(record); lane != null && events.next();) {
+            if (events.templateId() == LogonAcceptedDecoder.TEMPLATE_ID) {
+                lane.onLogon(command.sendTimeNs(), record.connection(), new LogonAcceptedDecoder()
+                    .wrapAndApplyHeader(events.buffer(), events.offset(), header).lastCommandNumber());
+            } else if (events.templateId() == CommandRefusedDecoder.TEMPLATE_ID) {
+                lane.onLogonRefused(command.sendTimeNs(),
+                    new CommandRefusedDecoder().wrapAndApplyHeader(events.buffer(), events.offset(), header).reason());
+            }
+        }
+    }
+
+    @Override
+    public void onLeader() {
+        trouble = "";
+        batch.clear();
+        lanes.values().forEach(Lane::unbind);
+    }
+
+    @Override
+    public void onTrouble(final String reason) {
+        final String kind = reason.replaceAll("\\d", "");
+        if (!kind.equals(trouble)) {
+            trouble = kind;
+            messages.accept(reason);
+        }
+    }
+
+    @Override
+    public void close() {
+        CloseHelper.quietClose(client);
+        if (driver != null) {
+            driver.sharedAgentInvoker().invoke();
+        }
+        CloseHelper.quietCloseAll(aeron, driver);
+    }
+}

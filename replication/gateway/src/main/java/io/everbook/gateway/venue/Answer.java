@@ -1,0 +1,24 @@
+package io.everbook.gateway.venue;
+
+import io.everbook.protocol.Reason;
+import io.everbook.protocol.Side;
+
+/**
+ * How a session's command was decided.
+ *
+ * @param id            the execution id of the event that answers it.
+ * @param template      of the command.
+ * @param memo          of the command; empty where it has none.
+ * @param eventsBefore  the number of the session's last event before that one.
+ * @param reason        NONE if it is accepted.
+ * @param name          the client order id that a rejected command had; empty if it had none.
+ * @param instrument    that the command names; 0: none.
+ * @param side          of a new order.
+ * @param order         that a rejected command named or repeated; null if none is known.
+ * @param cancelled     how many orders a mass cancel ended.
+ * @param cancelFailure why a cancel-replace went on without its cancel; NONE if it didn't.
+ */
+public record Answer(
+    long id, int session, int template, Memo memo, long eventsBefore, Reason reason, String name, int instrument,
+    Side side, Order order, int cancelled, Reason cancelFailure) {
+}

@@ -1,0 +1,223 @@
+package io.everbook.gateway.venue;
+
+import io.everbook.api.ClientOrderId;
+import io.everbook.api.EventListener;
+import io.everbook.protocol.ClientOrderIdDecoder;
+import io.everbook.protocol.Contingency;
+import io.everbook.protocol.EndReason;
+import io.everbook.protocol.EventHeaderDecoder;
+import io.everbook.protocol.FillSettledDecoder;
+import io.everbook.protocol.Liquidity;
+import io.everbook.protocol.MatchPreventedDecoder;
+import io.everbook.protocol.OrderAcceptedDecoder;
+import io.everbook.protocol.OrderAmendedDecoder;
+import io.everbook.protocol.OrderCancelledDecoder;
+import io.everbook.protocol.OrderExecutedDecoder;
+import io.everbook.protocol.OrderExpiredDecoder;
+import io.everbook.protocol.OrderInstructionsDecoder;
+import io.everbook.protocol.OrderTriggeredDecoder;
+import io.everbook.protocol.OrderType;
+import io.everbook.protocol.Side;
+import io.everbook.protocol.TimeInForce;
+import io.everbook.protocol.TradeBustedDecoder;
+
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Follows orders through the events of a record. Of an order that is older than the journal it takes what the event
+ * says.
+ */
+final class Executions implements EventListener {
+    private static final long NONE = OrderTerms.NONE;
+
+    private final Venue venue;
+    private List<Execution> made;
+    private Memo memo;
+    private long listId;
+
+    Executions(final Venue venue) {
+        this.venue = venue;
+    }
+
+    void begin(final Memo ofCommand) {
+        made = new ArrayList<>();
+        memo = ofCommand;
+        listId = 0;
+    }
+
+    List<Execution> end() {
+        for (final Execution each : made) {
+            if (each.kind() == Execution.Kind.TRADED) {
+                venue.seat(each.order().session()).traded(each);
+            }
+        }
+        return made;
+    }
+
+    @Override
+    public void onOrderAccepted(final OrderAcceptedDecoder event) {
+        final OrderType type = event.orderType();
+        final OrderTerms terms = new OrderTerms(name(event.clientOrderId()), event.side(), type, event.timeInForce(),
+            event.execInst().postOnly(), event.price(), NONE, NONE, event.quantity(), 0);
+        final long timeNs = event.header().timeNs();
+        add(event.header(), Execution.Kind.ACCEPTED, terms.name(), null, new Order(event.orderId(),
+            event.header().session(), venue.symbols().of(event.instrument()), terms, event.quantity(), 0,
+            BigDecimal.ZERO, type == OrderType.MARKET || type == OrderType.LIMIT || type == OrderType.PEGGED, null,
+            timeNs, timeNs));
+    }
+
+    /** Completes the acceptance or the amend that came right before. */
+    @Override
+    public void onOrderInstructions(final OrderInstructionsDecoder event) {
+        final Execution last = last(event.orderId());
+        if (last != null) {
+            final Order order = last.order();
+            final boolean isNewLeg = last.kind() == Execution.Kind.ACCEPTED && event.linkedOrderId() != 0;
+            final boolean isPending = isNewLeg && listId != 0 && event.contingency() != Contingency.OCO;
+            listId = isNewLeg && listId == 0 ? order.id() : listId;
+            replace(last, last.fill(), order.with(order.terms().instructed(event.stopPrice(), event.displayQuantity(),
+                isNewLeg ? listId : order.terms().listId()), order.leaves(), order.isWorking() && !isPending,
+                order.changedNs()));
+        }
+    }
+
+    @Override
+    public void onOrderExecuted(final OrderExecutedDecoder event) {
+        final Order order = order(event.header(), event.orderId(), event.clientOrderId(), event.instrument(),
+            event.side(), event.price(), event.leavesQuantity() + event.quantity(),
+            event.executedQuantity() - event.quantity());
+        add(event.header(), Execution.Kind.TRADED, order.terms().name(), new Fill(event.header().executionId(),
+                event.tradeId(), event.price(), event.quantity(), event.liquidity(), 0),
+            order.traded(event.leavesQuantity(), event.executedQuantity(),
+                order.symbol().notional(event.price(), event.quantity()), event.header().timeNs()));
+    }
+
+    @Override
+    public void onFillSettled(final FillSettledDecoder event) {
+        final Execution last = last(event.orderId());
+        if (last != null && last.kind() == Execution.Kind.TRADED) {
+            final Fill fill = last.fill();
+            replace(last, new Fill(fill.executionId(), fill.tradeId(), fill.price(), fill.quantity(),
+                fill.liquidity(), event.fee()), last.order());
+        }
+    }
+
+    @Override
+    public void onOrderAmended(final OrderAmendedDecoder event) {
+        final Order order = order(event.header(), event.orderId(), event.clientOrderId(), event.instrument(),
+            event.side(), event.price(), event.leavesQuantity(), event.quantity() - event.leavesQuantity());
+        final String before = order.terms().name();
+        final boolean keepsName = ClientIds.of(before).equals(ClientOrderId.uuid(event.clientOrderId()));
+        add(event.header(), Execution.Kind.AMENDED, before, null, order.with(
+            order.terms().amended(keepsName ? before : name(event.clientOrderId()), event.price(), event.quantity()),
+            event.leavesQuantity(), order.isWorking(), event.header().timeNs()));
+    }
+
+    @Override
+    public void onOrderTriggered(final OrderTriggeredDecoder event) {
+        final Order order = order(event.header(), event.orderId(), event.clientOrderId(), event.instrument(),
+            Side.NULL_VAL, NONE, 0, 0);
+        add(event.header(), Execution.Kind.TRIGGERED, order.terms().name(), null,
+            order.with(order.terms(), order.leaves(), true, event.header().timeNs()));
+    }
+
+    @Override
+    public void onMatchPrevented(final MatchPreventedDecoder event) {
+        if (event.quantity() > 0) {
+            final Order order = order(event.header(), event.orderId(), event.clientOrderId(), event.instrument(),
+                event.side(), event.price(), event.leavesQuantity() + event.quantity(), 0);
+            final OrderTerms terms = order.terms();
+            final long timeNs = event.header().timeNs();
+            add(event.header(), Execution.Kind.DECREMENTED, terms.name(), null, event.leavesQuantity() == 0
+                ? order.end(EndReason.SELF_TRADE, timeNs)
+                : order.with(terms.amended(terms.name(), terms.price(), terms.quantity() - event.quantity()),
+                    event.leavesQuantity(), true, timeNs));
+        }
+    }
+
+    @Override
+    public void onOrderCancelled(final OrderCancelledDecoder event) {
+        end(event.header(), event.reason(), order(event.header(), event.orderId(), event.clientOrderId(),
+            event.instrument(), event.side(), event.price(), event.quantity(), event.executedQuantity()));
+    }
+
+    @Override
+    public void onOrderExpired(final OrderExpiredDecoder event) {
+        end(event.header(), event.reason(), order(event.header(), event.orderId(), event.clientOrderId(),
+            event.instrument(), event.side(), event.price(), event.quantity(), event.executedQuantity()));
+    }
+
+    private void end(final EventHeaderDecoder header, final EndReason reason, final Order order) {
+        add(header, Execution.Kind.ENDED, order.terms().name(), null, order.end(reason, header.timeNs()));
+    }
+
+    /** The engine leaves an order's quantities as they are; its mean price follows a correction. */
+    @Override
+    public void onTradeBusted(final TradeBustedDecoder event) {
+        if (event.orderId() == 0) {
+            return;
+        }
+        final Seat seat = venue.seat(event.header().session());
+        final Symbol symbol = venue.symbols().of(event.instrument());
+        final boolean isCorrected = event.correctedPrice() != NONE;
+        final long price = isCorrected ? event.correctedPrice() : event.price();
+        final Order known = seat.order(event.orderId());
+        final Order order = known != null ? known : unknown(event.orderId(), event.header().session(), symbol, "",
+            event.side(), event.price(), 0, event.quantity());
+        final Order corrected = order.traded(order.leaves(), order.executed(), symbol.notional(price, event.quantity())
+            .subtract(symbol.notional(event.price(), event.quantity())), event.header().timeNs());
+        seat.correct(corrected);
+        made.add(new Execution(event.header().executionId(),
+            isCorrected ? Execution.Kind.CORRECTED : Execution.Kind.BUSTED, corrected, order.terms().name(),
+            new Fill(seat.bust(event.orderId(), event.tradeId(), event.correctedPrice()), event.tradeId(), price,
+                event.quantity(), Liquidity.NULL_VAL, 0), false));
+    }
+
+    private String name(final ClientOrderIdDecoder id) {
+        return memo.nameOf(ClientOrderId.uuid(id));
+    }
+
+    private Order order(
+        final EventHeaderDecoder header, final long id, final ClientOrderIdDecoder clientId, final int instrument,
+        final Side side, final long price, final long leaves, final long executed) {
+        final Order known = venue.seat(header.session()).order(id);
+        return known != null && known.terms().side() != Side.NULL_VAL ? known : unknown(
+            id, header.session(), venue.symbols().of(instrument), name(clientId), side, price, leaves, executed);
+    }
+
+    static Order unknown(
+        final long id, final int session, final Symbol symbol, final String name, final Side side, final long price,
+        final long leaves, final long executed) {
+        return new Order(id, session, symbol, new OrderTerms(name, side,
+            price == NONE ? OrderType.MARKET : OrderType.LIMIT, TimeInForce.GTC, false, price, NONE, NONE,
+            leaves + executed, 0), leaves, executed, symbol.notional(price == NONE ? 0 : price, executed), true, null,
+            0, 0);
+    }
+
+    private void add(
+        final EventHeaderDecoder header, final Execution.Kind kind, final String before, final Fill fill,
+        final Order order) {
+        venue.seat(order.session()).keep(order);
+        made.add(new Execution(header.executionId(), kind, order, before, fill, header.flags().terminal()));
+    }
+
+    private Execution last(final long orderId) {
+        for (int i = made.size() - 1; i >= 0; i--) {
+            if (made.get(i).order().id() == orderId) {
+                return made.get(i);
+            }
+        }
+        return null;
+    }
+
+    private void replace(final Execution old, final Fill fill, final Order order) {
+        venue.seat(order.session()).keep(order);
+        int place = made.size() - 1;
+        while (made.get(place) != old) {
+            place--;
+        }
+        made.set(place, new Execution(old.id(), old.kind(), order, old.before(), fill, old.isAnswer()));
+    }
+}

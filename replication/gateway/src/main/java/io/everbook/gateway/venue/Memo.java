@@ -1,0 +1,103 @@
+package io.everbook.gateway.venue;
+
+import io.everbook.api.ClientOrderId;
+
+import java.util.UUID;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+/**
+ * What a gateway writes beside a command, so that every gateway can answer for it: fields as FIX has them. Any trader
+ * can write any memo for its own session, so what is read is held to a form, and what has none is passed over.
+ */
+public final class Memo {
+    public static final int CL_ORD_ID = 11;
+    public static final int MSG_SEQ_NUM = 34;
+    public static final int MSG_TYPE = 35;
+    public static final int ORIG_CL_ORD_ID = 41;
+    public static final int SIDE = 54;
+    public static final int SYMBOL = 55;
+    /** Why the gateway has refused the request that a remark stands for. */
+    public static final int TEXT = 58;
+    /** Tells the gateway that sent a command which one it is. */
+    public static final int TICKET = 9000;
+
+    /** No value is longer. */
+    public static final int VALUE_MAX = 120;
+
+    private static final char END = '\u0001';
+    private static final int DIGITS_MAX = 18;
+
+    private final StringBuilder text;
+
+    /** An empty one. */
+    public Memo() {
+        text = new StringBuilder(VALUE_MAX).append(END);
+    }
+
+    Memo(final byte[] bytes) {
+        text = new StringBuilder(bytes.length + 1).append(END).append(new String(bytes, ISO_8859_1));
+    }
+
+    /** Adds a field, unless there is no value. */
+    public Memo add(final int tag, final String value) {
+        if (value != null && !value.isEmpty()) {
+            text.append(tag).append('=').append(printable(value)).append(END);
+        }
+        return this;
+    }
+
+    /** Adds a number that isn't negative. */
+    public Memo add(final int tag, final long value) {
+        text.append(tag).append('=').append(value).append(END);
+        return this;
+    }
+
+    /** {@return the first value of a tag; null if there is none} */
+    public String get(final int tag) {
+        return valueAt(find(tag, 0));
+    }
+
+    /** {@return the same as a number; 0 if it is none} */
+    public long number(final int tag) {
+        final String value = get(tag);
+        return value != null && value.length() <= DIGITS_MAX && value.chars().allMatch(Character::isDigit)
+            ? Long.parseLong(value) : 0;
+    }
+
+    /** {@return the text that a client order id was made of: the memo's, or else what its bytes say} */
+    public String nameOf(final UUID id) {
+        for (int at = find(CL_ORD_ID, 0); at >= 0; at = find(CL_ORD_ID, at)) {
+            final String name = valueAt(at);
+            if (name != null && ClientIds.isName(name) && ClientIds.of(name).equals(id)) {
+                return name;
+            }
+        }
+        return ClientOrderId.text(id);
+    }
+
+    /** {@return what the command is to carry} */
+    public byte[] bytes() {
+        return text.substring(1).getBytes(ISO_8859_1);
+    }
+
+    /** {@return as much of a text as a value may have, with a question mark for what isn't printable ASCII} */
+    public static String printable(final String value) {
+        final char[] chars = value.substring(0, Math.min(value.length(), VALUE_MAX)).toCharArray();
+        for (int i = 0; i < chars.length; i++) {
+            chars[i] = chars[i] >= ' ' && chars[i] <= '~' ? chars[i] : '?';
+        }
+        return new String(chars);
+    }
+
+    private int find(final int tag, final int from) {
+        final String start = END + Integer.toString(tag) + '=';
+        final int at = text.indexOf(start, from);
+        return at < 0 ? at : at + start.length();
+    }
+
+    private String valueAt(final int at) {
+        final int end = at < 0 ? at : text.indexOf(String.valueOf(END), at);
+        return end > at ? printable(text.substring(at, end)) : null;
+    }
+}

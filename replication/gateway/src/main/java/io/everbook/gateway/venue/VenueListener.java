@@ -1,0 +1,31 @@
+package io.everbook.gateway.venue;
+
+import io.everbook.protocol.InstrumentState;
+import io.everbook.protocol.Side;
+import io.everbook.protocol.StateReason;
+
+/**
+ * Told what the records bring, the old ones at the start too.
+ */
+public interface VenueListener {
+    /** A record is done with. */
+    default void onDecision(final Decision decision) {
+    }
+
+    /** What shows at a price has changed; the level is null where nothing is left, and before where nothing was. */
+    default void onLevel(
+        final Market market, final Side side, final long price, final Market.Level level, final Market.Level before) {
+    }
+
+    /** There was a trade. */
+    default void onTrade(final Market market, final Market.Trade trade) {
+    }
+
+    /** An instrument takes other orders from now on. */
+    default void onState(final Symbol symbol, final InstrumentState state, final StateReason reason) {
+    }
+
+    /** An operator has ended a participant's connections. */
+    default void onLoggedOut(final int participant) {
+    }
+}

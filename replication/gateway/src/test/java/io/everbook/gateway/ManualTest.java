@@ -1,0 +1,59 @@
+package io.everbook.gateway;
+
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
+import java.util.regex.Pattern;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+/**
+ * The manual names every route, error, tag and setting that the sources have.
+ */
+class ManualTest {
+    private static final Path ROOT = Path.of(System.getProperty("everbook.root"));
+    private static final String LINES = "gateway.dir=d\ngateway.host=127.0.0.1\nfix.listen=0.0.0.0:9880\n"
+        + "symbol.1=BTC/USDT\ncluster.members=0,a,1.0.0.1:1,1.0.0.1:2,1.0.0.1:3,1.0.0.1:4,1.0.0.1:5,1.0.0.1:6\n";
+
+    @TempDir
+    private Path directory;
+
+    @ParameterizedTest
+    @CsvSource(delimiter = ';', value = {
+        "json/Api.java; connect.md; (?:open|signed|put)\\(\"([a-z][\\w.]+)\"; `%s`",
+        "json/Api.java; connect.md; V3 \\+ \"([\\w/]+)\"; /%s`",
+        "json/Fault.java; connect.md; \\d, (-\\d+)\\); | %s |",
+        "fix/Tags.java; connect.md; (?:_ID|_PX|_QTY|PRICE|INST|TIME|TYPE|ECT) = (\\d+)\\W; %s",
+        "GatewayProperties.java; gateways.md; (?:required|optional|number)\\(\"([\\w.]+)\"; `%s`"})
+    void shouldNameAll(final String source, final String page, final String pattern, final String shown)
+        throws IOException {
+        final List<String> names = Pattern.compile(pattern)
+            .matcher(Files.readString(Path.of("src/main/java/io/everbook/gateway", source))).results()
+            .map(found -> shown.formatted(found.group(1))).toList();
+
+        assertThat(names).hasSizeGreaterThan(10);
+        assertThat(Files.readString(ROOT.resolve("docs").resolve(page))).contains(names);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = ';', value = {
+        "fix.port=1; unknown keys: [fix.port]", "symbol.2=btc; neither BASE/QUOTE", "symbol.2=BTCU/SDT; the same name",
+        "json.listen=localhost:80; no IP address", "json.weight=many; 'many' is no whole number",
+        "tls.key=k; tls.certificate is not given", "engine.maxOrder=3; not a setting of the engine"})
+    void shouldNameWhatIsWrongWithAFile(final String line, final String cause) throws IOException {
+        final Path key = Files.writeString(directory.resolve("key"), "1:ed25519:" + "0".repeat(64) + "\r\n");
+        final Path file = directory.resolve("gateway.properties");
+        Files.writeString(file, "\uFEFF" + (LINES + "gateway.credentialsFile = " + key + " \n").replace("\n", "\r\n"));
+        assertThat(GatewayConfig.load(file).fix.getPort()).isEqualTo(9880);
+
+        Files.writeString(file, line, StandardOpenOption.APPEND);
+        assertThatThrownBy(() -> GatewayConfig.load(file)).hasMessageContaining(cause);
+    }
+}
