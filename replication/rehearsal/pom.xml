@@ -36,6 +36,10 @@
     </dependency>
     <dependency>
       <groupId>io.everbook</groupId>
+      <artifactId>everbook-gateway</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.everbook</groupId>
       <artifactId>everbook-launcher</artifactId>
     </dependency>
     <dependency>
@@ -190,7 +194,11 @@
                   <exclude>io.everbook:everbook-client</exclude>
                   <exclude>io.everbook:everbook-replication</exclude>
                   <exclude>io.everbook:everbook-launcher</exclude>
+                  <exclude>io.everbook:everbook-gateway</exclude>
                   <exclude>io.aeron:*</exclude>
+                  <exclude>io.netty:*</exclude>
+                  <exclude>org.quickfixj:*</exclude>
+                  <exclude>org.apache.mina:*</exclude>
                   <exclude>uk.co.real-logic:*</exclude>
                   <exclude>info.picocli:*</exclude>
                   <exclude>me.tongfei:*</exclude>

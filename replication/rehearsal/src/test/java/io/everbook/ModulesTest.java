@@ -33,17 +33,20 @@ class ModulesTest {
         .layer("standby").definedBy("io.everbook.standby..")
         .layer("site").definedBy("io.everbook.site..")
         .layer("client").definedBy("io.everbook.client..")
+        .layer("gateway").definedBy("io.everbook.gateway..")
         .layer("cli").definedBy("io.everbook.cli..")
         .whereLayer("cli").mayNotBeAccessedByAnyLayer()
+        .whereLayer("gateway").mayOnlyBeAccessedByLayers("cli")
         .whereLayer("standby").mayOnlyBeAccessedByLayers("cli")
-        .whereLayer("client").mayOnlyBeAccessedByLayers("site", "publish", "standby", "cli")
+        .whereLayer("client").mayOnlyBeAccessedByLayers("site", "publish", "standby", "gateway", "cli")
         .whereLayer("publish").mayOnlyBeAccessedByLayers("cli")
-        .whereLayer("site").mayOnlyBeAccessedByLayers("publish", "standby", "cli")
-        .whereLayer("feed").mayOnlyBeAccessedByLayers("publish", "cli")
+        .whereLayer("site").mayOnlyBeAccessedByLayers("publish", "standby", "gateway", "cli")
+        .whereLayer("feed").mayOnlyBeAccessedByLayers("publish", "gateway", "cli")
         .whereLayer("outcome").mayOnlyBeAccessedByLayers("publish", "cli")
-        .whereLayer("embedded").mayOnlyBeAccessedByLayers("site", "standby", "cli")
-        .whereLayer("engine").mayOnlyBeAccessedByLayers("embedded", "publish", "site", "standby", "cli")
-        .whereLayer("journal").mayOnlyBeAccessedByLayers("embedded", "outcome", "publish", "site", "standby", "cli");
+        .whereLayer("embedded").mayOnlyBeAccessedByLayers("site", "standby", "gateway", "cli")
+        .whereLayer("engine").mayOnlyBeAccessedByLayers("embedded", "publish", "site", "standby", "gateway", "cli")
+        .whereLayer("journal")
+        .mayOnlyBeAccessedByLayers("embedded", "outcome", "publish", "site", "standby", "gateway", "cli");
 
     @ArchTest
     static final ArchRule THE_API_SHOWS_NO_THIRD_PARTY_TYPE_BUT_BUFFERS = classes()
@@ -55,7 +58,7 @@ class ModulesTest {
     static final ArchRule ONLY_WHAT_TALKS_KNOWS_AERON = noClasses()
         .that(not(resideInAnyPackage(
             "io.everbook.site..", "io.everbook.publish..", "io.everbook.client..", "io.everbook.cli..",
-            "io.everbook.standby..")))
+            "io.everbook.standby..", "io.everbook.gateway.link..")))
         .should().dependOnClassesThat().resideInAPackage("io.aeron..");
 
     @ArchTest

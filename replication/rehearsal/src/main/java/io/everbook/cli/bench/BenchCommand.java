@@ -1,5 +1,6 @@
 package io.everbook.cli.bench;
 
+import io.everbook.cli.doors.GatewayBenchCommand;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
@@ -12,8 +13,8 @@ import picocli.CommandLine.Spec;
     name = "bench",
     description = "Measures, beside what it is to be compared with.",
     subcommands = {
-        EngineBenchCommand.class, FailoverCommand.class, JournalBenchCommand.class, OpeningBenchCommand.class,
-        ReplicationCommand.class, SnapshotCommand.class})
+        EngineBenchCommand.class, FailoverCommand.class, GatewayBenchCommand.class, JournalBenchCommand.class,
+        OpeningBenchCommand.class, ReplicationCommand.class, SnapshotCommand.class})
 public final class BenchCommand implements Runnable {
     @Spec
     private CommandSpec spec;

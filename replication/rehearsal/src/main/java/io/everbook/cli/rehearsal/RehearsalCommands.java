@@ -3,6 +3,7 @@ package io.everbook.cli.rehearsal;
 import io.everbook.cli.MoreCommands;
 import io.everbook.cli.bench.BenchCommand;
 import io.everbook.cli.demo.DemoCommand;
+import io.everbook.cli.doors.ServeCommand;
 import io.everbook.cli.replay.ReplayCommand;
 import io.everbook.cli.verify.VerifyCommand;
 
@@ -21,6 +22,7 @@ public final class RehearsalCommands implements MoreCommands {
 
     @Override
     public Collection<Class<?>> classes() {
-        return List.of(BenchCommand.class, DemoCommand.class, ReplayCommand.class, VerifyCommand.class);
+        return List.of(
+            BenchCommand.class, DemoCommand.class, ReplayCommand.class, ServeCommand.class, VerifyCommand.class);
     }
 }

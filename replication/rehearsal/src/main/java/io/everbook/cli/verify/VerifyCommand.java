@@ -5,6 +5,7 @@ import io.everbook.cli.OptionRange;
 import io.everbook.cli.Report;
 import io.everbook.cli.crash.CrashVerification;
 import io.everbook.cli.disk.LoopDisk;
+import io.everbook.cli.doors.DoorFailover;
 import io.everbook.cli.network.VirtualNetwork;
 import io.everbook.cli.trial.Cleanup;
 import io.everbook.cli.trial.TrialParts;
@@ -95,7 +96,8 @@ public final class VerifyCommand implements Callable<Integer> {
     @Option(names = "--commands", defaultValue = "20000000", description = "With --engine (${DEFAULT-VALUE}).")
     private long commands;
 
-    @Option(names = "--kills", defaultValue = "100", description = "With --journal (${DEFAULT-VALUE}).")
+    @Option(names = "--kills", defaultValue = "100",
+        description = "With --journal (${DEFAULT-VALUE}), or the scenarios fix-failover and json-failover (20).")
     private int kills;
 
     @Option(names = "--cuts", defaultValue = "20",
@@ -130,6 +132,9 @@ public final class VerifyCommand implements Callable<Integer> {
         if (journal) {
             return verifyJournal();
         }
+        if (DoorFailover.NAMES.contains(String.valueOf(scenario))) {
+            return DoorFailover.run(scenario, isGiven("--kills") ? kills : DoorFailover.KILLS, directory, keep, report);
+        }
         final String unavailable =
             VirtualNetwork.unavailable() == null ? LoopDisk.unavailable() : VirtualNetwork.unavailable();
         if (unavailable != null) {
@@ -150,6 +155,10 @@ public final class VerifyCommand implements Callable<Integer> {
             return new PlantedRuns(options(), report).run(bugs());
         }
         return run(new VerifyConfig(chosenSeed(), minutes, kinds(), rate, directory, keep, parts != null, 0), null);
+    }
+
+    private boolean isGiven(final String option) {
+        return spec.commandLine().getParseResult().hasMatchedOption(option);
     }
 
     private int verifyJournal() {
@@ -194,7 +203,7 @@ public final class VerifyCommand implements Callable<Integer> {
             return scenario.equals("all") ? List.of(Scenario.values()) : List.of(Scenario.of(scenario));
         } catch (final IllegalArgumentException e) {
             throw new ParameterException(spec.commandLine(), "--scenario takes all, or one of "
-                + Stream.of(Scenario.values()).map(Scenario::label).toList());
+                + Stream.of(Scenario.values()).map(Scenario::label).toList() + " and " + DoorFailover.NAMES);
         }
     }
 

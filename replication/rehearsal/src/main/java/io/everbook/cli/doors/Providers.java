@@ -1,0 +1,208 @@
+package io.everbook.cli.doors;
+
+import io.aeron.driver.MediaDriver;
+import io.aeron.driver.ThreadingMode;
+import io.everbook.api.Command;
+import io.everbook.api.DefineKey;
+import io.everbook.api.EventListener;
+import io.everbook.api.EverbookException;
+import io.everbook.api.KeyRight;
+import io.everbook.cli.Everbook;
+import io.everbook.cli.operate.NewKey;
+import io.everbook.cli.trial.ChildProcess;
+import io.everbook.cli.trial.ControlledSite;
+import io.everbook.cli.trial.Hosts;
+import io.everbook.cli.trial.JavaCommand;
+import io.everbook.cli.trial.SiteGroup;
+import io.everbook.cli.trial.SiteProcess;
+import io.everbook.cli.trial.TrialParts;
+import io.everbook.cli.trial.Waiting;
+import io.everbook.cli.trial.Workspace;
+import io.everbook.client.ClientConfig;
+import io.everbook.client.ExchangeClient;
+import io.everbook.protocol.Reason;
+import io.everbook.site.SiteConfig;
+import org.agrona.CloseHelper;
+import org.agrona.concurrent.BackoffIdleStrategy;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Three providers on this machine, each with a site and a gateway as processes, and an exchange to practise on.
+ */
+final class Providers implements AutoCloseable {
+    static final List<String> NAMES = List.of("aws", "gcp", "onprem");
+
+    private static final long START_MS = 120_000;
+    private static final String SECRET = "operator";
+
+    private final Map<Integer, Signer> signers = new TreeMap<>();
+    private final ChildProcess[] gateways = new ChildProcess[NAMES.size()];
+    private final int[] ports = freePorts(2 * NAMES.size());
+    private final Set<Integer> ready = ConcurrentHashMap.newKeySet();
+    private final Workspace workspace;
+    private final JavaCommand java;
+    private final SiteGroup sites;
+    private MediaDriver driver;
+
+    Providers(final Workspace workspace, final JavaCommand java, final Map<String, String> settings) {
+        this.workspace = workspace;
+        this.java = java;
+        sites = new SiteGroup(NAMES, workspace, Map.of(Practice.OPERATOR, SECRET), new TrialParts(
+            java, ControlledSite.class.getName(), ExchangeClient::new, settings).with(Map.of("engine.risk", "SPOT")),
+            Hosts.LOOPBACK);
+    }
+
+    /** The operator's key, too, is among the signers: it shows everybody's drop copy. */
+    void start(final int traders, final int gatewayCount) {
+        sites.start();
+        driver = MediaDriver.launch(new MediaDriver.Context().dirDeleteOnShutdown(true).termBufferSparseFile(true)
+            .aeronDirectoryName(workspace.shm().resolve("clients").toString()).threadingMode(ThreadingMode.SHARED)
+            .sharedIdleStrategy(new BackoffIdleStrategy(10, 5, 1_000, 50_000)));
+        final NewKey own = NewKey.pair();
+        final List<Command<?>> commands = new ArrayList<>(Practice.market());
+        commands.add(new DefineKey().participant(Practice.OPERATOR).name("gateways").proof(own.known())
+            .rights(KeyRight.TRADER, KeyRight.GATEWAY, KeyRight.JOURNAL));
+        for (int id = Practice.OPERATOR; id < Practice.FIRST_TRADER + traders; id++) {
+            final NewKey key = NewKey.pair();
+            signers.put(id, new Signer(key));
+            commands.addAll(id == Practice.OPERATOR ? List.of() : Practice.trader(id));
+            commands.add(Practice.key(id, Practice.KEY, key));
+        }
+        administer(commands);
+        write(workspace.configuration("gateway-key"), Practice.OPERATOR + ":" + own.own());
+        IntStream.range(0, gatewayCount).forEach(this::startGateway);
+        IntStream.range(0, gatewayCount).forEach(this::awaitGateway);
+    }
+
+    /** Newer rules are refused until every site has told that it knows them. */
+    void administer(final List<Command<?>> commands) {
+        final AtomicReference<Reason> outcome = new AtomicReference<>();
+        try (ExchangeClient operator = client(Practice.OPERATOR, Practice.OPERATOR, SECRET, new EventListener() {
+            @Override
+            public void onCommandDecided(final long number, final Reason reason, final long sequence) {
+                outcome.set(reason);
+            }
+        })) {
+            for (final Command<?> command : commands) {
+                Waiting.holds(() -> decide(operator, command) && outcome.get() != Reason.LOGIC_VERSION_UNSUPPORTED,
+                    START_MS);
+                Practice.require(command, outcome.getAndSet(null));
+            }
+        }
+    }
+
+    private static boolean decide(final ExchangeClient client, final Command<?> command) {
+        client.poll();
+        final boolean isSent = client.submit(command) > 0;
+        for (final long endNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(START_MS);
+            client.unanswered() > 0 && System.nanoTime() - endNs < 0; client.poll()) {
+            LockSupport.parkNanos(100_000);
+        }
+        return isSent;
+    }
+
+    ExchangeClient client(final int participant, final int session, final String secret, final EventListener listener) {
+        return new ExchangeClient(new ClientConfig().members(sites.members()).participant(participant).secret(secret)
+            .session(session).resumeFromEvent(ClientConfig.NEW_EVENTS).aeronDirectory(driver.aeronDirectoryName())
+            .listener(listener));
+    }
+
+    void startGateway(final int at) {
+        final String name = "gateway-" + NAMES.get(at);
+        write(workspace.configuration(name), String.join("\n", "gateway.dir=" + workspace.shm().resolve(name),
+            "gateway.host=127.0.0.1", "gateway.credentialsFile=" + workspace.configuration("gateway-key"),
+            "cluster.members=" + sites.members(), "engine.risk=SPOT",
+            "engine.maxOrders=" + SiteConfig.load(workspace.configuration(NAMES.get(at))).engine().maxOrders(),
+            "fix.listen=127.0.0.1:" + fixPort(at), "json.listen=127.0.0.1:" + jsonPort(at), "json.weight=0",
+            "json.orders=0", "symbol.1=BTC/USDT", "symbol.2=ETH/USDT"));
+        ready.remove(at);
+        gateways[at] = ChildProcess.start(name, java.of(Everbook.class.getName(), "gateway", "--config",
+            workspace.configuration(name).toString()), workspace.logs(), line -> {
+                if (line.startsWith("READY")) {
+                    ready.add(at);
+                }
+            });
+    }
+
+    void awaitGateway(final int at) {
+        Waiting.holds(() -> ready.contains(at) || !gateways[at].isAlive(), START_MS);
+        if (!ready.contains(at)) {
+            throw new EverbookException("the gateway at " + NAMES.get(at) + " isn't ready; see " + workspace.logs());
+        }
+    }
+
+    void killGateway(final int at) {
+        gateways[at].kill();
+    }
+
+    boolean areGatewaysAlive() {
+        return Stream.of(gateways).allMatch(gateway -> gateway == null || gateway.isAlive());
+    }
+
+    SiteGroup sites() {
+        return sites;
+    }
+
+    SiteProcess leader() {
+        Waiting.until(() -> {
+            sites.askStates();
+            return sites.leader().isPresent();
+        }, START_MS, () -> "a leader");
+        return sites.leader().orElseThrow();
+    }
+
+    int fixPort(final int at) {
+        return ports[2 * at];
+    }
+
+    int jsonPort(final int at) {
+        return ports[2 * at + 1];
+    }
+
+    Signer signer(final int participant) {
+        return signers.get(participant);
+    }
+
+    private static void write(final Path file, final String text) {
+        try {
+            Files.writeString(file, text + "\n");
+        } catch (final IOException ex) {
+            throw new UncheckedIOException(ex);
+        }
+    }
+
+    /** Below those that the machine gives to connections, one of which could take a killed gateway's. */
+    private static int[] freePorts(final int count) {
+        return IntStream.range(24_000 + (int) (ProcessHandle.current().pid() % 500) * count, 32_000).filter(port -> {
+            try (ServerSocket socket = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
+                return socket.isBound();
+            } catch (final IOException taken) {
+                return false;
+            }
+        }).limit(count).toArray();
+    }
+
+    @Override
+    public void close() {
+        Stream.of(gateways).filter(Objects::nonNull).forEach(ChildProcess::kill);
+        CloseHelper.quietCloseAll(driver, sites);
+    }
+}

@@ -1,0 +1,146 @@
+package io.everbook.cli.doors;
+
+import io.everbook.api.CancelOrder;
+import io.everbook.api.Remark;
+import io.everbook.cli.SystemCommand;
+import io.everbook.embedded.Submitter;
+import io.netty.handler.ssl.JdkSslContext;
+import io.netty.handler.ssl.SslContextBuilder;
+import org.junit.jupiter.api.Test;
+
+import java.io.EOFException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import javax.net.ssl.SSLContext;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+/**
+ * Whatever one customer sends, it is told why that is refused, and another goes on trading.
+ */
+class BadInputTest extends DoorRig {
+    @Test
+    void shouldRefuseWhatIsNoFix() {
+        final FixLine neighbour = trader(BOB);
+        final String logon = new String(line(ANN, "EVERBOOK").frame("A", FixLine.now(), "98=0|108=30"), ISO_8859_1);
+        Map.of("GET / HTTP/1.1\r\n", "begins with 8=FIX.4.4", "8=FIX.4.2\u00019=5\u0001", "begins with 8=FIX.4.4",
+            "8=FIX.4.4\u00019=2000000000\u0001", "above 8192", "8=FIX.4.4\u00019=-1\u0001", "no number",
+            logon.replace("98=0", "98=00"), "isn't where BodyLength", logon.replace("98=0", "98=1"), "garbled",
+            logon, "tag 553 is missing").forEach((bytes, reason) -> {
+                final FixLine line = line(ANN, "EVERBOOK");
+                line.write(bytes.getBytes(ISO_8859_1), true);
+                expectEnd(line, reason);
+            });
+        expectEnd(line(ANN, "EVERBOOK").send("D", FixLine.order("1", 1, "1")), "the first message is a Logon");
+        final FixLine ann = trader(ANN);
+        ann.write("nonsense".getBytes(ISO_8859_1), true);
+        expect(ann, "35=5|34=2");
+
+        expect(neighbour.send("D", FixLine.order("1", 1, "1")), "34=2|150=0");
+    }
+
+    @Test
+    void shouldRefuseWhatIsNoRequest() {
+        assertThat(http("\u0016\u0003\u0001 nonsense\r\n\r\n").readUntil("}")).contains(" 400 ", "can't be read");
+        assertThat(http("GET /" + "a".repeat(5_000) + " HTTP/1.1\r\n\r\n").readUntil("}")).contains(" 413 ");
+        assertThat(http("GET /api/v3/depth?symbol=%zz HTTP/1.1\r\n\r\n").readUntil("}")).contains("URL-encoded");
+        assertThat(http("POST /api/v3/order HTTP/1.1\r\nContent-Length: 9999999\r\n\r\n").readUntil("}"))
+            .contains(" 413 ", "up to 16384 bytes");
+        assertThatThrownBy(() -> socket("/ws/none@trade")).hasMessageContaining(" 400 ");
+
+        final JsonLine api = socket("/ws-api/v3");
+        for (final String text : List.of("{", "[]", "[".repeat(9_000), "{\"method\":{}}",
+            "{\"method\":\"depth\",\"params\":3}", "{\"method\":\"order.place\"}")) {
+            api.send(text, true);
+            assertThat(next(api)).contains("'status':400");
+        }
+        api.send("{\"id\":1,\"method\":\"ping\"}", true);
+        assertThat(next(api)).contains("'status':200");
+        api.send("x".repeat(20_000), true);
+        assertThatThrownBy(api::receive).hasMessageContaining("closed 1009");
+    }
+
+    @Test
+    void shouldNotWaitForWhoSendsByHalvesOrDoesNotRead() {
+        restart(doors().jsonLimits(0, 0));
+        final FixLine silent = line(ANN, "EVERBOOK");
+        final FixLine half = trader(ANN);
+        half.write("8=FIX.4.4\u00019=80\u000135=D".getBytes(ISO_8859_1), true);
+        final Line halfHttp = http("POST /api/v3/order HTTP/1.1\r\nContent-Length: 100\r\n\r\nsymbol=");
+        final JsonLine deaf = socket("/ws-api/v3");
+        assertThatThrownBy(() -> {
+            for (int i = 0; i < 2_000_000; i++) {
+                deaf.send("{\"id\":1,\"method\":\"exchangeInfo\"}", true);
+            }
+        }).as("who doesn't read is dropped").isInstanceOf(UncheckedIOException.class);
+        expect(trader(BOB).send("D", FixLine.order("1", 1, "1")), "150=0");
+
+        expectEnd(silent, "not logged on within 10 s");
+        expectEnd(half, "wasn't whole within 10 s");
+        assertThat(halfHttp.readUntil("}")).contains(" 408 ", "wasn't whole within 10 s");
+    }
+
+    @Test
+    void shouldLetOneAddressHaveItsShareOfConnections() {
+        restart(doors().maxConnections(10, 2));
+        final FixLine ann = trader(ANN);
+        trader(BOB);
+
+        assertThatThrownBy(line(ANN, "EVERBOOK")::receive).hasCauseInstanceOf(EOFException.class);
+        expect(ann.send("D", FixLine.order("1", 1, "1")), "150=0");
+    }
+
+    @Test
+    void shouldSurviveAnyMemoThatATraderWrites() {
+        final long seed = System.nanoTime();
+        final Random random = new Random(seed);
+        final String[] tags = {"35", "11", "41", "54", "55", "58", "103", "530", "37", "9000", "9001", "9003", "9005"};
+        final String[] values = {"", "D", "F", "q", "H", "A", "j", "1", "-1", "9".repeat(18), "\u00ff", "=\u0001="};
+        final FixLine copy = line(ANN, "EVERBOOK-DC").logOn(signers.get(ANN), "|141=Y");
+        expect(copy, "35=A");
+        final Submitter ann = served.exchange().submitter(ANN);
+        for (int i = 0; i < 3_000; i++) {
+            final String memo = Stream.generate(() -> tags[random.nextInt(tags.length)] + '='
+                + values[random.nextInt(values.length)]).limit(6).collect(Collectors.joining("\u0001"));
+            ann.submit((i % 2 == 0 ? new Remark() : new CancelOrder().orderId(i)).memo(memo.getBytes(ISO_8859_1)))
+                .join();
+        }
+        order(ANN, "side=BUY&type=LIMIT&price=1&quantity=1&newClientOrderId=last");
+
+        System.out.println("seed " + seed);
+        while (!expect(copy, "49=EVERBOOK-DC").contains("|11=last|")) {
+            assertThat(served.gateway().status().isReady()).isTrue();
+        }
+    }
+
+    @Test
+    void shouldSpeakTlsAtBothDoors() throws Exception {
+        final Path key = directory.resolve("key.pem");
+        final Path certificate = directory.resolve("certificate.pem");
+        SystemCommand.run("openssl", "req", "-x509", "-newkey", "rsa:2048", "-nodes", "-subj", "/CN=gateway", "-addext",
+            "subjectAltName=IP:127.0.0.1", "-keyout", key.toString(), "-out", certificate.toString());
+        restart(doors().tls(certificate, key));
+        final SSLContext trusting = ((JdkSslContext) SslContextBuilder.forClient().trustManager(certificate.toFile())
+            .build()).context();
+
+        final FixLine ann = closedLater(new FixLine(
+            trusting.getSocketFactory().createSocket("127.0.0.1", served.gateway().fixPort()), ANN, "EVERBOOK"));
+        expect(ann.logOn(signers.get(ANN), ""), "35=A");
+        assertThat(SystemCommand.run("curl", "-s", "--noproxy", "*", "--cacert", certificate.toString(),
+            "https://127.0.0.1:" + served.gateway().jsonPort() + "/api/v3/time")).contains("serverTime");
+        assertThatThrownBy(() -> trader(BOB)).isInstanceOf(UncheckedIOException.class);
+    }
+
+    private Line http(final String bytes) {
+        final Line line = closedLater(new Line(Line.connect(served.gateway().jsonPort())) { });
+        line.write(bytes.getBytes(ISO_8859_1), true);
+        return line;
+    }
+}

@@ -1,0 +1,60 @@
+package io.everbook.cli.doors;
+
+import io.everbook.api.DefineKey;
+import io.everbook.api.KeyRight;
+import io.everbook.cli.operate.NewKey;
+import io.everbook.cli.trial.Hosts;
+import io.everbook.cli.trial.SiteGroup;
+import io.everbook.cli.trial.TrialParts;
+import io.everbook.cli.trial.Waiting;
+import io.everbook.cli.trial.Workspace;
+import io.everbook.client.ClientConfig;
+import io.everbook.embedded.EmbeddedExchange;
+import io.everbook.gateway.Gateway;
+import io.everbook.site.SiteBeginning;
+import io.everbook.site.SiteConfig;
+import org.junit.jupiter.api.Test;
+
+import java.io.IOException;
+import java.util.Map;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+class ServedBecomesSitesTest extends DoorRig {
+    @Test
+    void shouldGoOnWithItsOrdersKeysAndFixNumbers() throws IOException {
+        final NewKey key = NewKey.pair();
+        served.administer(new DefineKey().participant(1).name("gateways").proof(key.known())
+            .rights(KeyRight.TRADER, KeyRight.GATEWAY, KeyRight.JOURNAL));
+        expect(trader(ANN).send("D", FixLine.order("entered at the embedded exchange", 2, "100")), "34=2|150=0");
+        served.exchange().call(EmbeddedExchange::snapshot).join().join();
+        served.close();
+
+        final Workspace workspace = new Workspace("served", directory.resolve("providers"));
+        try (SiteGroup sites = new SiteGroup(Providers.NAMES, workspace, Map.of(1, "operator"),
+            TrialParts.real().with(Map.of("engine.risk", "SPOT", "engine.maxOrders", "1048576")), Hosts.LOOPBACK)) {
+            Providers.NAMES.forEach(
+                name -> SiteBeginning.prepare(SiteConfig.load(workspace.configuration(name)), directory));
+            sites.start();
+            try (Gateway gateway = Gateway.launch(doors().engine(Practice.engine())
+                .sites(new ClientConfig().members(sites.members()).participant(1).secret(key.own())))) {
+                assertThat(Waiting.holds(() -> gateway.status().isReady(), 30_000)).as("%s", gateway.status()).isTrue();
+                goOn(gateway);
+            }
+        } finally {
+            workspace.removeMemory();
+        }
+    }
+
+    private void goOn(final Gateway gateway) {
+        final FixLine ann = closedLater(new FixLine(Line.connect(gateway.fixPort()), ANN, "EVERBOOK"));
+        expect(ann.next(3).logOn(signers.get(ANN), ""), "35=A|34=3");
+        final JsonLine bob = closedLater(JsonLine.loggedOn(gateway.jsonPort(), BOB, signers.get(BOB)));
+        bob.send(JsonLine.request("1", "depth", "symbol=BTCUSDT"), true);
+        assertThat(next(bob)).as("as the snapshot has it").contains("'asks':[['100.00','0.00100000']]");
+
+        bob.send(JsonLine.order("buy", 1, "100"), true);
+        assertThat(next(bob)).contains("'status':'FILLED'");
+        expect(ann, "34=4|150=F|11=entered at the embedded exchange");
+    }
+}
