@@ -46,7 +46,8 @@ class CommandTest {
             new DefineKey().name("a").sessions(1, 2), new RevokeKey(), new LogOutParticipant(), new SetQuota(),
             new RequireApproval(), new Explain().text("why"), new MoveLeader(), new CancelReplace(),
             new SetClientIdWindow(), new ChangeInstrumentTerms().decimals(2, 8, 8, 6).tickFrom(100, 5),
-            new Reopen().instruments(1, 9).step(InstrumentState.CONTINUOUS, 0), new SteerReopening());
+            new Reopen().instruments(1, 9).step(InstrumentState.CONTINUOUS, 0), new SteerReopening(),
+            new Remark());
     }
 
     @Test

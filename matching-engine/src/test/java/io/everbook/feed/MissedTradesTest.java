@@ -129,6 +129,9 @@ class MissedTradesTest {
         follow();
         tape.forgetFetches();
         beAway(8);
+        for (final int told = whole.live.size(); whole.live.size() == told;) {
+            beAway(1); // some hours have no trade, and one must be among the last
+        }
         market.snapshot();
         final long asked = tape.receiver.sequence() + 1;
         settle();
