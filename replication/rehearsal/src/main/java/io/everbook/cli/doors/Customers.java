@@ -28,6 +28,9 @@ interface Customers extends AutoCloseable {
     int COUNT = 20;
     int RATE = 1_000;
 
+    /** Sends no new orders for a while, or goes on. */
+    void pause(boolean isPaused);
+
     /** Sends no more new orders. */
     void stop();
 

@@ -27,6 +27,7 @@ public final class DoorFailover {
     public static final int KILLS = 20;
 
     private static final long RECOVERY_MS = 60_000;
+    private static final long STEADY_MS = 2_000;
     private static final List<String> VICTIMS = List.of("gateway", "leader", "provider");
 
     private final Map<String, Object> figures = new TreeMap<>();
@@ -111,6 +112,7 @@ public final class DoorFailover {
         final long tookMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - killedNs);
         longestMs.merge(victim, tookMs, Math::max);
         report.line("killed the %s at %s: all served after %d ms", victim, site.name(), tookMs);
+        customers.pause(true); // who starts reads the whole journal, and needs all of a small machine
         if (losesSite) {
             site.start();
             providers.sites().awaitCaughtUp(site);
@@ -119,6 +121,8 @@ public final class DoorFailover {
             providers.startGateway(at);
             providers.awaitGateway(at);
         }
+        customers.pause(false);
+        Waiting.holds(() -> false, STEADY_MS);
         return isServed;
     }
 

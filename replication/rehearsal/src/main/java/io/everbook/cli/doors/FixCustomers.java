@@ -51,6 +51,7 @@ final class FixCustomers extends ApplicationAdapter implements Customers {
     private final SocketInitiator initiator;
     private volatile long lastCopied;
     private long sent;
+    private volatile boolean isPaused;
 
     private static final class Trader {
         private final Map<Long, String> reports = new ConcurrentHashMap<>();
@@ -92,6 +93,9 @@ final class FixCustomers extends ApplicationAdapter implements Customers {
 
     /** Also while its session is away: the initiator keeps the order, and sends it when it is asked to. */
     private void order() {
+        if (isPaused) {
+            return;
+        }
         final int id = Practice.FIRST_TRADER + (int) (sent++ % COUNT);
         final Trader trader = traders.get(id);
         final String name = Customers.name(id, ++trader.count);
@@ -159,6 +163,11 @@ final class FixCustomers extends ApplicationAdapter implements Customers {
 
     private static String text(final Message message) {
         return message.toString().replace('\u0001', '|');
+    }
+
+    @Override
+    public void pause(final boolean pauses) {
+        isPaused = pauses;
     }
 
     @Override

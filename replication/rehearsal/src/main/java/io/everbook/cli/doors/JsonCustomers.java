@@ -43,6 +43,7 @@ final class JsonCustomers implements Customers {
     private volatile boolean isClosed;
     private volatile long updates;
     private long sent;
+    private volatile boolean isPaused;
 
     JsonCustomers(final Providers providers) {
         this.providers = providers;
@@ -52,8 +53,13 @@ final class JsonCustomers implements Customers {
             roam(i, trader::serve);
         }
         roam(0, this::watch);
-        clock.scheduleAtFixedRate(
-            () -> traders.get((int) (sent++ % COUNT)).order(), 0, 1_000_000 / RATE, TimeUnit.MICROSECONDS);
+        clock.scheduleAtFixedRate(this::order, 0, 1_000_000 / RATE, TimeUnit.MICROSECONDS);
+    }
+
+    private void order() {
+        if (!isPaused) {
+            traders.get((int) (sent++ % COUNT)).order();
+        }
     }
 
     /** On a thread of its own, from one gateway to the next whenever one fails it. */
@@ -113,6 +119,11 @@ final class JsonCustomers implements Customers {
             }
         }
         return to;
+    }
+
+    @Override
+    public void pause(final boolean pauses) {
+        isPaused = pauses;
     }
 
     @Override
