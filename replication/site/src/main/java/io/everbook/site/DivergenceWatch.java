@@ -27,6 +27,7 @@ final class DivergenceWatch {
     private final SiteConfig config;
     private final Complaint complaint;
     private final SiteSeed.Promise promise;
+    private volatile long differing;
 
     /**
      * Creates a watch.
@@ -70,8 +71,14 @@ final class DivergenceWatch {
         }
         chains.onReport(report.member(), report.reportedSequence(), report.chain(), timeNs);
         hashes.onReport(report.member(), report.hashedSequence(), report.fullHash(), timeNs);
+        differing = Math.max(chains.count(), hashes.count());
         judge(chains, timeNs, leader);
         judge(hashes, timeNs, leader);
+    }
+
+    /** How many sites contradict this one; any thread. */
+    long differing() {
+        return differing;
     }
 
     private void judge(final Contradictions against, final long timeNs, final int leader) {

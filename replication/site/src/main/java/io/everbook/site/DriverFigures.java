@@ -19,6 +19,7 @@ final class DriverFigures {
      * Adds them; they are read while the driver runs.
      */
     static void add(final SiteFigures figures, final MediaDriver driver) {
+        JvmFigures.add(figures);
         add(figures, "naksSent", driver, SystemCounterDescriptor.NAK_MESSAGES_SENT);
         add(figures, "naksReceived", driver, SystemCounterDescriptor.NAK_MESSAGES_RECEIVED);
         add(figures, "resentBytes", driver, SystemCounterDescriptor.RETRANSMITTED_BYTES);

@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
  * What this site's peers said of themselves last, and how long it took to ask them. One thread.
@@ -14,12 +15,15 @@ final class PeerViews {
     /** What a peer measured holds on while it is cut off, since that is when it is needed. */
     private static final long MEASURED_NS = TimeUnit.MINUTES.toNanos(1);
     private static final int ROUND_TRIPS = 8;
+    /** Of an answer's time, up to so much is that of threads that sleep at both ends. */
+    private static final long WAKING_NS = TimeUnit.MILLISECONDS.toNanos(4);
 
     private final Map<Integer, View> views = new HashMap<>();
 
     private record View(PeerStatus status, long askedNs, long atNs, long[] answerNs, int answers) {
-        long shortestNs() {
-            return answers < ROUND_TRIPS ? 0 : Arrays.stream(answerNs).min().orElse(0);
+        long roundTripNs() {
+            final long shortestNs = answers < ROUND_TRIPS ? 0 : Arrays.stream(answerNs).min().orElse(0);
+            return Math.max(shortestNs / 2, shortestNs - WAKING_NS);
         }
 
         /** At least: how long ago it was, a peer says some time after it was asked. */
@@ -56,12 +60,17 @@ final class PeerViews {
     /**
      * The round trip to the farthest peer.
      *
-     * @return nanoseconds; half of what the quickest of its last answers took, since an answer's stream is opened by a
-     *     round trip of its own; 0 before there were enough.
+     * @return nanoseconds, by the quickest of its last answers; 0 before there were enough.
      */
     long roundTripNs() {
         return views.values().stream().filter(view -> System.nanoTime() - view.atNs() < STALE_NS)
-            .mapToLong(view -> view.shortestNs() / 2).max().orElse(0);
+            .mapToLong(View::roundTripNs).max().orElse(0);
+    }
+
+    /** The same of each peer, in microseconds, by its id. */
+    Map<String, Long> roundTripsUs() {
+        return views.entrySet().stream().filter(view -> view.getValue().roundTripNs() > 0).collect(Collectors.toMap(
+            view -> view.getKey().toString(), view -> TimeUnit.NANOSECONDS.toMicros(view.getValue().roundTripNs())));
     }
 
     /**

@@ -80,6 +80,8 @@ final class SiteContexts {
         fit = new TimerFit(config.timers(), System.err);
         snapshots = new LogSnapshots(config.snapshots(), directory.cluster(), directory.journal());
         ground.state.figures().add("connectionsRefused", strangers::count);
+        ground.state.times().goBy(clock::readNs);
+        ground.state.figures().addAll("", ground.state.times()::figures);
     }
 
     /** The parts are about to be closed: neither their end nor what they say of each other's is a failure. */

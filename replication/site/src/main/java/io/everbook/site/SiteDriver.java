@@ -21,7 +21,7 @@ final class SiteDriver {
     static final int TERM_LENGTH = 1 << 20;
 
     /** Holds what a member sends while the driver is away for a moment, or a whole burst of a returning one. */
-    private static final int SOCKET_BUFFER = 1 << 21;
+    static final int SOCKET_BUFFER = 1 << 21;
 
     private SiteDriver() {
     }

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
 /**
@@ -25,7 +26,7 @@ final class SiteFigures {
     private static final Pattern FIGURE = Pattern.compile("(?m)^(\\w+)=(-?\\d{1,18})$");
 
     private final Map<String, LongSupplier> figures = new ConcurrentSkipListMap<>();
-    private final Map<String, Map<String, Long>> groups = new ConcurrentSkipListMap<>();
+    private final Map<String, Supplier<Map<String, Long>>> groups = new ConcurrentSkipListMap<>();
 
     /**
      * Adds a figure, in place of one of that name.
@@ -39,6 +40,11 @@ final class SiteFigures {
 
     /** Sets all figures whose names begin alike, in place of those that did. */
     void replace(final String prefix, final Map<String, Long> values) {
+        groups.put(prefix, () -> values);
+    }
+
+    /** The same for figures that come and go, and are read when they are told. */
+    void addAll(final String prefix, final Supplier<Map<String, Long>> values) {
         groups.put(prefix, values);
     }
 
@@ -50,7 +56,7 @@ final class SiteFigures {
     int encode(final MutableDirectBuffer buffer, final int offset) {
         final StringBuilder text = new StringBuilder();
         figures.forEach((name, value) -> text.append(name).append('=').append(value.getAsLong()).append('\n'));
-        groups.forEach((prefix, values) -> new TreeMap<>(values)
+        groups.forEach((prefix, values) -> new TreeMap<>(values.get())
             .forEach((name, value) -> text.append(prefix).append(name).append('=').append(value).append('\n')));
         final byte[] bytes = text.toString().getBytes(StandardCharsets.US_ASCII);
         final SiteFiguresEncoder encoder = new SiteFiguresEncoder();

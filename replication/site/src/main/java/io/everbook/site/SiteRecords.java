@@ -58,7 +58,7 @@ final class SiteRecords implements AutoCloseable {
         engine = start.engine();
         retainer = new Retainer(config.retention(), journal, snapshots, engine,
             what -> System.err.println("WARN " + what));
-        pipeline = new CommandPipeline(engine, start.chain(), journal, parts.stopPoints(),
+        pipeline = new CommandPipeline(engine, start.chain(), journal, state.times().at(parts.stopPoints()),
             config.quarantine()::contains);
         follower.restored(start.finished());
         finished(start.finished());

@@ -72,6 +72,8 @@ public final class SiteService implements ClusteredService {
     private final SiteReportDecoder report = new SiteReportDecoder();
     private final CommandBatchReader commands = new CommandBatchReader();
     private final DueTimer timer = new DueTimer();
+    private final CommandTimes times;
+    private final Terms terms;
     private SiteRecords records;
     private EgressPublisher.Egress streams;
     private EgressPublisher egress;
@@ -115,6 +117,9 @@ public final class SiteService implements ClusteredService {
         this.moves = moves;
         this.side = side;
         this.halt = halt;
+        times = state.times();
+        terms = new Terms(state.figures());
+        state.figures().add("sitesDiffering", divergence::differing);
     }
 
     /**
@@ -193,8 +198,12 @@ public final class SiteService implements ClusteredService {
         try {
             final long connection = session == null ? UNKNOWN_CONNECTION : session.id();
             final long before = records.sequence();
+            final boolean leads = cluster.role() == Cluster.Role.LEADER;
             commands.wrap(buffer, offset, length);
             while (commands.next()) {
+                if (leads) {
+                    times.onCommand(timestamp, buffer, commands.offset(), commands.length());
+                }
                 process(timestamp, connection, buffer, commands.offset(),
                     Math.min(commands.length(), SiteConfig.MAX_MESSAGE_LENGTH));
             }
@@ -217,6 +226,8 @@ public final class SiteService implements ClusteredService {
         final int appVersion) {
         try {
             timer.beginTerm(cluster, timestamp);
+            terms.onTerm(records.sequence(), records.engine().timeNs(), timestamp,
+                cluster.role() == Cluster.Role.LEADER, moves.newest());
             beginTerm(timestamp, leadershipTermId, leaderMemberId);
             state.leader(leaderMemberId);
             bouncer.termStarted();
@@ -254,6 +265,7 @@ public final class SiteService implements ClusteredService {
         try {
             egress.drop();
             followers.drop();
+            times.drop();
             state.egressDropped(egress.dropped());
             if (newRole != Cluster.Role.LEADER) {
                 streams.closeAll();
@@ -371,6 +383,7 @@ public final class SiteService implements ClusteredService {
     private void flush() {
         egress.flush();
         followers.flush();
+        times.onSent();
     }
 
     /** Events are sent together as long as more of the log is committed, and is therefore about to be applied. */

@@ -25,6 +25,7 @@ final class SiteState {
     private final AtomicLong logPosition = new AtomicLong();
     private final AtomicLong lastWork = new AtomicLong();
     private final SiteFigures figures = new SiteFigures();
+    private final CommandTimes times = new CommandTimes();
     private final Map<Integer, Usage> usages = new ConcurrentHashMap<>();
     private long sequence;
     private long chain;
@@ -212,6 +213,11 @@ final class SiteState {
         clients = List.of();
         usages.clear();
         log(LogExtent.NOTHING);
+    }
+
+    /** Where the time of commands goes. */
+    CommandTimes times() {
+        return times;
     }
 
     /** What the site's parts count. */

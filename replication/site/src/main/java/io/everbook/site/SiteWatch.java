@@ -198,6 +198,8 @@ final class SiteWatch implements Agent {
         unanswered.put(status.member(), 0);
         views.onAnswer(status, System.nanoTime(), System.nanoTime() - asked);
         skew.onAnswer(status, clock.readNs(), clock.wallNs(), System.nanoTime() - asked);
+        state.figures().replace("roundTripUsTo", views.roundTripsUs());
+        state.figures().replace("clockAhead", Map.of("Us", TimeUnit.NANOSECONDS.toMicros(skew.ns())));
         leaderLogStart = status.leads() ? status.logStart() : leaderLogStart;
         if (status.leads() && probe.isSettled() && state.read().sequence() >= status.sequence()) {
             noteCaughtUp();

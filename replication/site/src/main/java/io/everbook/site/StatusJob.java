@@ -15,7 +15,7 @@ import java.nio.charset.StandardCharsets;
  */
 final class StatusJob extends InquiryJob {
     /** With what else stands in an answer, it fits into the shortest terms, which cost a driver least. */
-    private static final int SHORT = 5_000;
+    private static final int SHORT = 3_500;
 
     private final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer();
     private final SiteStatusEncoder encoder = new SiteStatusEncoder();

@@ -48,18 +48,30 @@ final class TunnelCheck {
             return;
         }
         requireOwn(config, own.getAddress());
-        final TreeSet<String> tunnels = new TreeSet<>();
-        for (final SiteMember peer : Roster.of(config).others()) {
-            final String name = routes.interfaceTo(address(peer));
-            if (name == null || !isTunnel(name)) {
-                warnings.println("WARN " + wrong(peer, name));
-                return;
-            }
-            tunnels.add(name);
+        final String trouble = trouble(config);
+        if (trouble != null) {
+            warnings.println("WARN " + trouble);
+            return;
         }
+        final TreeSet<String> tunnels = new TreeSet<>();
+        Roster.of(config).others().forEach(peer -> tunnels.add(String.valueOf(routes.interfaceTo(address(peer)))));
         if (!tunnels.isEmpty()) {
             reporter.say("role=STARTING reaches the other sites through the tunnel " + String.join(", ", tunnels));
         }
+    }
+
+    /** Null where tunnels lead to all peers, or the site is on loopback. */
+    String trouble(final SiteConfig config) {
+        if (address(config.self()).getAddress().isLoopbackAddress()) {
+            return null;
+        }
+        for (final SiteMember peer : Roster.of(config).others()) {
+            final String name = routes.interfaceTo(address(peer));
+            if (name == null || !isTunnel(name)) {
+                return wrong(peer, name);
+            }
+        }
+        return null;
     }
 
     private static String wrong(final SiteMember peer, final String name) {

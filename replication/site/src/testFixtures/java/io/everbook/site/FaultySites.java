@@ -15,6 +15,7 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.EpochNanoClock;
 import org.agrona.concurrent.UnsafeBuffer;
 
+import java.io.File;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
@@ -47,6 +48,8 @@ public final class FaultySites {
         return switch (mistake) {
             case "JOURNAL_APPEND_SKIPPED" -> here ? real.withJournals(SkippingJournal::open) : real;
             case "SWALLOWED_EXCEPTION" -> here ? real.withServices(Swallowing::new) : real;
+            case "FORGETS_WHEN_TOLD" ->
+                real.withServices(service -> new Forgetting(service, config.directory().resolve("forget").toFile()));
             case "OFFER_FROM_LEADER" -> real.withServices(Offering::new);
             case "STANDSTILL" -> real.withServices(StandingStill::new);
             case "ACK_BEFORE_COMMIT" -> early(config, real, true);
@@ -79,6 +82,27 @@ public final class FaultySites {
             final ClientSession session, final long timestamp, final DirectBuffer buffer, final int offset,
             final int length, final Header header) {
             if (++messages != AT) {
+                super.onSessionMessage(session, timestamp, buffer, offset, length, header);
+            }
+        }
+    }
+
+    /** Passes over a message now and then, from when a file is there. */
+    private static final class Forgetting extends ServiceProxy {
+        private static final int EVERY = 500;
+        private final File sign;
+        private int messages;
+
+        Forgetting(final ClusteredService service, final File sign) {
+            super(service);
+            this.sign = sign;
+        }
+
+        @Override
+        public void onSessionMessage(
+            final ClientSession session, final long timestamp, final DirectBuffer buffer, final int offset,
+            final int length, final Header header) {
+            if (++messages % EVERY != 0 || !sign.exists()) {
                 super.onSessionMessage(session, timestamp, buffer, offset, length, header);
             }
         }

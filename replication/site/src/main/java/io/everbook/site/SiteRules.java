@@ -1,0 +1,42 @@
+package io.everbook.site;
+
+/** What a site holds its machine and its peers to, for whoever wants to know before it starts. */
+public final class SiteRules {
+    /** The longest packet that sites send, in bytes of UDP's payload. */
+    public static final int PACKET_LENGTH = SiteConfig.MTU_LENGTH;
+    /** What a site asks for as each buffer of its sockets, in bytes. */
+    public static final int SOCKET_BUFFER = SiteDriver.SOCKET_BUFFER;
+    /** A site whose clock is further from its peers' is not ready. */
+    public static final long CLOCK_LIMIT_NS = ClockSkew.LIMIT_NS;
+
+    private SiteRules() {
+    }
+
+    /**
+     * {@return the longest round trip between members at which elections end}
+     *
+     * @param config of a site.
+     */
+    public static long maxRoundTripNs(final SiteConfig config) {
+        return TimerProfile.maxRoundTripNs(config.timers());
+    }
+
+    /**
+     * {@return the first setting that two members must share and don't, in words; null if there is none}
+     *
+     * @param config of one.
+     * @param other what the other told to the machine of a site.
+     */
+    public static String difference(final SiteConfig config, final PeerStatus other) {
+        return Agreement.difference(config.agreement(), other.name(), other.configuration());
+    }
+
+    /**
+     * {@return why what this machine sends to the other sites isn't known to go through a tunnel; null if it does}
+     *
+     * @param config of the site on this machine.
+     */
+    public static String outsideTunnel(final SiteConfig config) {
+        return new TunnelCheck().trouble(config);
+    }
+}

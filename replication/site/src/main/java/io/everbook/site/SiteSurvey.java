@@ -1,0 +1,93 @@
+package io.everbook.site;
+
+import io.aeron.Aeron;
+import io.aeron.driver.MediaDriver;
+import io.aeron.driver.ThreadingMode;
+import io.everbook.api.EverbookException;
+import org.agrona.CloseHelper;
+
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/**
+ * Keeps asking all sites for their status, each twice a second. It has no thread: whoever owns it polls, every 50 ms at
+ * least.
+ */
+public final class SiteSurvey implements AutoCloseable {
+    private static final int RESPONSE_STREAM = 23;
+    private static final long ROUND_NS = TimeUnit.MILLISECONDS.toNanos(500);
+    private static final long STALE_NS = TimeUnit.SECONDS.toNanos(2);
+
+    private final Map<Integer, Answer> answers = new TreeMap<>();
+    private final List<SiteMember> sites;
+    private MediaDriver driver;
+    private Aeron aeron;
+    private StatusInquiry inquiry;
+    private long nextNs = System.nanoTime();
+
+    private record Answer(PeerStatus status, long atNs) {
+    }
+
+    /**
+     * Opens a media driver of its own.
+     *
+     * @param config of any site, for the addresses and the sites' secret.
+     * @param ownHost the address of this machine, for the answers.
+     */
+    public SiteSurvey(final SiteConfig config, final String ownHost) {
+        sites = config.sites();
+        try {
+            connect(ownHost);
+            inquiry.showing(config.clusterSecret()::forRequest);
+        } catch (final RuntimeException ex) {
+            close();
+            throw new EverbookException("the sites can't be asked from " + ownHost + ": " + ex.getMessage(), ex);
+        }
+    }
+
+    /** A site that can't be reached shows by its silence: that the driver can't send to it is no news. */
+    private void connect(final String ownHost) {
+        driver = MediaDriver.launchEmbedded(SiteStatuses.context().threadingMode(ThreadingMode.INVOKER)
+            .termBufferSparseFile(true).errorHandler(unreachable -> { }));
+        aeron = Aeron.connect(new Aeron.Context().aeronDirectoryName(driver.aeronDirectoryName())
+            .useConductorAgentInvoker(true).driverAgentInvoker(driver.sharedAgentInvoker())
+            .errorHandler(closed -> { }));
+        inquiry = new StatusInquiry(aeron, ownHost, RESPONSE_STREAM, sites,
+            status -> answers.put(status.member(), new Answer(status, System.nanoTime())));
+    }
+
+    /**
+     * Asks if it is time, and takes what has come.
+     *
+     * @return how much was done.
+     * @throws EverbookException if it wasn't polled for so long that its driver gave it up: make a new one.
+     */
+    public int poll() {
+        if (aeron.isClosed()) {
+            throw new EverbookException("the survey stood still for so long that its media driver gave it up");
+        }
+        final long nowNs = System.nanoTime();
+        if (nowNs - nextNs >= 0) {
+            nextNs = nowNs + ROUND_NS;
+            sites.forEach(site -> inquiry.ask(site.id()));
+        }
+        return driver.sharedAgentInvoker().invoke() + aeron.conductorAgentInvoker().invoke() + inquiry.poll();
+    }
+
+    /** {@return the newest answer of each site that has answered in the last two seconds, by its id} */
+    public Map<Integer, PeerStatus> statuses() {
+        final long nowNs = System.nanoTime();
+        answers.values().removeIf(answer -> nowNs - answer.atNs() > STALE_NS);
+        return answers.values().stream().map(Answer::status)
+            .collect(Collectors.toUnmodifiableMap(PeerStatus::member, Function.identity()));
+    }
+
+    @Override
+    public void close() {
+        CloseHelper.quietCloseAll(inquiry, aeron, driver);
+    }
+}
