@@ -63,6 +63,7 @@
     <commons-csv.version>1.14.1</commons-csv.version>
     <quickfixj.version>3.0.0</quickfixj.version>
     <netty.version>4.2.21.Final</netty.version>
+    <prometheus.version>1.10.0</prometheus.version>
     <gson.version>2.13.2</gson.version>
     <progressbar.version>0.10.1</progressbar.version>
     <junit.version>5.14.4</junit.version>
@@ -112,6 +113,11 @@
       <dependency>
         <groupId>io.everbook</groupId>
         <artifactId>everbook-gateway</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.everbook</groupId>
+        <artifactId>everbook-console</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -186,6 +192,23 @@
         <groupId>io.netty</groupId>
         <artifactId>netty-codec-http</artifactId>
         <version>${netty.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.prometheus</groupId>
+        <artifactId>prometheus-metrics-core</artifactId>
+        <version>${prometheus.version}</version>
+      </dependency>
+      <!-- Text is the one format served: that of protobuf is 2 MB of classes. -->
+      <dependency>
+        <groupId>io.prometheus</groupId>
+        <artifactId>prometheus-metrics-exporter-httpserver</artifactId>
+        <version>${prometheus.version}</version>
+        <exclusions>
+          <exclusion>
+            <groupId>io.prometheus</groupId>
+            <artifactId>prometheus-metrics-exposition-formats</artifactId>
+          </exclusion>
+        </exclusions>
       </dependency>
       <dependency>
         <groupId>com.google.code.gson</groupId>

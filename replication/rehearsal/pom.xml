@@ -40,6 +40,10 @@
     </dependency>
     <dependency>
       <groupId>io.everbook</groupId>
+      <artifactId>everbook-console</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.everbook</groupId>
       <artifactId>everbook-launcher</artifactId>
     </dependency>
     <dependency>
@@ -101,6 +105,18 @@
   </dependencies>
 
   <build>
+    <resources>
+      <resource>
+        <directory>src/main/resources</directory>
+      </resource>
+      <resource>
+        <directory>../../monitoring</directory>
+        <targetPath>io/everbook/cli/watch</targetPath>
+        <includes>
+          <include>alerts.yml</include>
+        </includes>
+      </resource>
+    </resources>
     <plugins>
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
@@ -195,6 +211,8 @@
                   <exclude>io.everbook:everbook-replication</exclude>
                   <exclude>io.everbook:everbook-launcher</exclude>
                   <exclude>io.everbook:everbook-gateway</exclude>
+                  <exclude>io.everbook:everbook-console</exclude>
+                  <exclude>io.prometheus:*</exclude>
                   <exclude>io.aeron:*</exclude>
                   <exclude>io.netty:*</exclude>
                   <exclude>org.quickfixj:*</exclude>

@@ -34,19 +34,22 @@ class ModulesTest {
         .layer("site").definedBy("io.everbook.site..")
         .layer("client").definedBy("io.everbook.client..")
         .layer("gateway").definedBy("io.everbook.gateway..")
+        .layer("console").definedBy("io.everbook.console..")
         .layer("cli").definedBy("io.everbook.cli..")
         .whereLayer("cli").mayNotBeAccessedByAnyLayer()
         .whereLayer("gateway").mayOnlyBeAccessedByLayers("cli")
+        .whereLayer("console").mayOnlyBeAccessedByLayers("cli")
         .whereLayer("standby").mayOnlyBeAccessedByLayers("cli")
         .whereLayer("client").mayOnlyBeAccessedByLayers("site", "publish", "standby", "gateway", "cli")
-        .whereLayer("publish").mayOnlyBeAccessedByLayers("cli")
-        .whereLayer("site").mayOnlyBeAccessedByLayers("publish", "standby", "gateway", "cli")
-        .whereLayer("feed").mayOnlyBeAccessedByLayers("publish", "gateway", "cli")
+        .whereLayer("publish").mayOnlyBeAccessedByLayers("console", "cli")
+        .whereLayer("site").mayOnlyBeAccessedByLayers("publish", "standby", "gateway", "console", "cli")
+        .whereLayer("feed").mayOnlyBeAccessedByLayers("publish", "gateway", "console", "cli")
         .whereLayer("outcome").mayOnlyBeAccessedByLayers("publish", "cli")
         .whereLayer("embedded").mayOnlyBeAccessedByLayers("site", "standby", "gateway", "cli")
-        .whereLayer("engine").mayOnlyBeAccessedByLayers("embedded", "publish", "site", "standby", "gateway", "cli")
+        .whereLayer("engine")
+        .mayOnlyBeAccessedByLayers("embedded", "publish", "site", "standby", "gateway", "console", "cli")
         .whereLayer("journal")
-        .mayOnlyBeAccessedByLayers("embedded", "outcome", "publish", "site", "standby", "gateway", "cli");
+        .mayOnlyBeAccessedByLayers("embedded", "outcome", "publish", "site", "standby", "gateway", "console", "cli");
 
     @ArchTest
     static final ArchRule THE_API_SHOWS_NO_THIRD_PARTY_TYPE_BUT_BUFFERS = classes()
@@ -58,7 +61,7 @@ class ModulesTest {
     static final ArchRule ONLY_WHAT_TALKS_KNOWS_AERON = noClasses()
         .that(not(resideInAnyPackage(
             "io.everbook.site..", "io.everbook.publish..", "io.everbook.client..", "io.everbook.cli..",
-            "io.everbook.standby..", "io.everbook.gateway.link..")))
+            "io.everbook.standby..", "io.everbook.gateway.link..", "io.everbook.console..")))
         .should().dependOnClassesThat().resideInAPackage("io.aeron..");
 
     @ArchTest

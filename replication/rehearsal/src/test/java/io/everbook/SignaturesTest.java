@@ -37,6 +37,7 @@ class SignaturesTest {
         "matching-engine, io.everbook.embedded io.everbook.engine io.everbook.feed io.everbook.journal "
             + "io.everbook.outcome",
         "replication/client, io.everbook.client",
+        "replication/console, io.everbook.console",
         "replication/gateway, io.everbook.gateway",
         "replication/site, io.everbook.publish io.everbook.site io.everbook.standby"})
     void shouldKeepEverySignatureAndWriteDownNewOnes(final String module, final String packages) throws IOException {

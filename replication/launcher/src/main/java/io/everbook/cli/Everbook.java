@@ -1,5 +1,6 @@
 package io.everbook.cli;
 
+import io.everbook.cli.doctor.DoctorCommand;
 import io.everbook.cli.feed.DropCopyCommand;
 import io.everbook.cli.feed.MarketDataCommand;
 import io.everbook.cli.feed.ReadersCommand;
@@ -44,7 +45,8 @@ public final class Everbook implements Runnable {
         AuditCommand.class, DropCopyCommand.class, JournalCommand.class, KeyCommand.class, MarketDataCommand.class,
         NetworkCommand.class, ParticipantsCommand.class, QuarantineCommand.class, ReadersCommand.class,
         SiteCommand.class, StatusCommand.class, SwitchoverCommand.class, UpgradeCommand.class,
-        PromoteCommand.class, ReopenCommand.class, StandbyCommand.class, GatewayCommand.class);
+        PromoteCommand.class, ReopenCommand.class, StandbyCommand.class, GatewayCommand.class, ConsoleCommand.class,
+        DoctorCommand.class);
 
     @Spec
     private CommandSpec spec;

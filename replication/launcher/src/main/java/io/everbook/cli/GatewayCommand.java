@@ -1,11 +1,13 @@
 package io.everbook.cli;
 
+import io.everbook.console.MetricsServer;
 import io.everbook.gateway.Gateway;
 import io.everbook.gateway.GatewayConfig;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
+import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
 
@@ -16,6 +18,10 @@ import java.util.concurrent.Callable;
 public final class GatewayCommand implements Callable<Integer> {
     @Option(names = "--config", paramLabel = "FILE", required = true, description = "The gateway's properties file.")
     private Path config;
+
+    @Option(names = "--metrics", paramLabel = "[IP:]PORT", converter = ListenAddress.class,
+        description = "Serves /metrics, /health/live and /health/ready there.")
+    private InetSocketAddress metrics;
 
     @Mixin
     private Report report;
@@ -29,8 +35,12 @@ public final class GatewayCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         try (Gateway gateway =
-            Gateway.launch(GatewayConfig.load(config).messages(message -> System.err.println("WARN " + message)))) {
+            Gateway.launch(GatewayConfig.load(config).messages(message -> System.err.println("WARN " + message)));
+            MetricsServer server = metrics == null ? null : GatewayMetrics.serve(metrics, gateway::status)) {
             Runtime.getRuntime().addShutdownHook(new Thread(gateway::close, "gateway-close"));
+            if (server != null) {
+                report.line("METRICS port=%d", server.port());
+            }
             gateway.awaitReady();
             report.line("READY fix=%d json=%d sequence=%d", gateway.fixPort(), gateway.jsonPort(),
                 gateway.status().sequence());

@@ -7,24 +7,33 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
  * How a dump shows records.
  */
 enum DumpFormat {
+    /** Aligned rows with what a person looks for first. */
+    TABLE {
+        @Override
+        Function<DecodedRecord, List<String>> writer(final Set<String> columns) {
+            return new RecordTable()::lines;
+        }
+    },
+
     /** Lines for a person: the record's own, its command's, and one for every event. */
     TEXT {
         @Override
-        List<String> lines(final DecodedRecord record, final Set<String> columns) {
-            return record.toLines();
+        Function<DecodedRecord, List<String>> writer(final Set<String> columns) {
+            return DecodedRecord::toLines;
         }
     },
     /** One JSON object a record and line. */
     JSON {
         @Override
-        List<String> lines(final DecodedRecord record, final Set<String> columns) {
-            return List.of(Json.withNulls(record.toJson()));
+        Function<DecodedRecord, List<String>> writer(final Set<String> columns) {
+            return record -> List.of(Json.withNulls(record.toJson()));
         }
     },
     /** A line for each message, the command of a record first, with a column for every field that any message has. */
@@ -36,7 +45,11 @@ enum DumpFormat {
         }
 
         @Override
-        List<String> lines(final DecodedRecord record, final Set<String> columns) {
+        Function<DecodedRecord, List<String>> writer(final Set<String> columns) {
+            return record -> rows(record, columns);
+        }
+
+        private List<String> rows(final DecodedRecord record, final Set<String> columns) {
             final List<String> lines = new ArrayList<>();
             lines.add(row(record, 0, record.command(), columns));
             record.events().forEach(event -> lines.add(row(record, lines.size(), event, columns)));
@@ -64,7 +77,7 @@ enum DumpFormat {
      * @param columns the fields that messages have.
      * @return the lines.
      */
-    abstract List<String> lines(DecodedRecord record, Set<String> columns);
+    abstract Function<DecodedRecord, List<String>> writer(Set<String> columns);
 
     private static String row(
         final DecodedRecord record, final int place, final DecodedMessage message, final Set<String> columns) {

@@ -2,6 +2,7 @@ package io.everbook.cli.journal;
 
 import io.everbook.cli.ExitCode;
 import io.everbook.cli.Report;
+import io.everbook.cli.Table;
 import io.everbook.journal.JournalReader;
 import io.everbook.journal.RecordView;
 import java.io.PrintWriter;
@@ -9,6 +10,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.function.Function;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -31,9 +33,9 @@ public final class JournalDumpCommand implements Callable<Integer> {
     @Parameters(paramLabel = "DIR", description = "The journal's directory, or an archive of it.")
     private Path directory;
 
-    @Option(names = "--format", defaultValue = "text",
-        description = "${COMPLETION-CANDIDATES}: lines for a person, an object a record, or a row a message.")
-    private DumpFormat format;
+    @Option(names = "--format", description = "${COMPLETION-CANDIDATES}: a table for a person, lines with every"
+        + " field, an object a record, or a row a message; default: table on a terminal, else text.")
+    private DumpFormat format = Table.isTerminal() ? DumpFormat.TABLE : DumpFormat.TEXT;
 
     @Mixin
     private RecordFilter filter;
@@ -70,11 +72,12 @@ public final class JournalDumpCommand implements Callable<Integer> {
     private void dump(final JournalReader reader, final PrintWriter out) {
         final RecordView record = new RecordView();
         final long last = filter.seek(reader);
+        final Function<DecodedRecord, List<String>> writer = format.writer(columns);
         boolean heard = true;
         while (heard && reader.nextSequence() <= last && reader.next(record) && !filter.isBeyond(record.timeNs())) {
             final DecodedRecord decoded = DecodedRecord.of(schema, record);
             if (filter.takes(decoded)) {
-                print(out, format.lines(decoded, columns));
+                print(out, writer.apply(decoded));
                 heard = ++shown % CHECK_EVERY != 0 || !out.checkError();
             }
         }

@@ -6,6 +6,8 @@ import io.everbook.api.ParticipantKey;
 import io.everbook.api.Quota;
 import io.everbook.cli.ExitCode;
 import io.everbook.cli.Report;
+import io.everbook.cli.Table;
+import io.everbook.cli.Table.Tone;
 import io.everbook.cli.journal.AdminCommands;
 import io.everbook.client.Credentials;
 import io.everbook.engine.AccessView;
@@ -23,6 +25,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -36,6 +39,7 @@ final class ParticipantListCommand implements Callable<Integer> {
     @Mixin
     private Report report;
 
+    private final Table table = new Table(">participant", "has", "may", "limits");
     private SiteConfig site;
     private AccessView view;
 
@@ -48,6 +52,7 @@ final class ParticipantListCommand implements Callable<Integer> {
                 + " version 3 on: 'everbook upgrade commit'");
         }
         report.field("participants", view.firms().stream().map(this::tell).toList());
+        table.print(report);
         final List<String> approvals = view.approvals().stream().map(AdminCommands::name).toList();
         if (!approvals.isEmpty()) {
             report.line("two persons for: %s", String.join(", ", approvals));
@@ -59,8 +64,8 @@ final class ParticipantListCommand implements Callable<Integer> {
     private Map<String, Object> tell(final AccessView.Firm firm) {
         final int id = firm.participant();
         final Quota quota = firm.quota();
-        report.line("participant %d%s%s%s", id, limit(quota.connections(), "connections"),
-            limit(quota.messages(), "messages/s"), limit(quota.questions(), "questions/s"));
+        table.row(Tone.STRONG, id, "", "", limits(limit(quota.connections(), "connections"),
+            limit(quota.messages(), "messages/s"), limit(quota.questions(), "questions/s")));
         final boolean isConfigured = !firm.isConfiguredRevoked() && site.participants().ids().contains(id);
         final Map<String, Object> fields = new LinkedHashMap<>(Map.of("participant", id));
         fields.put("quota", quota);
@@ -71,17 +76,17 @@ final class ParticipantListCommand implements Callable<Integer> {
     }
 
     private Map<String, Object> tell(final AccessView.Seat seat) {
-        report.line("  session %d %s", seat.session(), rights(seat.roles()));
+        table.row(Tone.PLAIN, "", "session " + seat.session(), words(rights(seat.roles())), "");
         return new TreeMap<>(Map.of("session", seat.session(), "roles", rights(seat.roles())));
     }
 
     private Map<String, Object> tell(final ParticipantKey key) {
         final boolean isExpired = key.isExpired(TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis()));
         final String expires = key.expireTimeNs() == 0 ? null : Instant.ofEpochSecond(0, key.expireTimeNs()).toString();
-        report.line("  key %s %s%s%s%s", key.name(), rights(key.rights()),
-            key.sessions().isEmpty() ? "" : ", sessions " + key.sessions(),
-            key.networks().isEmpty() ? "" : ", from " + key.networks(),
-            expires == null ? "" : (isExpired ? ", EXPIRED " : ", expires ") + expires);
+        table.row(isExpired ? Tone.BAD : Tone.PLAIN, "", "key " + key.name(), words(rights(key.rights())), limits(
+            key.sessions().isEmpty() ? "" : "sessions " + key.sessions(),
+            key.networks().isEmpty() ? "" : "from " + key.networks(),
+            expires == null ? "" : (isExpired ? "EXPIRED " : "expires ") + expires));
         final Map<String, Object> fields = new TreeMap<>(Map.of("name", key.name(), "rights", rights(key.rights()),
             "sessions", key.sessions(), "networks", key.networks(), "expired", isExpired));
         fields.put("expires", expires);
@@ -90,7 +95,15 @@ final class ParticipantListCommand implements Callable<Integer> {
     }
 
     private static String limit(final int value, final String unit) {
-        return value == 0 ? "" : ", " + value + " " + unit;
+        return value == 0 ? "" : value + " " + unit;
+    }
+
+    private static String limits(final String... each) {
+        return Stream.of(each).filter(limit -> !limit.isEmpty()).collect(Collectors.joining(", "));
+    }
+
+    private static String words(final List<KeyRight> rights) {
+        return rights.stream().map(KeyRight::name).collect(Collectors.joining(" "));
     }
 
     private static List<KeyRight> rights(final int bits) {

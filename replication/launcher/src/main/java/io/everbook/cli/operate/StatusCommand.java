@@ -4,6 +4,8 @@ import io.everbook.api.Epoch;
 import io.everbook.cli.ExitCode;
 import io.everbook.cli.OwnCredentials;
 import io.everbook.cli.Report;
+import io.everbook.cli.Table;
+import io.everbook.cli.Table.Tone;
 import io.everbook.site.PeerStatus;
 import io.everbook.site.SiteMember;
 import io.everbook.site.StandbyStatus;
@@ -27,7 +29,7 @@ import java.util.stream.Stream;
     name = "status",
     description = "Shows every site's role, epoch, positions, lag and readiness. Exit 1: one is silent or not ready.")
 public final class StatusCommand implements Callable<Integer> {
-    private static final String ROW = "%-12s %-10s %7s %12s %8s %16s  %s";
+    private final Table table = new Table("site", "role", ">epoch", ">sequence", ">lag", ">chain", "ready");
 
     @Mixin
     private Sites where;
@@ -54,11 +56,11 @@ public final class StatusCommand implements Callable<Integer> {
         final PeerStatus leader = answers.values().stream().filter(PeerStatus::leads)
             .max(Comparator.comparingLong(PeerStatus::epoch)).orElse(null);
         final List<Map<String, Object>> sites = new ArrayList<>();
-        report.line(ROW, "site", "role", "epoch", "sequence", "lag", "chain", "ready");
         for (final SiteMember member : where.members()) {
             sites.add(describe(member, answers.get(member.id()), leader));
             tell(sites.get(sites.size() - 1));
         }
+        table.print(report);
         answers.values().stream().filter(each -> each.standby() != null).forEach(this::tellStandby);
         if (leader != null && !leader.reopening().isEmpty()) {
             report.field("reopening", leader.reopening()).line("instruments that re-open: %s", leader.reopening());
@@ -82,8 +84,9 @@ public final class StatusCommand implements Callable<Integer> {
     }
 
     private void tell(final Map<String, Object> site) {
-        final String ready = Boolean.TRUE.equals(site.get("ready")) ? "yes" : "no: " + site.get("reason");
-        report.line(ROW, Stream.concat(
+        final boolean isReady = Boolean.TRUE.equals(site.get("ready"));
+        final String ready = isReady ? "yes" : "no: " + site.get("reason");
+        table.row(isReady ? Tone.GOOD : site.containsKey("role") ? Tone.DOUBTFUL : Tone.BAD, Stream.concat(
             Stream.of("name", "role", "epoch", "sequence", "lag", "chain")
                 .map(key -> site.get(key) == null ? "-" : key.equals("epoch") ? epoch(site.get(key)) : site.get(key)),
             Stream.of(ready)).toArray());

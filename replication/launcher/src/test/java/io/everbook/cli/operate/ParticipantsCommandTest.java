@@ -116,7 +116,8 @@ class ParticipantsCommandTest {
         done("alice", "participants logout 7");
         await("a second logon", () -> desk.counter(ClientCounter.CONNECTS) > 1);
         assertThat(run("participants list --config " + config))
-            .contains("participant 7", "session 71 [TRADER]", "key desk [TRADER], from 127.0.0.0/8")
+            .containsPattern("(?m)^ +7\\b.*\n +session 71 +TRADER$")
+            .containsPattern("key desk +TRADER +from 127.0.0.0/8")
             .doesNotContain("key auth");
         return desk;
     }

@@ -70,6 +70,9 @@ public final class ReplicationCommand implements Callable<Integer> {
         description = "The same with Aeron's default timers (${DEFAULT-VALUE}).")
     private int defaultKills;
 
+    @Option(names = "--console", description = "In place of all that: the throughput with a console beside without.")
+    private boolean console;
+
     /**
      * Creates the command.
      */
@@ -82,13 +85,22 @@ public final class ReplicationCommand implements Callable<Integer> {
         OptionRange.within(spec, 0, Integer.MAX_VALUE, "--warm-up", "--quiet", "--kills", "--default-kills");
         Machine.describe(report);
         FreshMemory.touch();
-        new ReplicationRounds(
-            new ReplicationSettings(rounds, warmUpSeconds, seconds, window, rate, Map.of()), report).run();
+        final ReplicationSettings settings =
+            new ReplicationSettings(rounds, warmUpSeconds, seconds, window, rate, Map.of());
+        if (console) {
+            new ConsoleCost(settings, report).run();
+        } else {
+            compare(settings);
+        }
+        report.end();
+        return ExitCode.DONE;
+    }
+
+    private void compare(final ReplicationSettings settings) throws IOException {
+        new ReplicationRounds(settings, report).run();
         if (quietSeconds > 0) {
             new QuietTrial(report).run(quietSeconds);
         }
         new FailoverTable(report, rate, FailoverTable.STEADY_MS, Map.of(), null).measure(kills, 0, defaultKills);
-        report.end();
-        return ExitCode.DONE;
     }
 }

@@ -109,7 +109,7 @@ abstract class ReplicationSide {
         });
     }
 
-    private <T> T started(final BiFunction<SiteGroup, Workspace, T> task) {
+    final <T> T started(final BiFunction<SiteGroup, Workspace, T> task) {
         final Workspace workspace = new Workspace("bench", null);
         final Cleanup cleanup = new Cleanup(workspace);
         try {
@@ -183,7 +183,7 @@ abstract class ReplicationSide {
         }
     }
 
-    private LoadClient loaded(final SiteGroup sites) {
+    final LoadClient loaded(final SiteGroup sites) {
         prepare(sites);
         final LoadClient client = connect(sites, Script.TRADERS);
         client.converse(logons());

@@ -4,7 +4,10 @@ import io.everbook.cli.Report;
 import io.everbook.cli.trial.Cleanup;
 import io.everbook.cli.trial.TrialParts;
 import io.everbook.cli.trial.Workspace;
+import io.everbook.cli.watch.Consoles;
+import io.everbook.console.Console;
 import java.io.PrintWriter;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -13,6 +16,7 @@ import java.util.concurrent.TimeUnit;
 final class Demo {
     private final DemoConfig config;
     private final TrialParts parts;
+    private final Integer page;
     private final Report report;
     private final PrintWriter live;
     private final long startNs = System.nanoTime();
@@ -25,9 +29,13 @@ final class Demo {
      * @param report to print on.
      * @param live   where the live view is drawn.
      */
-    Demo(final DemoConfig config, final TrialParts parts, final Report report, final PrintWriter live) {
+    /** The port of the page is null where none is wanted. */
+    Demo(
+        final DemoConfig config, final TrialParts parts, final Integer page, final Report report,
+        final PrintWriter live) {
         this.config = config;
-        this.parts = parts;
+        this.parts = page == null ? parts : parts.with(Map.of("readers", "market-data"));
+        this.page = page;
         this.report = report;
         this.live = live;
     }
@@ -42,7 +50,11 @@ final class Demo {
         report.line("%s, %,d commands a second, kills of the leader: %d, files in %s", config.flow(), config.rate(),
             config.kills().size(), workspace.disk());
         final Cleanup cleanup = new Cleanup(workspace);
-        try (DemoRun run = new DemoRun(config, workspace, parts)) {
+        try (DemoRun run = new DemoRun(config, workspace, parts);
+            Console console = page == null ? null : Consoles.launch(run.cluster(), workspace, page)) {
+            if (console != null) {
+                live.printf("watch it at http://127.0.0.1:%d/%n", console.port());
+            }
             run.endWith(cleanup);
             runWatched(run);
             return judge(run, workspace);

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
+import io.everbook.console.ConsoleConfig;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -27,6 +28,7 @@ import picocli.CommandLine.Spec;
         + "nothing was lost and nothing done twice.")
 public final class DemoCommand implements Callable<Integer> {
     private static final int MIN_KILLS = 1;
+    private static final long WATCHED_MS = 10_000;
     private static final String BROKEN_MAIN = "io.everbook.cli.demo.BrokenDemo";
 
     @Spec
@@ -56,6 +58,10 @@ public final class DemoCommand implements Callable<Integer> {
     @Option(names = "--dir", paramLabel = "DIR",
         description = "For the run's files; a temporary directory if not given.")
     private Path directory;
+
+    @Option(names = "--page", paramLabel = "PORT", arity = "0..1", fallbackValue = "" + ConsoleConfig.PORT,
+        description = "Shows it live at http://127.0.0.1:${FALLBACK-VALUE}/, with ten seconds around kills.")
+    private Integer page;
 
     @Option(names = "--keep", description = "Keep the sites' files even if all is well.")
     private boolean keep;
@@ -93,13 +99,15 @@ public final class DemoCommand implements Callable<Integer> {
             return BuildOutput.REPLICATION.run(BROKEN_MAIN, Stream.concat(
                 Stream.of(broken), spec.commandLine().getParseResult().originalArgs().stream()).toList());
         }
-        return new Demo(config(), parts == null ? TrialParts.real() : parts, report, spec.commandLine().getErr()).run()
-            ? ExitCode.DONE : ExitCode.CHECK_FAILED;
+        final Demo demo =
+            new Demo(config(), parts == null ? TrialParts.real() : parts, page, report, spec.commandLine().getErr());
+        return demo.run() ? ExitCode.DONE : ExitCode.CHECK_FAILED;
     }
 
     private DemoConfig config() {
         final long chosen = seed == null ? System.nanoTime() & 0xFFFF_FFFFL : seed;
-        return new DemoConfig(chosen, rate, causes(), steadyMs, orders, directory, keep);
+        final boolean isLeisurely = page != null && !spec.commandLine().getParseResult().hasMatchedOption("--steady");
+        return new DemoConfig(chosen, rate, causes(), isLeisurely ? WATCHED_MS : steadyMs, orders, directory, keep);
     }
 
     private List<Failover.Cause> causes() {

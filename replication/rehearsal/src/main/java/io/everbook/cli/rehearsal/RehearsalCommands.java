@@ -5,6 +5,7 @@ import io.everbook.cli.bench.BenchCommand;
 import io.everbook.cli.demo.DemoCommand;
 import io.everbook.cli.doors.ServeCommand;
 import io.everbook.cli.replay.ReplayCommand;
+import io.everbook.cli.verify.PlanCommand;
 import io.everbook.cli.verify.VerifyCommand;
 
 import java.util.Collection;
@@ -23,6 +24,7 @@ public final class RehearsalCommands implements MoreCommands {
     @Override
     public Collection<Class<?>> classes() {
         return List.of(
-            BenchCommand.class, DemoCommand.class, ReplayCommand.class, ServeCommand.class, VerifyCommand.class);
+            BenchCommand.class, DemoCommand.class, PlanCommand.class, ReplayCommand.class, ServeCommand.class,
+            VerifyCommand.class);
     }
 }

@@ -102,7 +102,7 @@ final class SiteFiles {
             properties.setProperty("cluster.standbys", standbys());
             properties.setProperty("site.role", SiteGroup.isStandby(name) ? "STANDBY" : "MEMBER");
         }
-        if (settings.containsKey("readers")) {
+        if (settings.containsKey("readers") && hosts != Hosts.LOOPBACK) {
             properties.setProperty("readers.live", hosts.address(name) + ":" + SitePort.LIVE_PORT);
             properties.setProperty("readers.requests", hosts.address(name) + ":" + SitePort.REQUESTS_PORT);
         }

@@ -13,6 +13,7 @@ import io.everbook.cli.trial.Workspace;
 import io.everbook.cli.verify.fault.FaultKind;
 import io.everbook.cli.verify.scenario.Scenario;
 import io.everbook.cli.verify.stage.Play;
+import io.everbook.cli.watch.AlertRehearsal;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -132,6 +133,9 @@ public final class VerifyCommand implements Callable<Integer> {
         if (journal) {
             return verifyJournal();
         }
+        if (AlertRehearsal.NAME.equals(scenario)) {
+            return AlertRehearsal.run(directory, keep, report);
+        }
         if (DoorFailover.NAMES.contains(String.valueOf(scenario))) {
             return DoorFailover.run(scenario, isGiven("--kills") ? kills : DoorFailover.KILLS, directory, keep, report);
         }
@@ -203,7 +207,8 @@ public final class VerifyCommand implements Callable<Integer> {
             return scenario.equals("all") ? List.of(Scenario.values()) : List.of(Scenario.of(scenario));
         } catch (final IllegalArgumentException e) {
             throw new ParameterException(spec.commandLine(), "--scenario takes all, or one of "
-                + Stream.of(Scenario.values()).map(Scenario::label).toList() + " and " + DoorFailover.NAMES);
+                + Stream.of(Scenario.values()).map(Scenario::label).toList() + ", " + DoorFailover.NAMES + " and "
+                + AlertRehearsal.NAME);
         }
     }
 

@@ -23,7 +23,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * The examples of the manual run as they stand there. Those of ccxt need Node.js, and are run where
- * {@code -Deverbook.ccxt=true} says so.
+ * {@code -Deverbook.tools=true} says so.
  */
 class ConnectPageTest extends DoorRig {
     private static final Path ROOT = Path.of(System.getProperty("everbook.root"));
@@ -42,7 +42,7 @@ class ConnectPageTest extends DoorRig {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "everbook.ccxt", matches = "true")
+    @EnabledIfSystemProperty(named = "everbook.tools", matches = "true")
     void shouldServeCcxtAsItComes() throws IOException {
         assertThat(
             run(directory, List.of("node", example("js", ccxt().resolve("example.mjs")).toString()), line -> { }))
@@ -51,7 +51,7 @@ class ConnectPageTest extends DoorRig {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "everbook.ccxt", matches = "true")
+    @EnabledIfSystemProperty(named = "everbook.tools", matches = "true")
     void shouldServeCcxtOverAFailover() throws IOException {
         final Workspace workspace = new Workspace("ccxt", directory.resolve("providers"));
         try (Providers providers = new Providers(workspace, TrialParts.siteJava(), Map.of())) {

@@ -1,0 +1,141 @@
+# promtool test rules monitoring/alerts-test.yml: each case names all alerts that fire after half an hour.
+rule_files: [alerts.yml]
+evaluation_interval: 1m
+tests:
+  - name: all is well, near each limit
+    interval: 1m
+    input_series:
+      - {series: 'everbook_leader_present', values: '1x40'}
+      - {series: 'everbook_members_spare', values: '1x40'}
+      - {series: 'everbook_terms_lost_alive_total{site="a"}', values: '2x40'}
+      - {series: 'everbook_disk_free_bytes{site="a"}', values: '100000-10x40'}
+      - {series: 'everbook_records_total{site="a"}', values: '0+100x40'}
+      - {series: 'everbook_reader_records_total{site="a",reader="r"}', values: '0x10 100+100x29'}
+      - {series: 'everbook_standby_lag_seconds{site="s"}', values: '1x40'}
+      - {series: 'everbook_site_up{site="s",kind="standby"}', values: '1x40'}
+      - {series: 'everbook_clock_ahead_seconds{site="a"}', values: '0.04x40'}
+      - {series: 'everbook_sites_differing{site="a"}', values: '0x40'}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 30m
+        exp_samples: []
+
+  - name: a lost majority
+    interval: 1m
+    input_series:
+      - {series: 'everbook_leader_present', values: '0x40'}
+      - {series: 'everbook_members_spare', values: '-1x40'}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 30m
+        exp_samples: [{labels: '{alertname="EverbookNoLeader"}', value: 1}]
+
+  - name: an election that goes on with a bare majority
+    interval: 1m
+    input_series:
+      - {series: 'everbook_leader_present', values: '0x40'}
+      - {series: 'everbook_members_spare', values: '0x40'}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 30m
+        exp_samples: [{labels: '{alertname="EverbookNoLeader"}', value: 1}]
+
+  - name: a lost member
+    interval: 1m
+    input_series:
+      - {series: 'everbook_members_spare', values: '0x40'}
+      - {series: 'everbook_leader_present', values: '1x40'}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 30m
+        exp_samples: [{labels: '{alertname="EverbookOneLossFromStop"}', value: 1}]
+
+  - name: a console that is cut off, beside one that sees all
+    interval: 1m
+    input_series:
+      - {series: 'everbook_leader_present{instance="cut"}', values: '0x40'}
+      - {series: 'everbook_leader_present{instance="well"}', values: '1x40'}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 30m
+        exp_samples: []
+
+  - name: an election under a living leader
+    interval: 1m
+    input_series:
+      - {series: 'everbook_leader_present', values: '1x40'}
+      - {series: 'everbook_terms_lost_alive_total{site="a"}', values: '0x25 1x14'}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 30m
+        exp_samples: [{labels: '{alertname="EverbookElectionsWithLivingLeader"}', value: 1}]
+
+  - name: a disk that fills
+    interval: 1m
+    input_series:
+      - {series: 'everbook_leader_present', values: '1x40'}
+      - {series: 'everbook_disk_free_bytes{site="a"}', values: '100000-300x40'}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 30m
+        exp_samples: [{labels: '{alertname="EverbookDiskFillsUp"}', value: 1}]
+
+  - name: a reader that stands
+    interval: 1m
+    input_series:
+      - {series: 'everbook_leader_present', values: '1x40'}
+      - {series: 'everbook_records_total{site="a"}', values: '0+100x40'}
+      - {series: 'everbook_reader_records_total{site="a",reader="r"}', values: '500x40'}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 30m
+        exp_samples: [{labels: '{alertname="EverbookReaderBehind"}', value: 1}]
+
+  - name: a standby that lags
+    interval: 1m
+    input_series:
+      - {series: 'everbook_leader_present', values: '1x40'}
+      - {series: 'everbook_standby_lag_seconds{site="s"}', values: '6x40'}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 30m
+        exp_samples: [{labels: '{alertname="EverbookStandbyBehind"}', value: 1}]
+
+  - name: a standby that is silent
+    interval: 1m
+    input_series:
+      - {series: 'everbook_leader_present', values: '1x40'}
+      - {series: 'everbook_site_up{site="s",kind="standby"}', values: '0x40'}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 30m
+        exp_samples: [{labels: '{alertname="EverbookStandbyBehind"}', value: 1}]
+
+  - name: a clock that is behind
+    interval: 1m
+    input_series:
+      - {series: 'everbook_leader_present', values: '1x40'}
+      - {series: 'everbook_clock_ahead_seconds{site="a"}', values: '-0.06x40'}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 30m
+        exp_samples: [{labels: '{alertname="EverbookClocksApart"}', value: 1}]
+
+  - name: unequal chains
+    interval: 1m
+    input_series:
+      - {series: 'everbook_leader_present', values: '1x40'}
+      - {series: 'everbook_sites_differing{site="a"}', values: '1x40'}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 30m
+        exp_samples: [{labels: '{alertname="EverbookChainsUnequal"}', value: 1}]
+
+  - name: no console
+    interval: 1m
+    input_series:
+      - {series: 'up', values: '0x40'}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 30m
+        exp_samples: [{labels: '{alertname="EverbookUnwatched"}', value: 1}]

@@ -1,0 +1,45 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>io.everbook</groupId>
+    <artifactId>everbook-replication-parent</artifactId>
+    <version>0.1.0-SNAPSHOT</version>
+  </parent>
+  <artifactId>everbook-console</artifactId>
+  <name>Everbook Console</name>
+  <description>Metrics for Prometheus, health, and a page that shows the sites.</description>
+
+  <properties>
+    <module.name>io.everbook.console</module.name>
+    <unpublished>false</unpublished>
+  </properties>
+
+  <dependencies>
+    <dependency>
+      <groupId>io.everbook</groupId>
+      <artifactId>everbook-api</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.everbook</groupId>
+      <artifactId>everbook-matching-engine</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.everbook</groupId>
+      <artifactId>everbook-replication</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.prometheus</groupId>
+      <artifactId>prometheus-metrics-core</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.prometheus</groupId>
+      <artifactId>prometheus-metrics-exporter-httpserver</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>com.google.code.gson</groupId>
+      <artifactId>gson</artifactId>
+    </dependency>
+  </dependencies>
+</project>

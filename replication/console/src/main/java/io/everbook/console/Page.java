@@ -1,0 +1,78 @@
+package io.everbook.console;
+
+import com.google.gson.Gson;
+import io.everbook.api.EverbookException;
+import io.everbook.site.PeerStatus;
+import io.everbook.site.SiteConfig;
+import io.everbook.site.SiteMember;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
+import java.security.MessageDigest;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** The page's one file, and the state that it asks for. */
+final class Page {
+    private static final Pattern QUERY = Pattern.compile("(?:instrument=(\\d{1,9}))?");
+    private static final Gson JSON = new Gson();
+
+    private final Reply file = read();
+    private final Watch watch;
+    private final Books books;
+    private final List<SiteConfig> local;
+
+    Page(final Watch watch, final Books books, final List<SiteConfig> local) {
+        this.watch = watch;
+        this.books = books;
+        this.local = local;
+    }
+
+    Reply file(final String query) {
+        return file;
+    }
+
+    Reply state(final String query) {
+        final Matcher asked = QUERY.matcher(query);
+        if (!asked.matches()) {
+            return Reply.text(400, "the one thing to ask for is instrument=NUMBER");
+        }
+        final Picture picture = watch.picture();
+        return new Reply(200, "application/json", Reply.NOTHING, JSON.toJson(Map.of(
+            "leader", picture.leader().map(PeerStatus::name).orElse(""), "spare", picture.spare(),
+            "concerns", Concerns.of(picture, local),
+            "sites", picture.sites().stream().map(site -> describe(picture, site)).toList(),
+            "samples", watch.history().samples(), "failovers", watch.history().failovers(),
+            "market", books.describe(asked.group(1) == null ? 0 : Integer.parseInt(asked.group(1))))));
+    }
+
+    private static Map<String, Object> describe(final Picture picture, final SiteMember site) {
+        return picture.of(site).map(status -> Map.<String, Object>of("name", site.name(), "role", status.roleName(),
+                "notReady", status.notReady(), "sequence", status.sequence(), "lagBytes", Picture.lagBytes(status),
+                "roundTripsUs", picture.roundTripsUs(status)))
+            .orElse(Map.of("name", site.name(), "role", "SILENT", "notReady", "no answer", "roundTripsUs", Map.of()));
+    }
+
+    /** A browser runs the file's own script, and no other. */
+    private static Reply read() {
+        try (InputStream in = Page.class.getResourceAsStream("page.html")) {
+            final String html = new String(in.readAllBytes(), StandardCharsets.UTF_8).replace("\r\n", "\n");
+            return new Reply(200, "text/html", Reply.NOTHING + "; connect-src 'self'; img-src data:; script-src "
+                + hash(html, "script") + "; style-src " + hash(html, "style"), html);
+        } catch (final IOException | GeneralSecurityException ex) {
+            throw new EverbookException("the console's page can't be read: " + ex, ex);
+        }
+    }
+
+    private static String hash(final String html, final String tag) throws GeneralSecurityException {
+        final String inside =
+            html.substring(html.indexOf('<' + tag + '>') + tag.length() + 2, html.indexOf("</" + tag));
+        return "'sha256-" + Base64.getEncoder().encodeToString(
+            MessageDigest.getInstance("SHA-256").digest(inside.getBytes(StandardCharsets.UTF_8))) + "'";
+    }
+}

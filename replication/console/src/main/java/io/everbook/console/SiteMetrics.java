@@ -1,0 +1,143 @@
+package io.everbook.console;
+
+import io.everbook.api.Epoch;
+import io.everbook.site.CommandStage;
+import io.everbook.site.PeerStatus;
+import io.everbook.site.StandbyStatus;
+import io.prometheus.metrics.model.registry.Collector;
+import io.prometheus.metrics.model.registry.PrometheusRegistry;
+import io.prometheus.metrics.model.snapshots.ClassicHistogramBuckets;
+import io.prometheus.metrics.model.snapshots.HistogramSnapshot;
+import io.prometheus.metrics.model.snapshots.Labels;
+
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.function.ToDoubleFunction;
+import java.util.stream.DoubleStream;
+
+/** The metrics of all sites, from their answers. One that is silent has {@code everbook_site_up} alone. */
+final class SiteMetrics {
+    private static final double MS = 1e-3;
+    private static final double US = 1e-6;
+
+    private final PrometheusRegistry registry;
+    private final Supplier<Picture> picture;
+    private final Family bySite;
+
+    SiteMetrics(final PrometheusRegistry registry, final Supplier<Picture> picture) {
+        this.registry = registry;
+        this.picture = picture;
+        bySite = new Family(registry, "site");
+    }
+
+    void register() {
+        ofExchange();
+        ofRoles();
+        ofLog();
+        ofStandbys();
+        ofNetwork();
+        ofJvm();
+        registry.register((Collector) this::stages);
+    }
+
+    private void ofExchange() {
+        final Family one = new Family(registry);
+        one.add("leader_present", "1 if a site leads.", to -> to.add(picture.get().leader().isPresent() ? 1 : 0));
+        one.add("members_spare", "Members that may be lost before the exchange stops.",
+            to -> to.add(picture.get().spare()));
+        new Family(registry, "site", "kind").add("site_up", "1 if the site answers.", to -> {
+            final Picture now = picture.get();
+            now.sites().forEach(site -> to.add(now.of(site).isPresent() ? 1 : 0, site.name(),
+                now.members().contains(site) ? "member" : "standby"));
+        });
+    }
+
+    private void ofRoles() {
+        add("site_ready", "1 if the site is ready.", status -> status.notReady().isEmpty() ? 1 : 0);
+        add("site_leader", "1 if the site leads.", status -> status.leads() ? 1 : 0);
+        add("generation", "How many promotions the site knows of.", PeerStatus::generation);
+        add("term", "The leadership term of its last record.", status -> Epoch.term(status.epoch()));
+        add("logic_version", "The rules in force.", PeerStatus::logicVersion);
+        figure("termGapUs", US, "failover_gap_seconds", "Time without a record before the present term.");
+        figure("termsLostAlive", 1, "terms_lost_alive_total", "Elections that nobody asked for, while the site led.");
+        figure("silenceLimitMs", MS, "silence_limit_seconds", "How long a member may be silent.");
+        figure("clockAheadUs", US, "clock_ahead_seconds", "How far its clock is ahead of its peers' median.");
+    }
+
+    private void ofLog() {
+        add("records_total", "Records in the site's journal: its sequence.", PeerStatus::sequence);
+        add("log_bytes_total", "Bytes of the log that it has applied.", PeerStatus::logPosition);
+        add("lag_bytes", "Bytes that it knows are committed, and hasn't applied.", Picture::lagBytes);
+        figure("sitesDiffering", 1, "sites_differing", "Sites whose records contradict this one's.");
+        figure("archiveLongestTurnUs", US, "archive_longest_turn_seconds", "The archive's longest piece of work.");
+    }
+
+    private void ofStandbys() {
+        standby("standby_lag_seconds", "How far behind its source it is.", standby -> standby.lagMs() * MS);
+        standby("standby_lag_records", "The same in records.", StandbyStatus::lagCommands);
+        standby("standby_promotable", "1 if it could be promoted.",
+            standby -> standby.notPromotable().isEmpty() ? 1 : 0);
+        standby("standby_proven_timestamp_seconds", "When a drill last proved it; 0 if none did.",
+            standby -> standby.proven() == null ? 0 : standby.proven().getEpochSecond());
+    }
+
+    private void ofNetwork() {
+        new Family(registry, "site", "peer").add("round_trip_seconds", "To another member.", to -> {
+            final Picture now = picture.get();
+            now.answers().values().forEach(status ->
+                now.roundTripsUs(status).forEach((peer, us) -> to.add(us * US, status.name(), peer)));
+        });
+        figure("sendsRefused", 1, "sends_refused_total", "Packets that the machine refused to send.");
+        figure("shortSends", 1, "short_sends_total", "Packets that waited for room in a socket.");
+        figure("naksSent", 1, "naks_sent_total", "Requests to send something again, to others.");
+        figure("naksReceived", 1, "naks_received_total", "Requests to send something again, by others.");
+        figure("resentBytes", 1, "resent_bytes_total", "Bytes sent again.");
+        figure("packetsRefused", 1, "packets_refused_total", "Packets that were malformed, or asked for too much.");
+        figure("connectionsRefused", 1, "connections_refused_total", "Logons that failed.");
+        figure("connectionsOverQuota", 1, "connections_over_quota_total", "Connections closed for a quota.");
+    }
+
+    private void ofJvm() {
+        figure("startedMs", MS, "jvm_start_timestamp_seconds", "When the site's process started.");
+        figure("heapBytes", 1, "jvm_heap_used_bytes", "Heap in use, garbage included.");
+        figure("heapMaxBytes", 1, "jvm_heap_max_bytes", "The most that the heap may take.");
+        figure("collections", 1, "jvm_collections_total", "Garbage collections.");
+        figure("collectionsMs", MS, "jvm_collection_seconds_total", "Time that they took.");
+    }
+
+    private HistogramSnapshot stages() {
+        final double[] bounds = DoubleStream.concat(CommandStage.BOUNDS_US.stream().mapToDouble(us -> us / 1e6),
+            DoubleStream.of(Double.POSITIVE_INFINITY)).toArray();
+        final HistogramSnapshot.Builder stages = HistogramSnapshot.builder().name("everbook_command_stage_seconds")
+            .help("Where the time of one command in 1,024 went, at the leader.");
+        for (final PeerStatus status : picture.get().answers().values()) {
+            for (final CommandStage stage : CommandStage.values()) {
+                stages.dataPoint(HistogramSnapshot.HistogramDataPointSnapshot.builder()
+                    .labels(Labels.of("site", status.name(), "stage", stage.label())).sum(stage.sumNs(status) / 1e9)
+                    .classicHistogramBuckets(ClassicHistogramBuckets.of(bounds, stage.counts(status))).build());
+            }
+        }
+        return stages.build();
+    }
+
+    private void add(final String name, final String help, final ToDoubleFunction<PeerStatus> value) {
+        add(name, help, status -> true, value);
+    }
+
+    /** A site of an older build may not have it. */
+    private void figure(final String figure, final double unit, final String name, final String help) {
+        add(name, help, status -> status.figures().containsKey(figure),
+            status -> Picture.figure(status, figure) * unit);
+    }
+
+    private void standby(final String name, final String help, final ToDoubleFunction<StandbyStatus> value) {
+        add(name, help, status -> status.standby() != null, status -> value.applyAsDouble(status.standby()));
+    }
+
+    private void add(
+        final String name, final String help, final Predicate<PeerStatus> has,
+        final ToDoubleFunction<PeerStatus> value) {
+        bySite.add(name, help, to -> picture.get().answers().values().stream().filter(has)
+            .forEach(status -> to.add(value.applyAsDouble(status), status.name())));
+    }
+}

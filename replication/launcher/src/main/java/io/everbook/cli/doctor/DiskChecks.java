@@ -1,0 +1,126 @@
+package io.everbook.cli.doctor;
+
+import io.everbook.api.EverbookException;
+import io.everbook.journal.JournalReader;
+import io.everbook.journal.RecordView;
+import io.everbook.site.SiteConfig;
+import io.everbook.site.SiteDurability;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+/** The site's directory and that of its media driver; where one isn't there yet, the nearest above it. */
+final class DiskChecks {
+    private static final long DRIVER_BYTES = 512L << 20;
+    private static final long LEAST_BYTES = 1L << 30;
+    private static final int LEAST_DAYS = 7;
+    private static final long LEAST_SPEED = 20L << 20;
+    private static final long QUORUM_SYNC_NS = TimeUnit.MILLISECONDS.toNanos(5);
+    private static final long SYNC_NS = TimeUnit.MILLISECONDS.toNanos(50);
+    private static final int RECENT = 10_000;
+
+    private final SiteConfig config;
+    private final Machine machine;
+    private final Findings findings;
+
+    DiskChecks(final SiteConfig config, final Machine machine, final Findings findings) {
+        this.config = config;
+        this.machine = machine;
+        this.findings = findings;
+    }
+
+    void run(final boolean isRunning) {
+        driver(existing(Path.of(config.aeronDirectory())), isRunning);
+        final Path disk = existing(config.directory());
+        try {
+            speed(machine.speed(disk));
+        } catch (final IOException ex) {
+            findings.wrong("directory", "nothing can be written in " + disk + ": " + ex,
+                "make site.dir a directory of the site's user: install -d -m 700 -o USER " + config.directory());
+            return;
+        }
+        findings.add("directory", !isInMemory(disk), "site.dir is on " + type(disk),
+            "set site.dir to a directory on a disk: memory is empty after a reboot");
+        space(machine.freeBytes(disk));
+    }
+
+    private void driver(final Path directory, final boolean isRunning) {
+        findings.add("driver-directory", isInMemory(directory), "site.aeronDir is on " + type(directory),
+            "site.aeronDir=/dev/shm/everbook-" + config.name());
+        final long free = machine.freeBytes(directory);
+        findings.add("driver-space", free >= (isRunning ? DRIVER_BYTES / 4 : DRIVER_BYTES),
+            (free >> 20) + " MiB are free for site.aeronDir",
+            "mount -o remount,size=2G /dev/shm; for a container, --shm-size=2g");
+    }
+
+    private void speed(final Machine.Speed speed) {
+        final boolean waits = config.durability() == SiteDurability.DISK_QUORUM;
+        findings.add("sync", speed.syncNs() <= (waits ? QUORUM_SYNC_NS : SYNC_NS),
+            "a sync takes " + Findings.millis(speed.syncNs()) + (waits ? ", and every command waits for one" : ""),
+            "put site.dir on a local SSD" + (waits ? ", or set durability=MEMORY_QUORUM on all sites" : ""));
+        findings.add("disk-speed", speed.bytesASecond() >= LEAST_SPEED,
+            "the disk takes " + (speed.bytesASecond() >> 20) + " MiB a second", "put site.dir on a local SSD");
+    }
+
+    private void space(final long free) {
+        final String cure = "enlarge the disk, or set a retention and run: ./everbook journal archive "
+            + config.directory().resolve("journal") + " --to DIR --follow";
+        try {
+            final double days = free / bytesADay();
+            findings.add("space", free >= LEAST_BYTES && days >= LEAST_DAYS, (free >> 20) + " MiB are free"
+                + (Double.isFinite(days) ? String.format(Locale.ROOT, ": %.1f days at the present rate", days) : ""),
+                cure);
+        } catch (final EverbookException ex) {
+            findings.wrong("space", "the journal can't be read: " + ex.getMessage(),
+                "./everbook journal verify " + config.directory().resolve("journal"));
+        }
+    }
+
+    /** Of journal and log, by the newest records; 0 where there are too few to tell. */
+    private double bytesADay() {
+        final Path journal = config.directory().resolve("journal");
+        if (!Files.isDirectory(journal)) {
+            return 0;
+        }
+        try (JournalReader reader = JournalReader.open(journal)) {
+            final RecordView record = new RecordView();
+            reader.seek(Math.max(reader.nextSequence(), reader.lastSequence() - RECENT));
+            return reader.next(record) ? bytesADay(reader, record) : 0;
+        }
+    }
+
+    private static double bytesADay(final JournalReader reader, final RecordView record) {
+        final long firstNs = record.timeNs();
+        final long firstPosition = record.logPosition();
+        long bytes = 0;
+        long log = 0;
+        long spanNs = 0;
+        for (int read = 0; read < RECENT && reader.next(record); read++) {
+            bytes += record.length();
+            log = Math.max(0, record.logPosition() - firstPosition);
+            spanNs = record.timeNs() - firstNs;
+        }
+        return spanNs <= 0 ? 0 : (double) (bytes + log) * TimeUnit.DAYS.toNanos(1) / spanNs;
+    }
+
+    private static Path existing(final Path path) {
+        return Stream.iterate(path.toAbsolutePath(), Path::getParent).filter(Files::exists).findFirst().orElseThrow();
+    }
+
+    private static boolean isInMemory(final Path directory) {
+        return List.of("tmpfs", "ramfs", "hugetlbfs").contains(type(directory));
+    }
+
+    private static String type(final Path directory) {
+        try {
+            return Files.getFileStore(directory).type();
+        } catch (final IOException ex) {
+            return "a file system of unknown kind";
+        }
+    }
+}

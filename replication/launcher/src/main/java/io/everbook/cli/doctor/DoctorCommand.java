@@ -1,0 +1,73 @@
+package io.everbook.cli.doctor;
+
+import io.everbook.cli.ExitCode;
+import io.everbook.cli.OptionRange;
+import io.everbook.cli.Report;
+import io.everbook.cli.Table;
+import io.everbook.site.SiteConfig;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+import java.nio.file.Path;
+import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
+
+/** {@code everbook doctor}. */
+@Command(name = "doctor", description = "Checks a site's machine and its ways to the others, before the start or while"
+    + " it runs, and says what mends what is wrong. Exit 1: something is.")
+public final class DoctorCommand implements Callable<Integer> {
+    private static final int WAIT_MAX_S = 3_600;
+
+    @Spec
+    private CommandSpec spec;
+
+    @Option(names = "--config", paramLabel = "FILE", required = true, description = "The site's properties file.")
+    private Path config;
+
+    @Option(names = "--wait", paramLabel = "SECONDS", defaultValue = "3", description = "How long to try the ports of"
+        + " sites that don't run, and to answer their doctors; default ${DEFAULT-VALUE}.")
+    private int waitSeconds;
+
+    @Mixin
+    private Report report;
+
+    /** Made by the launcher. */
+    public DoctorCommand() {
+    }
+
+    @Override
+    public Integer call() {
+        OptionRange.within(spec, 1, WAIT_MAX_S, "--wait");
+        final Findings findings = examine(config, new Machine(), TimeUnit.SECONDS.toNanos(waitSeconds));
+        print(findings);
+        report.field("well", findings.wrong().isEmpty()).field("findings", findings.all()).end();
+        return findings.wrong().isEmpty() ? ExitCode.DONE : ExitCode.CHECK_FAILED;
+    }
+
+    static Findings examine(final Path file, final Machine machine, final long waitNs) {
+        final SiteConfig site = SiteConfig.load(file);
+        final Findings findings = new Findings();
+        final boolean isRunning = new NetworkChecks(site, machine, findings).run(waitNs);
+        new HostChecks(machine, findings).run(file, isRunning);
+        new DiskChecks(site, machine, findings).run(isRunning);
+        return findings;
+    }
+
+    private void print(final Findings findings) {
+        final Table table = new Table("", "check", "found");
+        for (final Findings.Finding finding : findings.all()) {
+            final boolean isWell = finding.cure() == null;
+            table.row(isWell ? Table.Tone.GOOD : Table.Tone.BAD, isWell ? "ok" : "WRONG", finding.check(),
+                finding.found());
+            if (!isWell) {
+                table.row(Table.Tone.PLAIN, "", "",
+                    "cure: " + finding.cure().replace("--config FILE", "--config " + config));
+            }
+        }
+        table.print(report);
+        report.line("%d of %d checks found something wrong", findings.wrong().size(), findings.all().size());
+    }
+}

@@ -1,0 +1,56 @@
+package io.everbook.cli.doctor;
+
+import io.everbook.site.SiteRules;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermission;
+import java.util.List;
+
+/** Kernel, memory, JDK, and who may read the configuration. */
+final class HostChecks {
+    private static final long MEMORY_KIB = 1 << 20;
+
+    private final Machine machine;
+    private final Findings findings;
+
+    HostChecks(final Machine machine, final Findings findings) {
+        this.machine = machine;
+        this.findings = findings;
+    }
+
+    void run(final Path file, final boolean isRunning) {
+        buffer("receive-buffer", "rmem_max");
+        buffer("send-buffer", "wmem_max");
+        memory(isRunning ? MEMORY_KIB / 4 : MEMORY_KIB);
+        final List<String> missing = machine.missingFlags();
+        findings.add("jdk", missing.isEmpty(), "JDK " + Runtime.version()
+            + (missing.isEmpty() ? "" : " lacks flags"), "add to java: " + String.join(" ", missing));
+        secret(file);
+    }
+
+    /** A network namespace may hide the setting. */
+    private void buffer(final String check, final String name) {
+        final long bytes = machine.kernel("sys/net/core/" + name, "");
+        findings.add(check, bytes < 0 || bytes >= SiteRules.SOCKET_BUFFER,
+            "net.core." + name + (bytes < 0 ? " isn't shown here" : " is " + bytes),
+            "sysctl -w net.core." + name + "=" + SiteRules.SOCKET_BUFFER);
+    }
+
+    private void memory(final long neededKib) {
+        final long kib = machine.kernel("meminfo", "MemAvailable:");
+        findings.add("memory", kib >= neededKib, (kib >> 10) + " MiB are available",
+            "have " + (neededKib >> 10) + " MiB available: end other programs, or take a larger machine");
+    }
+
+    private void secret(final Path file) {
+        try {
+            final boolean isOpen = Files.getPosixFilePermissions(file).contains(PosixFilePermission.OTHERS_READ);
+            findings.add("secret", !isOpen, isOpen ? "every user may read the sites' secret"
+                : "other users can't read the configuration", "chmod o-r " + file);
+        } catch (final IOException ex) {
+            findings.wrong("secret", "who may read the configuration is unknown: " + ex, "ls -l " + file);
+        }
+    }
+}

@@ -1,0 +1,73 @@
+package io.everbook.cli.doctor;
+
+import io.everbook.api.JvmFlags;
+import org.agrona.concurrent.SystemEpochNanoClock;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.Arrays;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** What the checks ask of the machine. Tests stand in for what they can't set, such as the kernel's limits. */
+class Machine {
+    private static final int SYNCS = 20;
+    private static final int PAGE = 4_096;
+    private static final int BULK = 8 << 20;
+
+    record Speed(long syncNs, long bytesASecond) {
+    }
+
+    /** The first number behind a line's beginning, in a file of {@code /proc}; -1 where there is none. */
+    long kernel(final String file, final String line) {
+        try {
+            final Matcher number =
+                Pattern.compile("(?m)^" + line + "\\s*(\\d+)").matcher(String.join("\n", Files.readAllLines(
+                    Path.of("/proc", file))));
+            return number.find() ? Long.parseLong(number.group(1)) : -1;
+        } catch (final IOException ex) {
+            return -1;
+        }
+    }
+
+    long freeBytes(final Path directory) {
+        return directory.toFile().getUsableSpace();
+    }
+
+    long wallNs() {
+        return SystemEpochNanoClock.INSTANCE.nanoTime();
+    }
+
+    List<String> missingFlags() {
+        return JvmFlags.missing();
+    }
+
+    /** Writes a file there, and takes it away again. */
+    Speed speed(final Path directory) throws IOException {
+        try (FileChannel file = FileChannel.open(Files.createTempFile(directory, "doctor", ".tmp"),
+            StandardOpenOption.WRITE, StandardOpenOption.DELETE_ON_CLOSE)) {
+            final long[] syncsNs = new long[SYNCS];
+            for (int i = 0; i < SYNCS; i++) {
+                syncsNs[i] = syncedNs(file, PAGE);
+            }
+            Arrays.sort(syncsNs);
+            return new Speed(syncsNs[SYNCS / 2], BULK * TimeUnit.SECONDS.toNanos(1) / syncedNs(file, BULK));
+        }
+    }
+
+    private static long syncedNs(final FileChannel file, final int length) throws IOException {
+        final ByteBuffer bytes = ByteBuffer.allocate(length);
+        final long startNs = System.nanoTime();
+        while (bytes.hasRemaining()) {
+            file.write(bytes);
+        }
+        file.force(false);
+        return Math.max(1, System.nanoTime() - startNs);
+    }
+}

@@ -1,0 +1,171 @@
+package io.everbook.cli.doctor;
+
+import io.everbook.site.PeerStatus;
+import io.everbook.site.SiteConfig;
+import io.everbook.site.SiteMember;
+import io.everbook.site.SiteRules;
+import io.everbook.site.SiteSurvey;
+import io.everbook.site.TimerProfile;
+
+import java.io.IOException;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
+
+/** Own address and ports; and for every other site the way there and back, its length, its clock and its settings. */
+final class NetworkChecks {
+    private static final long ASK_NS = TimeUnit.MILLISECONDS.toNanos(1_500);
+    private static final long REST_NS = TimeUnit.MICROSECONDS.toNanos(100);
+    private static final String FIREWALL =
+        "let UDP through both ways: ./everbook network --config FILE writes the rules";
+
+    private final Map<Integer, PeerStatus> running = new HashMap<>();
+    private final Map<Integer, Long> aheadNs = new HashMap<>();
+    private final SiteConfig config;
+    private final Machine machine;
+    private final Findings findings;
+    private final List<SiteMember> peers;
+
+    NetworkChecks(final SiteConfig config, final Machine machine, final Findings findings) {
+        this.config = config;
+        this.machine = machine;
+        this.findings = findings;
+        peers = config.sites().stream().filter(site -> !site.equals(config.self())).toList();
+    }
+
+    /** {@return whether this machine's site runs} */
+    boolean run(final long waitNs) {
+        try (Probes probes = new Probes(config, machine)) {
+            ask();
+            ownPorts(probes);
+            tunnel();
+            probe(probes, waitNs);
+        } catch (final IOException ex) {
+            findings.wrong("address", "this machine can't use " + config.host() + ": " + ex.getMessage(),
+                "bring up the tunnel or interface that has it, or correct site.member or cluster.members");
+        }
+        return running.containsKey(config.member());
+    }
+
+    /** The answer that was least delayed tells most of a clock. */
+    private void ask() {
+        try (SiteSurvey survey = new SiteSurvey(config, config.host())) {
+            for (final long endNs = System.nanoTime() + ASK_NS; System.nanoTime() - endNs < 0;) {
+                survey.poll();
+                running.putAll(survey.statuses());
+                running.forEach((id, status) -> aheadNs.merge(id, status.wallNs() - machine.wallNs(), Math::max));
+                LockSupport.parkNanos(REST_NS);
+            }
+        }
+    }
+
+    private void ownPorts(final Probes probes) {
+        final PeerStatus own = running.get(config.member());
+        if (own != null) {
+            findings.add("site", own.notReady().isEmpty(), config.name() + " runs as " + own.roleName()
+                + (own.notReady().isEmpty() ? "" : ", not ready: " + own.notReady()), "mend what else is found here");
+            return;
+        }
+        final List<String> taken = Probes.endpoints(config.self()).filter(port -> !opens(probes, port)).toList();
+        findings.add("ports", taken.isEmpty(), taken.isEmpty() ? "its six ports are free" : "in use: " + taken,
+            "end the program that 'ss -ulpn' shows there, or give the site other ports in cluster.members");
+    }
+
+    private static boolean opens(final Probes probes, final String endpoint) {
+        try {
+            probes.open(Probes.address(endpoint));
+            return true;
+        } catch (final IOException ex) {
+            return false;
+        }
+    }
+
+    private void tunnel() {
+        final String trouble = SiteRules.outsideTunnel(config);
+        findings.add("tunnel", trouble == null, Objects.requireNonNullElse(trouble, "nothing leaves outside a tunnel"),
+            "./everbook network --config FILE --endpoint SITE=ADDRESS:PORT writes what WireGuard needs");
+    }
+
+    private void probe(final Probes probes, final long waitNs) throws IOException {
+        peers.stream().filter(peer -> !running.containsKey(peer.id())).forEach(probes::aimAt);
+        final long endNs = System.nanoTime() + (running.size() == config.sites().size() ? 0 : waitNs);
+        while (System.nanoTime() - endNs < 0) {
+            probes.poll();
+            LockSupport.parkNanos(REST_NS);
+        }
+        for (final SiteMember peer : peers) {
+            if (running.containsKey(peer.id())) {
+                ofRunning(peer, running.get(peer.id()));
+            } else {
+                ofProbed(peer, probes.to(peer));
+            }
+        }
+    }
+
+    /** Its answer's delay makes its clock seem behind. */
+    private void ofRunning(final SiteMember peer, final PeerStatus status) {
+        findings.add("reach", true, peer.name() + " runs, and answers", null);
+        final Long us = status.figures().get("roundTripUsTo" + config.member());
+        if (us != null) {
+            roundTrip(peer, TimeUnit.MICROSECONDS.toNanos(us));
+        }
+        final long ahead = aheadNs.get(peer.id());
+        clock(peer, ahead >= 0 ? ahead : Math.min(0, ahead + SiteRules.maxRoundTripNs(config)));
+        settings(peer, SiteRules.difference(config, status));
+    }
+
+    private void ofProbed(final SiteMember peer, final List<Probes.Way> ways) {
+        final Probes.Way best = Collections.min(ways, Comparator.comparingLong(way -> way.roundTripNs));
+        if (!findings.add("reach", best.isOpen(), peer.name() + (best.isOpen() ? "'s doctor answers" : " is silent"),
+            "start the site there, or its doctor at the same time, both with --wait 60; else " + FIREWALL)) {
+            return;
+        }
+        final List<String> shut = shut(ways, Probe.LENGTH);
+        findings.add("firewall", shut.isEmpty(),
+            shut.isEmpty() ? "all ports of " + peer.name() + " answer" : "no answer from " + shut, FIREWALL);
+        final boolean passes = shut.containsAll(shut(ways, SiteRules.PACKET_LENGTH));
+        findings.add("mtu", passes, "packets of " + SiteRules.PACKET_LENGTH + " bytes " + (passes ? "" : "don't ")
+            + "reach " + peer.name(), "ip link set INTERFACE mtu 1440 or more, or let fragments pass");
+        roundTrip(peer, best.roundTripNs);
+        clock(peer, best.aheadNs);
+        settings(peer, best.isAgreed ? null : "a setting or the secret differs from " + peer.name() + "'s");
+    }
+
+    private static List<String> shut(final List<Probes.Way> ways, final int length) {
+        return ways.stream().filter(way -> way.length == length && !way.isOpen()).map(way -> way.endpoint).toList();
+    }
+
+    private void roundTrip(final SiteMember peer, final long tookNs) {
+        final long limitNs = SiteRules.maxRoundTripNs(config);
+        findings.add("round-trip", tookNs <= limitNs || !votesWith(peer), Findings.millis(tookNs) + " to " + peer.name()
+            + (votesWith(peer) ? "; the timers allow " + Findings.millis(limitNs) : ""),
+            Stream.of(TimerProfile.values()).filter(profile -> tookNs <= profile.maxRoundTripNs()).findFirst()
+                .map(profile -> "timers.profile=" + profile + " on all sites")
+                .orElse("make " + peer.name() + " a standby: no profile of timers is made for that distance"));
+    }
+
+    private void clock(final SiteMember peer, final long ahead) {
+        findings.add("clock", Math.abs(ahead) <= SiteRules.CLOCK_LIMIT_NS, "the clock of " + peer.name() + " is "
+            + Findings.millis(Math.abs(ahead)) + (ahead < 0 ? " behind" : " ahead"),
+            "on both machines: systemctl enable --now chrony; chronyc tracking");
+    }
+
+    /** A standby may have timers of its own, and is held to the rest when it follows. */
+    private void settings(final SiteMember peer, final String difference) {
+        if (votesWith(peer)) {
+            findings.add("settings", difference == null,
+                Objects.requireNonNullElse(difference, peer.name() + " has the same settings"),
+                "make the files equal in all but the site.* and readers.* keys");
+        }
+    }
+
+    private boolean votesWith(final SiteMember peer) {
+        return config.members().contains(peer) && config.members().contains(config.self());
+    }
+}

@@ -1,0 +1,193 @@
+package io.everbook.cli.watch;
+
+import io.everbook.api.EverbookException;
+import io.everbook.cli.ExitCode;
+import io.everbook.cli.Report;
+import io.everbook.cli.SystemCommand;
+import io.everbook.cli.trial.Cleanup;
+import io.everbook.cli.trial.GeneratedFlow;
+import io.everbook.cli.trial.SiteProcess;
+import io.everbook.cli.trial.TrialParts;
+import io.everbook.cli.trial.Waiting;
+import io.everbook.cli.trial.Workspace;
+import io.everbook.cli.verify.client.Market;
+import io.everbook.console.Console;
+import io.everbook.journal.RegisteredReaders;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+
+/**
+ * Causes what each alert is for, in three members and a standby under order flow. A real Prometheus must fire that
+ * alert and no other, and all must be quiet again once the cause is gone.
+ */
+public final class AlertRehearsal {
+    /** Of the scenario. */
+    public static final String NAME = "alerts";
+
+    private static final List<String> SITES = List.of("aws-tokyo", "azure-singapore", "onprem-equinix", "standby-a");
+    private static final long PATIENCE_MS = 45_000;
+    private static final long AFTER_MS = 3_000;
+    private static final long LOOK_NS = TimeUnit.MILLISECONDS.toNanos(250);
+    private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(1_500);
+
+    private final Map<String, Set<String>> fired = new LinkedHashMap<>();
+    private final List<String> failures = new ArrayList<>();
+    private final Workspace workspace;
+    private final Watched watched;
+    private final Prometheus prometheus;
+    private final Report report;
+
+    private AlertRehearsal(
+        final Workspace workspace, final Watched watched, final Prometheus prometheus, final Report report) {
+        this.workspace = workspace;
+        this.watched = watched;
+        this.prometheus = prometheus;
+        this.report = report;
+    }
+
+    /**
+     * Plays it.
+     *
+     * @param directory for its files; null for a temporary one.
+     * @param keep whether they stay if all is well.
+     * @param report is told of each alert.
+     * @return the exit code.
+     */
+    public static int run(final Path directory, final boolean keep, final Report report) {
+        if (!SystemCommand.exists("prometheus")) {
+            throw new EverbookException("no prometheus on the path: install it");
+        }
+        final Workspace workspace = new Workspace("verify", directory);
+        final List<String> failures = play(workspace, report);
+        failures.forEach(failure -> report.line("  FAILED %s", failure));
+        report.line("  %s", failures.isEmpty() ? "VALID" : "INVALID, files in " + workspace.disk());
+        report.field("scenario", NAME).field("failures", failures)
+            .field("verdict", failures.isEmpty() ? "VALID" : "INVALID").end();
+        if (failures.isEmpty() && !keep) {
+            workspace.removeFiles();
+            workspace.removeTemporary();
+        }
+        return failures.isEmpty() ? ExitCode.DONE : ExitCode.CHECK_FAILED;
+    }
+
+    private static List<String> play(final Workspace workspace, final Report report) {
+        try (Cleanup cleanup = new Cleanup(workspace);
+            Watched watched = new Watched(SITES, Market.orderly(1, session -> new GeneratedFlow(1, session)),
+                TrialParts.mistaken("FORGETS_WHEN_TOLD"), workspace);
+            Prometheus prometheus = new Prometheus(workspace)) {
+            cleanup.alsoKill(watched.sites);
+            cleanup.alsoClose(prometheus);
+            watched.start();
+            prometheus.awaitReady();
+            return new AlertRehearsal(workspace, watched, prometheus, report).play();
+        } catch (final IOException ex) {
+            throw new UncheckedIOException(ex);
+        }
+    }
+
+    private List<String> play() throws IOException {
+        expect("no console runs", "EverbookUnwatched");
+        try (Console console = watched.console(prometheus.consolePort)) {
+            report.line("the page is at http://127.0.0.1:%d/", console.port());
+            awaitQuiet();
+            expect("all is well");
+            clock();
+            pause();
+            lose("a follower is killed", "EverbookOneLossFromStop", List.of(watched.follower()));
+            lose("two members are killed", "EverbookNoLeader", List.of(watched.leader(), watched.follower()));
+            lose("the standby is killed", "EverbookStandbyBehind",
+                List.of(watched.sites.sites().get(SITES.size() - 1)));
+            reader();
+            disk();
+            Files.createFile(workspace.site(watched.follower().name()).resolve("forget"));
+            expect("a follower forgets a command, and halts", "EverbookChainsUnequal", "EverbookOneLossFromStop");
+        }
+        Prometheus.alerts().stream().filter(alert -> fired.values().stream().noneMatch(some -> some.contains(alert)))
+            .forEach(alert -> failures.add(alert + " never fired"));
+        report.field("fired", fired);
+        return failures;
+    }
+
+    private void clock() {
+        final SiteProcess follower = watched.follower();
+        follower.clock(500);
+        expect("a clock is set ahead", "EverbookClocksApart");
+        follower.clock(0);
+        awaitQuiet();
+    }
+
+    private void pause() {
+        final String leader = Long.toString(watched.leader().pid());
+        SystemCommand.run("kill", "-STOP", leader);
+        LockSupport.parkNanos(PAUSE_NS);
+        SystemCommand.run("kill", "-CONT", leader);
+        expect("the leader pauses", "EverbookElectionsWithLivingLeader");
+        awaitQuiet();
+    }
+
+    private void lose(final String cause, final String alert, final List<SiteProcess> lost) {
+        lost.forEach(SiteProcess::kill);
+        expect(cause, alert);
+        lost.forEach(SiteProcess::start);
+        Waiting.until(() -> lost.stream().allMatch(site -> site.state().caughtUp()), 2 * PATIENCE_MS,
+            () -> "the sites to be back; see " + workspace.logs());
+        awaitQuiet();
+    }
+
+    private void reader() {
+        final Path journal = workspace.journal(SITES.get(0));
+        RegisteredReaders.open(journal, "clearing", 1).close();
+        expect("a reader ends, and doesn't come back", "EverbookReaderBehind");
+        RegisteredReaders.remove(journal, "clearing");
+        awaitQuiet();
+    }
+
+    private void disk() throws IOException {
+        final Path ballast = workspace.disk().resolve("ballast");
+        try {
+            SystemCommand.run("fallocate", "-l", Long.toString(workspace.disk().toFile().getUsableSpace() / 4),
+                ballast.toString());
+            expect("a quarter of the free space goes", "EverbookDiskFillsUp");
+        } finally {
+            Files.deleteIfExists(ballast);
+        }
+        awaitQuiet();
+    }
+
+    /** Looks until these have fired, and a little longer. */
+    private void expect(final String cause, final String... alerts) {
+        final Set<String> expected = Set.of(alerts);
+        final Set<String> seen = new TreeSet<>();
+        Waiting.holds(() -> look(seen).containsAll(expected), PATIENCE_MS);
+        Waiting.holds(() -> !look(seen).equals(expected), expected.isEmpty() ? 5 * AFTER_MS : AFTER_MS);
+        fired.put(cause, seen);
+        report.line("%s: %s", cause, seen);
+        if (!seen.equals(expected)) {
+            failures.add(cause + ": " + seen + " fired in place of " + expected);
+        }
+    }
+
+    private void awaitQuiet() {
+        if (!Waiting.holds(() -> look(new HashSet<>()).isEmpty(), PATIENCE_MS)) {
+            failures.add(prometheus.firing() + " go on firing without a cause");
+        }
+    }
+
+    private Set<String> look(final Set<String> seen) {
+        LockSupport.parkNanos(LOOK_NS);
+        seen.addAll(prometheus.firing());
+        return seen;
+    }
+}
