@@ -8,12 +8,16 @@ import io.everbook.site.SiteSurvey;
 import io.everbook.site.TimerProfile;
 
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
@@ -72,9 +76,27 @@ final class NetworkChecks {
                 + (own.notReady().isEmpty() ? "" : ", not ready: " + own.notReady()), "mend what else is found here");
             return;
         }
+        final Optional<ProcessHandle> process = process();
+        if (process.isPresent()) {
+            findings.wrong("site", "process " + process.get().pid() + " has site.dir, and doesn't answer",
+                "if it has only just started, ask again; else read its log");
+            return;
+        }
         final List<String> taken = Probes.endpoints(config.self()).filter(port -> !opens(probes, port)).toList();
         findings.add("ports", taken.isEmpty(), taken.isEmpty() ? "its six ports are free" : "in use: " + taken,
             "end the program that 'ss -ulpn' shows there, or give the site other ports in cluster.members");
+    }
+
+    /** A site that starts needs its ports in a moment. The lock isn't tried: that could turn it away, too. */
+    private Optional<ProcessHandle> process() {
+        try {
+            final Path lock = config.directory().resolve("site.lock");
+            final Instant locked = Files.getLastModifiedTime(lock).toInstant().plusSeconds(1);
+            return ProcessHandle.of(Long.parseLong(Files.readString(lock)))
+                .filter(process -> process.info().startInstant().filter(locked::isAfter).isPresent());
+        } catch (final IOException | NumberFormatException none) {
+            return Optional.empty();
+        }
     }
 
     private static boolean opens(final Probes probes, final String endpoint) {
@@ -94,7 +116,8 @@ final class NetworkChecks {
 
     private void probe(final Probes probes, final long waitNs) throws IOException {
         peers.stream().filter(peer -> !running.containsKey(peer.id())).forEach(probes::aimAt);
-        final long endNs = System.nanoTime() + (running.size() == config.sites().size() ? 0 : waitNs);
+        final boolean isAwaited = peers.stream().anyMatch(peer -> !running.containsKey(peer.id()));
+        final long endNs = System.nanoTime() + (isAwaited ? waitNs : 0);
         while (System.nanoTime() - endNs < 0) {
             probes.poll();
             LockSupport.parkNanos(REST_NS);

@@ -44,10 +44,13 @@ class DoctorTest {
         private long disk = 1L << 40;
         private long memory = 1L << 40;
         private int takenPort;
+        private boolean isLocked;
 
         Findings examine() throws IOException {
             final SiteConfig peers = SiteConfig.load(write("far", ""));
             final Path file = Files.setPosixFilePermissions(write("own", more), PosixFilePermissions.fromString(mode));
+            Files.writeString(Files.createDirectories(home.resolve("site")).resolve("site.lock"),
+                isLocked ? Long.toString(ProcessHandle.current().pid()) : "");
             final FarDoctor far = new FarDoctor(peers.members().get(1), peers, way);
             final DatagramSocket other = new DatagramSocket(takenPort, InetAddress.getLoopbackAddress());
             try (far; other) {
@@ -97,6 +100,7 @@ class DoctorTest {
     private static final List<Fault> FAULTS = List.of(
         new Fault("address", "bring up the tunnel", it -> it.host = "192.0.2.1"),
         new Fault("ports", "ss -ulpn", it -> it.takenPort = it.port + 2),
+        new Fault("site", "read its log", it -> it.isLocked = true),
         new Fault("reach", "start the site there", it -> it.way = new FarDoctor.Way(0, 0, 0, 0)),
         new Fault("firewall", "everbook network", it -> it.way = new FarDoctor.Way(5, 2_000, 0, 0)),
         new Fault("mtu", "ip link set", it -> it.way = new FarDoctor.Way(6, 1_392, 0, 0)),
