@@ -29,9 +29,12 @@ import java.util.stream.Stream;
  * over links that lose one packet in a hundred. Operators type the launcher's commands on the sites' machines.
  */
 final class Continents {
+    /** From this many commands a second the sites need every compiler, and the compilers time. */
+    static final int HEAVY = 5_000;
     static final long DELAY_MS = 40;
     static final long PATIENCE_MS = 45_000;
 
+    private static final int BURSTS_A_SITE = 20;
     private static final int LOSS_PPM = 10_000;
 
     final List<SiteProcess> members;
@@ -51,9 +54,25 @@ final class Continents {
         stage.clients().flow(false);
         new KeyDesk(stage);
         stage.steady(1_000);
+        if (stage.clients().rate() >= HEAVY) {
+            warmUp();
+        }
         stage.clients().flow(true);
         stage.steady(2_000);
         stage.measured("answers a second at first", rate(2));
+    }
+
+    /** In bursts that grow, and are answered before the next: compilers get the processors between them. */
+    private void warmUp() {
+        final int bursts = BURSTS_A_SITE * rig.sites().size();
+        for (int burst = 1; burst <= bursts; burst++) {
+            final long flowMs = 20 + 600L * burst * burst / bursts / bursts;
+            stage.clients().flow(true);
+            stage.steady(flowMs);
+            stage.clients().flow(false);
+            stage.watch(() -> stage.clients().open() == 0, PATIENCE_MS);
+            stage.steady(1_000 - flowMs);
+        }
     }
 
     /** Answers a second over so many seconds; what was left unsent before doesn't count. */

@@ -27,9 +27,6 @@ import java.util.Map;
  * journal, half take the link's delay and 3 ms, 99 % the delay and 50 ms. It has another source within a second.
  */
 final class FarStandby implements Play {
-    /** From this many commands a second the sites need every compiler, and the compilers a minute. */
-    static final int HEAVY = 5_000;
-
     private static final int PHASE_S = 6;
 
     private final Map<String, Long> rates = new LinkedHashMap<>();
@@ -45,7 +42,8 @@ final class FarStandby implements Play {
         world = new Continents(stage);
         standby = world.standbys.get(0);
         // The instrument is warmed with the sites.
-        lag(rig.leader().orElseThrow(), () -> stage.steady(stage.clients().rate() >= HEAVY ? 60_000 : 5_000));
+        lag(rig.leader().orElseThrow(),
+            () -> stage.steady(stage.clients().rate() >= Continents.HEAVY ? 15_000 : 5_000));
         final JournalLag lag = lag(rig.leader().orElseThrow(), () -> measure("following"));
         final Histogram lagUs = lag.behindMemberUs;
         stage.measured("from the leader's stamp ms, p50", lag.behindStampUs.getValueAtPercentile(50) / 1e3);

@@ -92,7 +92,7 @@ public enum Scenario {
      * @param rate commands a second.
      */
     public TrialParts parts(final int rate) {
-        if (this == FAR_STANDBY && rate >= FarStandby.HEAVY) {
+        if (standbys() > 0 && rate >= Continents.HEAVY) {
             return new TrialParts(TrialParts.measuredSiteJava(), ControlledSite.class.getName(), ExchangeClient::new);
         }
         return (mistake == null ? TrialParts.real() : TrialParts.mistaken(mistake)).with(settings);
