@@ -116,7 +116,7 @@ class ParticipantsCommandTest {
         done("alice", "participants logout 7");
         await("a second logon", () -> desk.counter(ClientCounter.CONNECTS) > 1);
         assertThat(run("participants list --config " + config))
-            .containsPattern("(?m)^ +7\\b.*\n +session 71 +TRADER$")
+            .containsPattern("(?m)^ +7\n +session 70 +TRADER\n +session 71 +TRADER$")
             .containsPattern("key desk +TRADER +from 127.0.0.0/8")
             .doesNotContain("key auth");
         return desk;
