@@ -22,7 +22,7 @@ final class History {
     private final Deque<Failover> failovers = new ArrayDeque<>();
     private PeerStatus before;
     private long epoch = -1;
-    private long nextMs;
+    private long sampledMs;
 
     /** The latency is null where no command was timed. */
     record Sample(long atMs, long rate, Long latencyUs) {
@@ -33,8 +33,8 @@ final class History {
 
     synchronized void add(final Picture picture, final long nowMs) {
         picture.leader().filter(leader -> leader.epoch() > epoch).ifPresent(this::onTerm);
-        if (Math.abs(nowMs - nextMs + STEP_MS) >= STEP_MS) {
-            nextMs = nowMs + STEP_MS;
+        if (Math.abs(nowMs - sampledMs) >= STEP_MS) { // either way: the clock may be set back
+            sampledMs = nowMs;
             final PeerStatus now = picture.leader().orElse(null);
             keep(samples, now == null || before == null ? new Sample(nowMs, 0, null) : sample(now, nowMs), SAMPLES);
             before = now == null ? before : now;

@@ -48,7 +48,7 @@ record Picture(SiteConfig config, Map<Integer, PeerStatus> answers) {
             .mapToLong(PeerStatus::sequence).max().orElse(0);
     }
 
-    /** Sites answer at different moments: each is held against what it knew then. */
+    /** By its own answer: those of two sites are never of quite the same moment. */
     static long lagBytes(final PeerStatus status) {
         return status.standby() != null ? status.standby().lagBytes()
             : Math.max(0, status.commitPosition() - status.logPosition());

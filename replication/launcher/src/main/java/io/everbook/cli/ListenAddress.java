@@ -1,29 +1,19 @@
 package io.everbook.cli;
 
+import io.everbook.site.IpEndpoint;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
 import java.net.InetSocketAddress;
-import java.util.Objects;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /** Reads where a command is to listen: a port, which is then loopback's, or an address and a port. */
 final class ListenAddress implements ITypeConverter<InetSocketAddress> {
-    private static final Pattern FORM =
-        Pattern.compile("(?:(\\d{1,3}(?:\\.\\d{1,3}){3}|\\[[0-9a-fA-F:]+]):)?(\\d{1,5})");
-    private static final int PORT_MAX = 65_535;
-
     @Override
     public InetSocketAddress convert(final String text) {
-        final Matcher form = FORM.matcher(text);
-        if (form.matches() && Integer.parseInt(form.group(2)) <= PORT_MAX) {
-            final InetSocketAddress address = new InetSocketAddress(
-                Objects.requireNonNullElse(form.group(1), "127.0.0.1"), Integer.parseInt(form.group(2)));
-            if (!address.isUnresolved()) {
-                return address;
-            }
+        final String endpoint = text.contains(":") ? text : "127.0.0.1:" + text;
+        if (!IpEndpoint.isEndpoint(endpoint)) {
+            throw new TypeConversionException("'" + text + "' is neither a port nor IP:PORT");
         }
-        throw new TypeConversionException("'" + text + "' is neither a port nor IP:PORT");
+        return IpEndpoint.address(endpoint);
     }
 }

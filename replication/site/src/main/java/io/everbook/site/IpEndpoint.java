@@ -2,6 +2,7 @@ package io.everbook.site;
 
 import io.everbook.api.EverbookException;
 
+import java.net.InetSocketAddress;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -52,6 +53,17 @@ public final class IpEndpoint {
 
     static String host(final String endpoint) {
         return match("endpoint", endpoint).group("host");
+    }
+
+    /**
+     * {@return the address of a socket there; DNS isn't asked}
+     *
+     * @param endpoint an IP address and a port.
+     * @throws EverbookException if it is anything else.
+     */
+    public static InetSocketAddress address(final String endpoint) {
+        check("endpoint", endpoint);
+        return new InetSocketAddress(host(endpoint), Integer.parseInt(match("endpoint", endpoint).group("port")));
     }
 
     static boolean isAddress(final String host) {

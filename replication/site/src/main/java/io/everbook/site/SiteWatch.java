@@ -54,6 +54,7 @@ final class SiteWatch implements Agent {
     private long leaderLogStart;
     private long purgedAt;
     private long purgeDueNs;
+    private volatile long clockAheadNs;
 
     SiteWatch(
         final SiteConfig config,
@@ -84,6 +85,7 @@ final class SiteWatch implements Agent {
         snapshots = contexts.snapshots();
         fit = contexts.fit();
         fit.addTo(state.figures());
+        state.figures().add("clockAheadUs", () -> TimeUnit.NANOSECONDS.toMicros(clockAheadNs));
         purge = new LogPurge(config, contexts.deletedLog());
         mover = new LeaderMover(config, state, moves, nomination, recording, session, System.err);
     }
@@ -199,7 +201,7 @@ final class SiteWatch implements Agent {
         views.onAnswer(status, System.nanoTime(), System.nanoTime() - asked);
         skew.onAnswer(status, clock.readNs(), clock.wallNs(), System.nanoTime() - asked);
         state.figures().replace("roundTripUsTo", views.roundTripsUs());
-        state.figures().replace("clockAhead", Map.of("Us", TimeUnit.NANOSECONDS.toMicros(skew.ns())));
+        clockAheadNs = skew.ns();
         leaderLogStart = status.leads() ? status.logStart() : leaderLogStart;
         if (status.leads() && probe.isSettled() && state.read().sequence() >= status.sequence()) {
             noteCaughtUp();

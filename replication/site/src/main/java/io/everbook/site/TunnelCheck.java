@@ -120,9 +120,7 @@ final class TunnelCheck {
     }
 
     private static InetSocketAddress address(final SiteMember member) {
-        final String endpoint = member.consensus();
-        return new InetSocketAddress(IpEndpoint.host(endpoint),
-            Integer.parseInt(endpoint.substring(endpoint.lastIndexOf(':') + 1)));
+        return IpEndpoint.address(member.consensus());
     }
 
     /** How this machine reaches others. */

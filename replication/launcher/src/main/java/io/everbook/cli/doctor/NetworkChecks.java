@@ -1,5 +1,6 @@
 package io.everbook.cli.doctor;
 
+import io.everbook.site.IpEndpoint;
 import io.everbook.site.PeerStatus;
 import io.everbook.site.SiteConfig;
 import io.everbook.site.SiteMember;
@@ -101,7 +102,7 @@ final class NetworkChecks {
 
     private static boolean opens(final Probes probes, final String endpoint) {
         try {
-            probes.open(Probes.address(endpoint));
+            probes.open(IpEndpoint.address(endpoint));
             return true;
         } catch (final IOException ex) {
             return false;

@@ -1,5 +1,6 @@
 package io.everbook.cli.doctor;
 
+import io.everbook.site.IpEndpoint;
 import io.everbook.site.SiteConfig;
 import io.everbook.site.SiteMember;
 import io.everbook.site.SiteRules;
@@ -56,18 +57,13 @@ final class Probes implements AutoCloseable {
     Probes(final SiteConfig config, final Machine machine) throws IOException {
         this.machine = machine;
         settings = config.agreement().hashCode();
-        ofSites = config.sites().stream().flatMap(Probes::endpoints).map(endpoint -> address(endpoint).getAddress())
-            .collect(Collectors.toSet());
-        open(new InetSocketAddress(address(config.self().consensus()).getAddress(), 0));
+        ofSites = config.sites().stream().flatMap(Probes::endpoints).map(IpEndpoint::address)
+            .map(InetSocketAddress::getAddress).collect(Collectors.toSet());
+        open(new InetSocketAddress(IpEndpoint.address(config.self().consensus()).getAddress(), 0));
     }
 
     static Stream<String> endpoints(final SiteMember site) {
         return Stream.of(site.ingress(), site.consensus(), site.log(), site.catchup(), site.archive(), site.inquiry());
-    }
-
-    static InetSocketAddress address(final String endpoint) {
-        final int colon = endpoint.lastIndexOf(':');
-        return new InetSocketAddress(endpoint.substring(0, colon), Integer.parseInt(endpoint.substring(colon + 1)));
     }
 
     /** Answers there from now on. */
@@ -98,7 +94,7 @@ final class Probes implements AutoCloseable {
             nextNs = System.nanoTime() + INTERVAL_NS;
             for (int i = 0; i < ways.size(); i++) {
                 send(channels.get(0), new Probe(false, i, System.nanoTime(), 0, 0).write(ways.get(i).length),
-                    address(ways.get(i).endpoint));
+                    IpEndpoint.address(ways.get(i).endpoint));
             }
         }
         for (final DatagramChannel channel : channels) {

@@ -1,5 +1,6 @@
 package io.everbook.cli.doctor;
 
+import io.everbook.site.IpEndpoint;
 import io.everbook.site.SiteConfig;
 import io.everbook.site.SiteMember;
 
@@ -26,7 +27,7 @@ final class FarDoctor implements AutoCloseable {
         this.way = way;
         settings = config.agreement().hashCode();
         for (final String endpoint : Probes.endpoints(site).limit(way.ports()).toList()) {
-            final DatagramSocket socket = new DatagramSocket(Probes.address(endpoint));
+            final DatagramSocket socket = new DatagramSocket(IpEndpoint.address(endpoint));
             sockets.add(socket);
             new Thread(() -> answer(socket)).start();
         }
