@@ -833,6 +833,15 @@
   <sbe:message name="Remark" id="63" semanticType="TRADER" sinceVersion="2" description="MEM-1: changes nothing, and gives its Memo a place among the session's commands and events.">
     <field name="header" id="1" type="commandHeader"/>
   </sbe:message>
+  <sbe:message name="RaiseLimits" id="64" semanticType="SYSTEM" sinceVersion="2" description="LIM-1: how much the engine may hold from the next command on. 0 leaves a limit as it is; none shrinks.">
+    <field name="header" id="1" type="commandHeader"/>
+    <field name="maxOrders" id="2" type="count32"/>
+    <field name="maxParticipants" id="3" type="count32"/>
+    <field name="maxSessions" id="4" type="count32"/>
+    <field name="maxConnections" id="5" type="count32"/>
+    <field name="maxInstruments" id="6" type="count32"/>
+    <field name="maxAccounts" id="7" type="count32"/>
+  </sbe:message>
   <sbe:message name="CommandBatch" id="46" semanticType="ANY" sinceVersion="2" description="Opens a message of several commands, whose layout CommandBatchWriter draws. A site takes it apart; to the engine it is an unknown template.">
     <field name="header" id="1" type="commandHeader" description="The partition; zeros else."/>
   </sbe:message>
@@ -1535,7 +1544,7 @@
     <field name="role" id="11" type="count32" description="As SiteStatus has it."/>
     <field name="hops" id="12" type="count32" description="0: it leads or follows a leader; n: its source has n - 1; -1: nothing new reaches it."/>
     <field name="leader" id="13" type="id32" description="That it hears itself; -1: none."/>
-    <field name="pad1" id="14" type="pad32"/>
+    <field name="siteList" id="14" type="count32" description="The number of the sender's SiteList; 0: its configuration names the sites."/>
     <data name="generation" id="15" type="varDataEncoding" description="As its file has it."/>
     <data name="sessions" id="16" type="varDataEncoding" description="Pairs of int64: a session, and its last command, which the receiver may lack."/>
   </sbe:message>
@@ -1567,6 +1576,11 @@
     <field name="done" id="2" type="count32" description="1: carried out."/>
     <field name="pad1" id="3" type="pad32"/>
     <data name="text" id="4" type="varDataEncoding" description="The report, a line 'name=value' each; or why not."/>
+  </sbe:message>
+  <sbe:message name="SiteList" id="335" sinceVersion="2" description="Which sites there are, voting or not, in place of those that configurations name. To the inquiry port, or among beacons. An HMAC by the sites' secret follows it.">
+    <field name="number" id="1" type="count32" description="From 1; a higher one replaces a lower."/>
+    <field name="pad1" id="2" type="pad32"/>
+    <data name="sites" id="3" type="varDataEncoding" description="As cluster.members is written."/>
   </sbe:message>
 
   <!--
