@@ -833,7 +833,7 @@
   <sbe:message name="Remark" id="63" semanticType="TRADER" sinceVersion="2" description="MEM-1: changes nothing, and gives its Memo a place among the session's commands and events.">
     <field name="header" id="1" type="commandHeader"/>
   </sbe:message>
-  <sbe:message name="RaiseLimits" id="64" semanticType="SYSTEM" sinceVersion="2" description="LIM-1: how much the engine may hold from the next command on. 0 leaves a limit as it is; none shrinks.">
+  <sbe:message name="RaiseLimits" id="64" semanticType="SYSTEM" sinceVersion="2" description="CAP-1: how much the engine may hold from the next command on. 0 leaves a limit as it is; none shrinks.">
     <field name="header" id="1" type="commandHeader"/>
     <field name="maxOrders" id="2" type="count32"/>
     <field name="maxParticipants" id="3" type="count32"/>
@@ -1286,7 +1286,7 @@
     <field name="pad2" id="8" type="pad16"/>
   </sbe:message>
 
-  <!-- Snapshot records, in this order (SiteVersion after SnapshotStart); the file is framed and hashed as EngineSnapshot's Javadoc draws -->
+  <!-- Snapshot records, in this order (LimitsState and SiteVersion after SnapshotStart); the file is framed and hashed as EngineSnapshot's Javadoc draws -->
   <sbe:message name="SnapshotStart" id="200">
     <field name="sequence" id="1" type="id64"/>
     <field name="timeNs" id="2" type="timeNs"/>
@@ -1306,6 +1306,14 @@
     <field name="withdrawn" id="16" type="count32" description="Orders that have ended and whose owners are still to be told."/>
     <field name="lastEntryNumber" id="17" type="count64" description="Of parked orders."/>
     <field name="lastDisplayNumber" id="18" type="count64" description="Of icebergs' tips."/>
+  </sbe:message>
+  <sbe:message name="LimitsState" id="216" sinceVersion="2" description="CAP-1: the limits in force, only where they were raised, which bit 20 of SnapshotStart's logicVersion says.">
+    <field name="maxOrders" id="1" type="count32"/>
+    <field name="maxParticipants" id="2" type="count32"/>
+    <field name="maxSessions" id="3" type="count32"/>
+    <field name="maxConnections" id="4" type="count32"/>
+    <field name="maxInstruments" id="5" type="count32"/>
+    <field name="maxAccounts" id="6" type="count32"/>
   </sbe:message>
   <sbe:message name="SiteVersion" id="209">
     <field name="member" id="1" type="id32"/>
