@@ -195,7 +195,8 @@ public final class EmbeddedConfig {
         }
 
         /**
-         * Sets the bounds of the engine; they stay what they were when the directory was first opened.
+         * Sets the bounds of the engine; they stay what they were when the directory was first opened, also
+         * after {@link io.everbook.api.RaiseLimits}.
          *
          * @param engine the engine's settings.
          * @return this.

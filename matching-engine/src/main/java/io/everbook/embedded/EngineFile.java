@@ -73,7 +73,8 @@ final class EngineFile {
         final EngineConfig engine = begunBy(config.engine(), kept);
         if (!kept.equals(text(engine))) {
             throw new EverbookException("the engine's settings are not those that the exchange in "
-                + config.directory() + " began with; wanted:\n" + text(engine) + file + " holds:\n" + kept);
+                + config.directory() + " began with; wanted:\n" + text(engine) + file + " holds:\n" + kept
+                + "Limits grow by the command RaiseLimits, and these settings stay.");
         }
         return engine;
     }

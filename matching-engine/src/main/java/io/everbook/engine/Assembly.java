@@ -4,6 +4,7 @@ import io.everbook.engine.admin.AccountCommands;
 import io.everbook.engine.admin.Definitions;
 import io.everbook.engine.admin.InstrumentCommands;
 import io.everbook.engine.admin.LedgerCommands;
+import io.everbook.engine.admin.LimitCommands;
 import io.everbook.engine.admin.PolicyDesk;
 import io.everbook.engine.admin.SiteCommands;
 import io.everbook.engine.command.IncomingCommand;
@@ -89,6 +90,7 @@ final class Assembly {
     final LedgerCommands ledger;
     final PolicyDesk policies;
     final SiteCommands siteCommands;
+    final LimitCommands limits;
 
     Assembly(final EngineState state, final CommandGate.Factory gates) {
         // command: what is read.
@@ -147,8 +149,7 @@ final class Assembly {
         keys = new KeyCommands(state, absentSessions, accessEvents);
 
         // phase: what the trading day and the clock bring.
-        final Auctions auctions =
-            new Auctions(state, desk, ending, activations, withdrawals, clearing, marketEvents);
+        final Auctions auctions = new Auctions(state, desk, ending, activations, withdrawals, clearing, marketEvents);
         phases = new Phases(state, calls, auctions, activations, withdrawals, marketEvents);
         final ReopeningSteps steps = new ReopeningSteps(state, calls, auctions, activations, withdrawals, marketEvents);
         reopening = new ReopeningCommands(state, steps, absentSessions, pegs, accessEvents);
@@ -162,5 +163,6 @@ final class Assembly {
         ledger = new LedgerCommands(state, clearing, reductions, ledgerEvents);
         policies = new PolicyDesk(state, calls, reserves, marketEvents);
         siteCommands = new SiteCommands(state, definitionEvents);
+        limits = new LimitCommands(state, accessEvents);
     }
 }

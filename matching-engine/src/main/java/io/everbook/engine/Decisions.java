@@ -4,6 +4,7 @@ import io.everbook.engine.admin.AccountCommands;
 import io.everbook.engine.admin.Definitions;
 import io.everbook.engine.admin.InstrumentCommands;
 import io.everbook.engine.admin.LedgerCommands;
+import io.everbook.engine.admin.LimitCommands;
 import io.everbook.engine.admin.PolicyDesk;
 import io.everbook.engine.admin.SiteCommands;
 import io.everbook.engine.command.IncomingCommand;
@@ -53,6 +54,7 @@ import io.everbook.protocol.MoveLeaderDecoder;
 import io.everbook.protocol.NewOrderDecoder;
 import io.everbook.protocol.NewOrderListDecoder;
 import io.everbook.protocol.NewSpecialOrderDecoder;
+import io.everbook.protocol.RaiseLimitsDecoder;
 import io.everbook.protocol.Reason;
 import io.everbook.protocol.RemarkDecoder;
 import io.everbook.protocol.RemoveInstrumentDecoder;
@@ -94,6 +96,7 @@ final class Decisions {
     private final LedgerCommands ledger;
     private final PolicyDesk policies;
     private final SiteCommands siteCommands;
+    private final LimitCommands limits;
 
     Decisions(final EngineState state, final Assembly parts) {
         this.state = state;
@@ -119,6 +122,7 @@ final class Decisions {
         ledger = parts.ledger;
         policies = parts.policies;
         siteCommands = parts.siteCommands;
+        limits = parts.limits;
     }
 
     /** Answers the command if it is accepted; otherwise gives the reason, and nothing has changed. */
@@ -143,7 +147,7 @@ final class Decisions {
     /** What a trader can't send; and a mass cancel, which may be of others' orders, from who is more than that. */
     private boolean isOverseen() {
         final int template = command.templateId();
-        return command.session().roles() != Role.TRADER && !state.awaitsVenueRules(template)
+        return command.session().roles() != Role.TRADER && !state.awaitsItsRules(template)
             && (Templates.administers(template) || template == MassCancelDecoder.TEMPLATE_ID);
     }
 
@@ -198,6 +202,7 @@ final class Decisions {
             case LostCommandDecoder.TEMPLATE_ID -> Reason.LOST;
             case ChangePolicyDecoder.TEMPLATE_ID -> policies.change(command);
             case ChangeLogicVersionDecoder.TEMPLATE_ID -> siteCommands.changeLogicVersion(command);
+            case RaiseLimitsDecoder.TEMPLATE_ID -> limits.raise(command);
             case DefineKeyDecoder.TEMPLATE_ID -> keys.define(command);
             case RevokeKeyDecoder.TEMPLATE_ID -> keys.revoke(command);
             case LogOutParticipantDecoder.TEMPLATE_ID -> keys.logOut(command);

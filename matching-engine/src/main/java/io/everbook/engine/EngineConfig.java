@@ -6,6 +6,7 @@ import io.everbook.api.EverbookException;
 import io.everbook.api.FeePolicy;
 import io.everbook.api.RiskPolicy;
 import io.everbook.engine.partition.Bounds;
+import io.everbook.engine.partition.Limits;
 import io.everbook.engine.policy.PolicyRegister;
 import io.everbook.engine.policy.RegisteredPolicies;
 import io.everbook.engine.risk.PositionRisk;
@@ -17,8 +18,9 @@ import java.util.List;
 import java.util.function.Function;
 
 /**
- * The engine's bounds: immutable once concluded, and part of what sites must agree on, since a bound decides which
- * command is rejected TOO_MANY.
+ * The bounds that an engine begins with: immutable once concluded, and part of what sites must agree on, since a bound
+ * decides which command is rejected TOO_MANY. They stay as they are when {@link io.everbook.api.RaiseLimits} has raised
+ * those in force, since a replay from the first record needs them.
  */
 public final class EngineConfig {
     /** Slots have 24 bits of an order id. */
@@ -35,11 +37,11 @@ public final class EngineConfig {
         bounds = new Bounds(
             within("partition", builder.partition, 32_767),
             within("maxOrders", builder.maxOrders, ORDERS_LIMIT),
-            within("maxParticipants", builder.maxParticipants, 1 << 20),
-            within("maxSessions", builder.maxSessions, 1 << 20),
-            within("maxConnections", builder.maxConnections, 1 << 20),
-            within("maxInstruments", builder.maxInstruments, 1 << 20),
-            within("maxAccounts", builder.maxAccounts, 1 << 20),
+            within("maxParticipants", builder.maxParticipants, Limits.MOST),
+            within("maxSessions", builder.maxSessions, Limits.MOST),
+            within("maxConnections", builder.maxConnections, Limits.MOST),
+            within("maxInstruments", builder.maxInstruments, Limits.MOST),
+            within("maxAccounts", builder.maxAccounts, Limits.MOST),
             builder.logicVersion == 0 ? FIRST_LOGIC
                 : within("logicVersion", builder.logicVersion, MatchingEngine.LOGIC_VERSION),
             builder.amongSites,

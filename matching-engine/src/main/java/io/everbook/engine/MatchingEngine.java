@@ -10,6 +10,7 @@ import io.everbook.engine.event.EventFrame;
 import io.everbook.engine.gate.CommandGate;
 import io.everbook.engine.order.Pegs;
 import io.everbook.engine.partition.EngineState;
+import io.everbook.engine.partition.Limits;
 import io.everbook.engine.phase.DueWork;
 import io.everbook.engine.policy.CheckedRisk;
 import io.everbook.engine.policy.PolicyFaults;
@@ -45,6 +46,8 @@ public final class MatchingEngine {
     private final PolicyDesk policies;
     private final Dispatch dispatch;
     private final StateHash hash;
+    private Limits limitsOfState;
+    private EngineLimits limits;
     private int taken;
 
     /**
@@ -215,6 +218,21 @@ public final class MatchingEngine {
      */
     public int maxLogicVersion() {
         return state.maxLogicVersion();
+    }
+
+    /**
+     * How much the engine may hold now (CAP-1). Allocates only when first asked, and when first asked after a raise.
+     *
+     * @return the same instance until a limit is raised.
+     */
+    public EngineLimits limits() {
+        final Limits now = state.limits();
+        if (now != limitsOfState) {
+            limitsOfState = now;
+            limits = new EngineLimits(
+                now.orders(), now.participants(), now.sessions(), now.connections(), now.instruments(), now.accounts());
+        }
+        return limits;
     }
 
     /**
@@ -389,7 +407,7 @@ public final class MatchingEngine {
     }
 
     /**
-     * Writes the state as SBE records 200 to 215, in order, with 0 for the journal's chain.
+     * Writes the state as SBE records 200 to 216, in order, with 0 for the journal's chain.
      *
      * @param sink takes the records.
      */
@@ -398,7 +416,7 @@ public final class MatchingEngine {
     }
 
     /**
-     * Writes the state as SBE records 200 to 215, in order.
+     * Writes the state as SBE records 200 to 216, in order.
      *
      * @param chain checksum of the journal's record at this sequence, kept in the last record for whoever reads it; the
      *              engine itself makes no use of it.
@@ -411,7 +429,7 @@ public final class MatchingEngine {
     /**
      * Makes an engine from a snapshot.
      *
-     * @param config the bounds, the same that the snapshot's engine had.
+     * @param config the same that the snapshot's engine began with, whatever limits were raised since.
      * @param source gives the records.
      * @return an engine with the same full hash, which continues as the other would have.
      * @throws EverbookException naming what is wrong with the snapshot.

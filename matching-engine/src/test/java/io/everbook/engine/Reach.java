@@ -5,6 +5,7 @@ import io.everbook.api.ChangeLogicVersion;
 import io.everbook.api.Command;
 import io.everbook.api.DefineAccount;
 import io.everbook.api.Explain;
+import io.everbook.api.RaiseLimits;
 import io.everbook.api.Remark;
 import io.everbook.api.Reopen;
 import io.everbook.api.SteerReopening;
@@ -77,6 +78,7 @@ final class Reach {
             case "GenerationStarted" -> isTaken(exchange().generation(SENDER, 35, false)) ? ALL : NOBODY;
             case "SiteDecree" -> isTaken(exchange().decree(SENDER, DecreeKind.OUTAGE, decree -> { })) ? ALL : NOBODY;
             case "Remark" -> passes(new Remark()) ? OWN : NOBODY;
+            case "RaiseLimits" -> passes(new RaiseLimits()) ? ALL : NOBODY;
             case "Explain" -> passes(new Explain().text("why")) ? OWN : NOBODY;
             case "ChangeLogicVersion" ->
                 passes(new ChangeLogicVersion().logicVersion(logicVersion + 1)) ? ALL : NOBODY;

@@ -12,7 +12,7 @@ public final class Instruments {
     private final IdIndex index = new IdIndex();
     private final Orders orders;
     private final LevelSlab levels;
-    private final int bound;
+    private int bound;
     private Instrument[] instruments = new Instrument[16];
     private int count;
 
@@ -35,6 +35,15 @@ public final class Instruments {
      */
     public int count() {
         return count;
+    }
+
+    /**
+     * Sets another bound.
+     *
+     * @param most how many there may be from now on, at least as many as there are.
+     */
+    public void bound(final int most) {
+        bound = most;
     }
 
     /**

@@ -10,8 +10,8 @@ import io.everbook.engine.state.Invariant;
 public final class OrderSlab extends OrderRows {
     private static final int INITIAL_SLOTS = 1024;
 
-    private final int bound;
     private final int maxGeneration;
+    private int bound;
     private int used;
     private int live;
     private int free;
@@ -28,6 +28,15 @@ public final class OrderSlab extends OrderRows {
         super(Math.min(bound, INITIAL_SLOTS));
         this.bound = bound;
         this.maxGeneration = maxGeneration;
+    }
+
+    /**
+     * Sets another bound; the rows grow when they are needed.
+     *
+     * @param most how many slots there may be from now on, at least as many as were used.
+     */
+    public void bound(final int most) {
+        bound = most;
     }
 
     /**

@@ -34,6 +34,7 @@ import io.everbook.protocol.MoveLeaderDecoder;
 import io.everbook.protocol.NewOrderDecoder;
 import io.everbook.protocol.NewOrderListDecoder;
 import io.everbook.protocol.NewSpecialOrderDecoder;
+import io.everbook.protocol.RaiseLimitsDecoder;
 import io.everbook.protocol.RemarkDecoder;
 import io.everbook.protocol.RemoveInstrumentDecoder;
 import io.everbook.protocol.ReopenDecoder;
@@ -152,6 +153,8 @@ public final class Templates {
         add(LostCommandDecoder.TEMPLATE_ID, LostCommandDecoder.BLOCK_LENGTH,
             new LostCommandDecoder().sbeSemanticType());
         add(RemarkDecoder.TEMPLATE_ID, RemarkDecoder.BLOCK_LENGTH, new RemarkDecoder().sbeSemanticType());
+        add(RaiseLimitsDecoder.TEMPLATE_ID, RaiseLimitsDecoder.BLOCK_LENGTH,
+            new RaiseLimitsDecoder().sbeSemanticType());
         for (int id = NewOrderDecoder.TEMPLATE_ID; id <= AmendOrderDecoder.TEMPLATE_ID; id++) {
             PLAIN_HEADERS[id & 3] = (long) NewOrderDecoder.SCHEMA_VERSION << 48 | (long) NewOrderDecoder.SCHEMA_ID << 32
                 | id << 16 | BLOCK_LENGTHS[id];

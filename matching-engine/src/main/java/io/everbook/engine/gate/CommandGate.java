@@ -16,6 +16,7 @@ import io.everbook.protocol.CommandHeaderDecoder;
 import io.everbook.protocol.GenerationStartedDecoder;
 import io.everbook.protocol.MessageHeaderDecoder;
 import io.everbook.protocol.NewOrderDecoder;
+import io.everbook.protocol.RaiseLimitsDecoder;
 import io.everbook.protocol.Reason;
 import io.everbook.protocol.RemarkDecoder;
 
@@ -187,6 +188,9 @@ public class CommandGate {
     }
 
     private boolean isKnownByNow(final int template) {
+        if (template >= RaiseLimitsDecoder.TEMPLATE_ID) {
+            return state.canRaiseLimits();
+        }
         if (template >= RemarkDecoder.TEMPLATE_ID) {
             return state.hasGatewayRules();
         }

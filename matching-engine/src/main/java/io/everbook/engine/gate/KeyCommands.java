@@ -172,7 +172,7 @@ public final class KeyCommands {
         approval.wrap(command.buffer(), command.bodyOffset(), RequireApprovalDecoder.BLOCK_LENGTH, command.version());
         final int template = approval.commandTemplate();
         if (approval.required() > 1 || !Templates.administers(template) || template == ExplainDecoder.TEMPLATE_ID
-            || state.awaitsVenueRules(template)) {
+            || state.awaitsItsRules(template)) {
             return Reason.INVALID_FIELD;
         }
         if (approval.required() == 1 && !masters.areTwo()) {

@@ -3,7 +3,7 @@ package io.everbook.engine.partition;
 import io.everbook.engine.policy.PolicyRegister;
 
 /**
- * How much a partition may hold, and by which rules and policies it begins: a configuration that has been checked.
+ * With which limits, and by which rules and policies a partition begins: a configuration that has been checked.
  *
  * @param partition       1 to 32,767, the same in every command, event and order id.
  * @param maxOrders       live at once; the size of the slab that holds them.

@@ -23,6 +23,7 @@ import io.everbook.engine.session.SitePolicies;
 import io.everbook.engine.session.SiteVersions;
 import io.everbook.engine.state.DueTimes;
 import io.everbook.protocol.CancelReplaceDecoder;
+import io.everbook.protocol.RaiseLimitsDecoder;
 
 import java.util.Arrays;
 
@@ -31,7 +32,7 @@ import java.util.Arrays;
  */
 public class EngineState {
     /** The newest version of the rules that this binary knows. */
-    public static final int LOGIC_VERSION = 5;
+    public static final int LOGIC_VERSION = 6;
 
     /** As hash and snapshot count it, whatever version an exchange began with. */
     public static final int FIRST_LOGIC_VERSION = 1;
@@ -41,6 +42,7 @@ public class EngineState {
     private static final int UNCHANGED_LEGS_STAY = 3;
     private static final int VENUE_RULES = 4;
     private static final int GATEWAY_RULES = 5;
+    private static final int GROWING_LIMITS = 6;
 
     private final Bounds bounds;
     private final int partition;
@@ -62,6 +64,8 @@ public class EngineState {
     private final DueTimes expiries = new DueTimes();
     private final DueTimes timers = new DueTimes();
     private final WithdrawnOrders withdrawn = new WithdrawnOrders();
+    private Limits limits;
+    private boolean areLimitsRaised;
     private int logicVersion;
     private Reopening[] reopenings = {};
     private long reopeningChanges;
@@ -83,6 +87,7 @@ public class EngineState {
         this.bounds = bounds;
         this.partition = bounds.partition();
         this.maxLogicVersion = maxLogicVersion;
+        limits = Limits.of(bounds);
         participants = new Participants(bounds.maxParticipants());
         sessions = new Sessions(bounds.maxSessions());
         connections = new Connections(bounds.maxConnections());
@@ -106,9 +111,31 @@ public class EngineState {
         return this;
     }
 
-    /** {@return how much it may hold, and by which rules it began} */
+    /** {@return with which limits and by which rules it began} */
     public Bounds bounds() {
         return bounds;
+    }
+
+    /** {@return how much it may hold now: one object until the next raise} */
+    public Limits limits() {
+        return limits;
+    }
+
+    /** Until they are, hash and snapshot say nothing of them, as those of older binaries. */
+    public boolean areLimitsRaised() {
+        return areLimitsRaised;
+    }
+
+    /** Puts the limits of a command or of a snapshot in force; none is below what is held. */
+    public void raiseLimits(final Limits raised) {
+        limits = raised;
+        areLimitsRaised = true;
+        orders.slab().bound(raised.orders());
+        participants.bound(raised.participants());
+        sessions.bound(raised.sessions());
+        connections.bound(raised.connections());
+        instruments.bound(raised.instruments());
+        accounts.bound(raised.accounts());
     }
 
     /** {@return the participants defined so far, the operator's included} */
@@ -300,6 +327,16 @@ public class EngineState {
     /** Whether a command is one that comes with the venues' rules, and they are yet to come. */
     public boolean awaitsVenueRules(final int template) {
         return template >= CancelReplaceDecoder.TEMPLATE_ID && !hasVenueRules();
+    }
+
+    /** Whether a command can raise the limits. */
+    public boolean canRaiseLimits() {
+        return logicVersion >= GROWING_LIMITS;
+    }
+
+    /** Whether a command that administers is of version 4 or later, and its rules are yet to come. */
+    public boolean awaitsItsRules(final int template) {
+        return template == RaiseLimitsDecoder.TEMPLATE_ID ? !canRaiseLimits() : awaitsVenueRules(template);
     }
 
     /** Whether the log says who comes in: among sites, since nobody shows credentials to an embedded exchange. */

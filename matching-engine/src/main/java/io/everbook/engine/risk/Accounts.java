@@ -14,7 +14,7 @@ import java.util.function.LongSupplier;
  */
 public final class Accounts {
     private final IdIndex index = new IdIndex();
-    private final int bound;
+    private int bound;
     private Account[] accounts = new Account[16];
     private int count;
 
@@ -34,6 +34,15 @@ public final class Accounts {
      */
     public int count() {
         return count;
+    }
+
+    /**
+     * Sets another bound.
+     *
+     * @param most how many there may be from now on, at least as many as there are.
+     */
+    public void bound(final int most) {
+        bound = most;
     }
 
     /**

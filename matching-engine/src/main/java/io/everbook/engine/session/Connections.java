@@ -2,6 +2,8 @@ package io.everbook.engine.session;
 
 import io.everbook.engine.state.IdIndex;
 
+import java.util.Arrays;
+
 /**
  * The open connections and the participant each authenticated as, in an order of their own that is part of the state:
  * a closed one's place is taken by the last.
@@ -11,9 +13,9 @@ public final class Connections {
     public static final int SITES = -1;
 
     private final IdIndex index = new IdIndex();
-    private final long[] ids;
-    private final int[] participants;
-    private final int[] keys;
+    private long[] ids;
+    private int[] participants;
+    private int[] keys;
     private int count;
 
     /**
@@ -34,6 +36,17 @@ public final class Connections {
      */
     public int count() {
         return count;
+    }
+
+    /**
+     * Sets another bound.
+     *
+     * @param most how many may be open from now on, at least as many as are.
+     */
+    public void bound(final int most) {
+        ids = Arrays.copyOf(ids, most);
+        participants = Arrays.copyOf(participants, most);
+        keys = Arrays.copyOf(keys, most);
     }
 
     /**

@@ -9,7 +9,7 @@ import java.util.Arrays;
  */
 public final class Participants {
     private final IdIndex index = new IdIndex();
-    private final int bound;
+    private int bound;
     private int[] ids = new int[16];
     private int count;
 
@@ -29,6 +29,15 @@ public final class Participants {
      */
     public int count() {
         return count;
+    }
+
+    /**
+     * Sets another bound.
+     *
+     * @param most how many there may be from now on, at least as many as there are.
+     */
+    public void bound(final int most) {
+        bound = most;
     }
 
     /**

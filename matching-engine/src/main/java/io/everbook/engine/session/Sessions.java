@@ -9,7 +9,7 @@ import java.util.Arrays;
  */
 public final class Sessions {
     private final IdIndex index = new IdIndex();
-    private final int bound;
+    private int bound;
     private Session[] sessions = new Session[16];
     private int count;
     private boolean keepsClientIds;
@@ -30,6 +30,15 @@ public final class Sessions {
      */
     public int count() {
         return count;
+    }
+
+    /**
+     * Sets another bound.
+     *
+     * @param most how many there may be from now on, at least as many as there are.
+     */
+    public void bound(final int most) {
+        bound = most;
     }
 
     /**

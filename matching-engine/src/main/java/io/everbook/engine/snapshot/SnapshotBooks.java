@@ -50,7 +50,7 @@ final class SnapshotBooks {
         final int liveOrders,
         final int freeSlots,
         final int slotsUsed) {
-        cursor.check(slotsUsed >= 0 && slotsUsed <= state.bounds().maxOrders(), "more slots than maxOrders");
+        cursor.check(slotsUsed >= 0 && slotsUsed <= state.limits().orders(), "more slots than maxOrders");
         cursor.check(
             liveOrders >= 0 && freeSlots >= 0 && (long) liveOrders + freeSlots <= slotsUsed,
             "live and free slots are more than those used");
@@ -61,7 +61,7 @@ final class SnapshotBooks {
         this.freeSlots = freeSlots;
         this.slotsUsed = slotsUsed;
         nextOfSession = filled(slotsUsed);
-        firstOfSession = filled(state.bounds().maxSessions());
+        firstOfSession = filled(state.limits().sessions());
     }
 
     void read(final int instruments, final int withdrawn) {

@@ -5,6 +5,7 @@ import io.everbook.engine.command.FieldCheck;
 import io.everbook.engine.partition.Bounds;
 import io.everbook.engine.partition.Dealings;
 import io.everbook.engine.partition.EngineState;
+import io.everbook.engine.partition.Limits;
 import io.everbook.engine.partition.Timer;
 import io.everbook.engine.session.DecidedWindow;
 import io.everbook.engine.session.Role;
@@ -12,6 +13,7 @@ import io.everbook.engine.session.Session;
 import io.everbook.engine.state.DueTimes;
 import io.everbook.protocol.ConnectionStateDecoder;
 import io.everbook.protocol.DecidedStateDecoder;
+import io.everbook.protocol.LimitsStateDecoder;
 import io.everbook.protocol.MessageHeaderDecoder;
 import io.everbook.protocol.ParticipantStateDecoder;
 import io.everbook.protocol.Reason;
@@ -19,6 +21,7 @@ import io.everbook.protocol.SessionStateDecoder;
 import io.everbook.protocol.SiteVersionDecoder;
 import io.everbook.protocol.SnapshotEndDecoder;
 import io.everbook.protocol.SnapshotStartDecoder;
+import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * Makes a state from a snapshot's records, each value held against its range before it is used and the whole against
@@ -31,6 +34,8 @@ public final class SnapshotReader {
     private final Bounds bounds;
     private final EngineState state;
     private final SnapshotCursor cursor;
+    /** A copy, since its counts are needed when the source has gone on. */
+    private final UnsafeBuffer startBlock = new UnsafeBuffer(new byte[SnapshotStartDecoder.BLOCK_LENGTH]);
     private final SnapshotStartDecoder start = new SnapshotStartDecoder();
     private final SessionStateDecoder session = new SessionStateDecoder();
     private final DecidedStateDecoder decided = new DecidedStateDecoder();
@@ -38,8 +43,9 @@ public final class SnapshotReader {
     private boolean policiesTold;
     private boolean accessUsed;
     private boolean hasExtras;
+    private boolean limitsRaised;
 
-    /** Reads into a blank state, without genesis, whose bounds must be the snapshot's. */
+    /** Reads into a blank state, without genesis, whose bounds must be those that the snapshot's began with. */
     public SnapshotReader(final EngineState blank, final SnapshotCursor cursor) {
         bounds = blank.bounds();
         state = blank;
@@ -49,22 +55,20 @@ public final class SnapshotReader {
     /** {@return the state, once its hash is the recorded one} */
     public EngineState read() {
         readStart();
-        final int participants = start.participants();
-        final int connections = start.connections();
-        final int sessions = start.sessions();
-        final int instruments = start.instruments();
-        final int withdrawn = start.withdrawn();
+        if (limitsRaised) {
+            readLimits();
+        }
         final SnapshotBooks books =
             new SnapshotBooks(state, cursor, start.liveOrders(), start.freeSlots(), start.slotsUsed());
         readSiteVersions(start.members(), start.siteVersions());
-        readParticipants(participants);
-        readConnections(connections);
-        for (int i = 0; i < sessions; i++) {
+        readParticipants(start.participants());
+        readConnections(start.connections());
+        for (int i = 0; i < start.sessions(); i++) {
             readSession();
         }
         final SnapshotWords.Reader words = new SnapshotWords.Reader(cursor);
         readOwners(words);
-        books.read(instruments, withdrawn);
+        books.read(start.instruments(), start.withdrawn());
         readDealings(words);
         readEnd();
         return state;
@@ -123,16 +127,18 @@ public final class SnapshotReader {
 
     private void readStart() {
         cursor.next("SnapshotStart", SnapshotStartDecoder.TEMPLATE_ID, SnapshotStartDecoder.BLOCK_LENGTH);
-        start.wrap(cursor.buffer(), cursor.blockOffset(), SnapshotStartDecoder.BLOCK_LENGTH, SCHEMA_VERSION);
+        cursor.buffer().getBytes(cursor.blockOffset(), startBlock.byteArray());
+        start.wrap(startBlock, 0, SnapshotStartDecoder.BLOCK_LENGTH, SCHEMA_VERSION);
         cursor.check(start.partition() == bounds.partition(), "it is of partition " + start.partition());
         cursor.check(start.sequence() >= 0 && start.nextExecutionId() >= 1, "a counter is out of range");
         policiesNamed = (start.logicVersion() & SnapshotWriter.POLICIES_NAMED) != 0;
         policiesTold = (start.logicVersion() & SnapshotWriter.POLICIES_TOLD) != 0;
         accessUsed = (start.logicVersion() & SnapshotWriter.ACCESS) != 0;
         hasExtras = (start.logicVersion() & SnapshotWriter.EXTRAS) != 0;
+        limitsRaised = (start.logicVersion() & SnapshotWriter.LIMITS) != 0;
         final int counted = start.logicVersion()
             & ~(SnapshotWriter.POLICIES_NAMED | SnapshotWriter.POLICIES_TOLD | SnapshotWriter.ACCESS
-            | SnapshotWriter.EXTRAS);
+            | SnapshotWriter.EXTRAS | SnapshotWriter.LIMITS);
         final int logicVersion = counted - EngineState.FIRST_LOGIC_VERSION + bounds.logicVersion();
         cursor.check(counted >= EngineState.FIRST_LOGIC_VERSION
             && logicVersion <= state.maxLogicVersion(), "it is of logic version " + logicVersion
@@ -140,6 +146,17 @@ public final class SnapshotReader {
         state.logicVersion(logicVersion);
         state.restore(start.sequence(), start.timeNs(), start.epoch(), start.nextExecutionId());
         state.restoreCounters(start.lastEntryNumber(), start.lastDisplayNumber());
+    }
+
+    /** Before all that they bound. */
+    private void readLimits() {
+        cursor.next("LimitsState", LimitsStateDecoder.TEMPLATE_ID, LimitsStateDecoder.BLOCK_LENGTH);
+        final LimitsStateDecoder decoder = new LimitsStateDecoder();
+        decoder.wrap(cursor.buffer(), cursor.blockOffset(), LimitsStateDecoder.BLOCK_LENGTH, SCHEMA_VERSION);
+        final Limits limits = new Limits(decoder.maxOrders(), decoder.maxParticipants(), decoder.maxSessions(),
+            decoder.maxConnections(), decoder.maxInstruments(), decoder.maxAccounts());
+        cursor.check(limits.areValid(), "a limit is out of range");
+        state.raiseLimits(limits);
     }
 
     private void readSiteVersions(final int members, final int count) {

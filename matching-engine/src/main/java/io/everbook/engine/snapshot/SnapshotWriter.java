@@ -3,6 +3,7 @@ package io.everbook.engine.snapshot;
 import io.everbook.engine.book.OrderSlab;
 import io.everbook.engine.partition.Dealings;
 import io.everbook.engine.partition.EngineState;
+import io.everbook.engine.partition.Limits;
 import io.everbook.engine.session.DecidedWindow;
 import io.everbook.engine.session.Role;
 import io.everbook.engine.session.Session;
@@ -10,6 +11,7 @@ import io.everbook.engine.session.SiteVersions;
 import io.everbook.protocol.ConnectionStateEncoder;
 import io.everbook.protocol.DecidedStateEncoder;
 import io.everbook.protocol.FreeSlotEncoder;
+import io.everbook.protocol.LimitsStateEncoder;
 import io.everbook.protocol.MessageHeaderEncoder;
 import io.everbook.protocol.ParticipantStateEncoder;
 import io.everbook.protocol.SelfTradePrevention;
@@ -31,6 +33,8 @@ public final class SnapshotWriter {
     static final int ACCESS = 1 << 18;
     /** The same for {@link Extras}. */
     static final int EXTRAS = 1 << 19;
+    /** The same for limits that were raised. */
+    static final int LIMITS = 1 << 20;
 
     private final EngineState state;
     private final OrderSlab slab;
@@ -52,6 +56,9 @@ public final class SnapshotWriter {
     public void write(final long fullHash, final long chain) {
         final SnapshotWords.Writer words = new SnapshotWords.Writer(sink);
         writeStart();
+        if (state.areLimitsRaised()) {
+            writeLimits(state.limits());
+        }
         writeSiteVersions(state.siteVersions());
         writeParticipants();
         writeConnections();
@@ -111,13 +118,24 @@ public final class SnapshotWriter {
             .slotsUsed(slab.used())
             .logicVersion(state.countedLogicVersion() | (state.policies().areNamed() ? POLICIES_NAMED : 0)
                 | (state.sitePolicies().isEmpty() ? 0 : POLICIES_TOLD) | (state.access().isUsed() ? ACCESS : 0)
-                | (hasExtras ? EXTRAS : 0))
+                | (hasExtras ? EXTRAS : 0) | (state.areLimitsRaised() ? LIMITS : 0))
             .members(state.siteVersions().voting())
             .siteVersions(state.siteVersions().count())
             .withdrawn(state.withdrawn().count())
             .lastEntryNumber(state.lastEntryNumber())
             .lastDisplayNumber(state.lastDisplayNumber());
         hand(SnapshotStartEncoder.BLOCK_LENGTH);
+    }
+
+    private void writeLimits(final Limits limits) {
+        new LimitsStateEncoder().wrapAndApplyHeader(blank(), 0, messageHeader)
+            .maxOrders(limits.orders())
+            .maxParticipants(limits.participants())
+            .maxSessions(limits.sessions())
+            .maxConnections(limits.connections())
+            .maxInstruments(limits.instruments())
+            .maxAccounts(limits.accounts());
+        hand(LimitsStateEncoder.BLOCK_LENGTH);
     }
 
     private void writeSiteVersions(final SiteVersions sites) {

@@ -68,6 +68,9 @@ public final class StateHash {
         if (state.access().isUsed()) {
             state.access().write(words, state.connections());
         }
+        if (state.areLimitsRaised()) {
+            state.limits().addTo(hasher);
+        }
         return hasher.value();
     }
 

@@ -73,6 +73,7 @@ public final class CommandBytes {
     static final int CHANGE_INSTRUMENT_TERMS = 57;
     static final int GENERATION_STARTED = 58;
     static final int REMARK = 63;
+    static final int RAISE_LIMITS = 64;
 
     static final int SCHEMA = 17730;
     static final int VERSION = 2;

@@ -49,7 +49,8 @@ enum CommandTable {
     BUST_TRADE(CommandBytes.BUST_TRADE, "BustTrade", 64, MARKET_OPS),
     CANCEL_REPLACE(CommandBytes.CANCEL_REPLACE, "CancelReplace", 184, TRADER),
     SET_CLIENT_ID_WINDOW(CommandBytes.SET_CLIENT_ID_WINDOW, "SetClientIdWindow", 56, TRADER),
-    CHANGE_INSTRUMENT_TERMS(CommandBytes.CHANGE_INSTRUMENT_TERMS, "ChangeInstrumentTerms", 408, MARKET_OPS);
+    CHANGE_INSTRUMENT_TERMS(CommandBytes.CHANGE_INSTRUMENT_TERMS, "ChangeInstrumentTerms", 408, MARKET_OPS),
+    RAISE_LIMITS(CommandBytes.RAISE_LIMITS, "RaiseLimits", 72, SYSTEM);
 
     private static final Map<Integer, CommandTable> ROWS =
         Arrays.stream(values()).collect(Collectors.toMap(row -> row.template, row -> row));

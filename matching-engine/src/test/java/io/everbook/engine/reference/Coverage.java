@@ -49,6 +49,7 @@ final class Coverage {
                 accepted = event;
                 types.put(event.number("orderId"), event.text("orderType"));
             }
+            case "CommandAccepted" -> tally.count("done", CommandBytes.nameOf(event.integer("commandTemplate")));
             case "OrderAmended" -> restated(event);
             case "OrderInstructions" -> instructed(event);
             case "OrderCancelled", "OrderExpired" -> tally.count("end", event.text("reason"));
@@ -122,6 +123,9 @@ final class Coverage {
         }
         if (families.contains(Family.VENUES)) {
             expected.addAll(ofVenues());
+        }
+        if (families.contains(Family.LIMITS)) {
+            expected.add("done RaiseLimits");
         }
         if (families.contains(Family.BALANCES)) {
             expected.add("end INSUFFICIENT_BALANCE");

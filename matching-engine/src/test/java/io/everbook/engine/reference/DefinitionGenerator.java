@@ -118,7 +118,26 @@ final class DefinitionGenerator {
         return CommandBytes.of(CommandBytes.CHANGE_LOGIC_VERSION, sender.id, 0, until).putI32(48, version);
     }
 
+    private CommandBytes raiseLimits(final ReferenceSession sender, final long until) {
+        final CommandBytes c = CommandBytes.of(CommandBytes.RAISE_LIMITS, sender.id, 0, until);
+        for (int which = 0; which < ReferenceLimits.COUNT; which++) {
+            c.putI32(ReferenceLimits.fieldAt(which), chance.percent(30) ? limit(which) : 0);
+        }
+        return c;
+    }
+
+    /** In small steps, so that a world goes on meeting its limits. */
+    private int limit(final int which) {
+        if (chance.percent(95)) {
+            return state.inForce.of(which) + chance.oneOf(-1, 0, 1, 1, 1, 2);
+        }
+        return chance.oneOf(-1, Integer.MIN_VALUE, Integer.MAX_VALUE, ReferenceLimits.most(which) + 1);
+    }
+
     CommandBytes definition(final ReferenceSession sender, final long until) {
+        if (state.limits.has(Family.LIMITS) && chance.percent(state.canRaiseLimits() ? 25 : 5)) {
+            return raiseLimits(sender, until);
+        }
         return switch (chance.below(4)) {
             case 0 -> participant(sender.id, id(12), until);
             case 1 -> changeLogicVersion(sender, until);

@@ -1,5 +1,6 @@
 package io.everbook.engine.reference;
 
+import io.everbook.engine.EngineLimits;
 import io.everbook.engine.MatchingEngine;
 
 import java.nio.ByteBuffer;
@@ -126,7 +127,10 @@ final class DifferentialRun {
     }
 
     private void bounds() {
-        final Limits limits = reference.state.limits;
+        final ReferenceLimits told = reference.state.inForce;
+        final EngineLimits limits =
+            new EngineLimits(told.of(0), told.of(1), told.of(2), told.of(3), told.of(4), told.of(5));
+        require("CAP-1", limits.equals(fast.engine().limits()), () -> fast.engine().limits() + " not " + limits);
         require("I24", ledger.liveOrders() <= limits.maxOrders()
             && fast.engine().connections() <= limits.maxConnections(), () -> ledger.liveOrders() + " live orders, "
             + fast.engine().connections() + " connections, more than " + limits);
@@ -201,6 +205,6 @@ final class DifferentialRun {
             "I19 reasons",
             "I20", "I20 snapshot", "I24", "I21 one response", "I21 kind", "I21 reject", "I21 undecided", "R15 links",
             "R15 signals", "R15 last of record", "ID-1 order ids", "ID-2 client ids", "I4 sequence and time",
-            "connection of session");
+            "connection of session", "CAP-1");
     }
 }

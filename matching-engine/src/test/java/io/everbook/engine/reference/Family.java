@@ -34,6 +34,8 @@ enum Family {
     VENUES("CancelReplace SetClientIdWindow ChangeInstrumentTerms",
         "CommandAccepted InstrumentTermsChanged OrderRepeated CancelFailed",
         "WOULD_NOT_REDUCE ASSET_UNITS_DIFFER SCALE_IN_USE"),
+    /** What comes with logic version 6: limits that grow. */
+    LIMITS("RaiseLimits", "", ""),
     /** What policies of an integrator bring about, of which the reference has none. */
     POLICIES("", "PolicyFailed", ""),
     /** Who comes in at the doors of sites, which the reference doesn't stand behind. */

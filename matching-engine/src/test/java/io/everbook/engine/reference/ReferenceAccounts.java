@@ -17,7 +17,6 @@ import static io.everbook.engine.reference.ReferenceInstrument.NEVER;
  * Accounts, what governs sessions, and the switches that end orders (COD-1, DMS-1, KIL-1, THR-1).
  */
 final class ReferenceAccounts {
-    private static final int MOST_ACCOUNTS = 4_096;
     private static final int MOST_THROTTLED = 4_096;
     private static final int MOST_NAMES = 16_384;
     private static final int TIMED_OUT = 3;
@@ -37,7 +36,7 @@ final class ReferenceAccounts {
             () -> when(account.id <= 0 || account.tradeGroup < 0, Reason.INVALID_FIELD),
             () -> when(!state.participants.contains(account.participant), Reason.UNKNOWN_PARTICIPANT),
             () -> when(state.accounts.containsKey(account.id), Reason.ALREADY_DEFINED),
-            () -> when(state.accounts.size() == MOST_ACCOUNTS, Reason.TOO_MANY));
+            () -> when(state.accounts.size() == state.inForce.of(ReferenceLimits.ACCOUNTS), Reason.TOO_MANY));
         if (reason != Reason.NONE) {
             return Outcome.rejected(reason);
         }

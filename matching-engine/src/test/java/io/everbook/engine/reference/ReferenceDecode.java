@@ -48,7 +48,8 @@ final class ReferenceDecode {
             return Reason.MESSAGE_TOO_LONG;
         }
         final CommandTable row = CommandTable.of(c.template());
-        if (row == null || row.template >= CommandBytes.CANCEL_REPLACE && !state.hasVenueRules()) {
+        if (row == null || row.template >= CommandBytes.CANCEL_REPLACE && !state.hasVenueRules()
+            || row == CommandTable.RAISE_LIMITS && !state.canRaiseLimits()) {
             return Reason.UNKNOWN_TEMPLATE;
         }
         final int expected = row.lengthIn(c.version());

@@ -3,7 +3,7 @@ package io.everbook.engine.reference;
 import io.everbook.protocol.Reason;
 
 /**
- * Participants, sessions and the logic version, as commands set them.
+ * Participants, sessions, limits and the logic version, as commands set them.
  */
 final class ReferenceDefinitions {
     private static final int ALL_ROLES = 15;
@@ -22,7 +22,7 @@ final class ReferenceDefinitions {
         if (state.participants.contains(participant)) {
             return Outcome.rejected(Reason.ALREADY_DEFINED);
         }
-        if (state.participants.size() == state.limits.maxParticipants()) {
+        if (state.participants.size() == state.inForce.of(ReferenceLimits.PARTICIPANTS)) {
             return Outcome.rejected(Reason.TOO_MANY);
         }
         state.participants.add(participant);
@@ -54,7 +54,16 @@ final class ReferenceDefinitions {
         if (!state.participants.contains(session.participant)) {
             return Reason.UNKNOWN_PARTICIPANT;
         }
-        return state.sessions.size() == state.limits.maxSessions() ? Reason.TOO_MANY : Reason.NONE;
+        return state.sessions.size() == state.inForce.of(ReferenceLimits.SESSIONS) ? Reason.TOO_MANY : Reason.NONE;
+    }
+
+    Outcome limits(final CommandBytes c) {
+        final Reason reason = state.inForce.raise(c);
+        if (reason != Reason.NONE) {
+            return Outcome.rejected(reason);
+        }
+        state.answer("CommandAccepted").with("commandTemplate", c.template());
+        return Outcome.accepted(0);
     }
 
     Outcome logicVersion(final CommandBytes c) {

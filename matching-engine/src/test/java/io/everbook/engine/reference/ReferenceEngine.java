@@ -129,7 +129,7 @@ class ReferenceEngine {
     }
 
     private void open(final long connection, final int participant) {
-        if (connection != 0 && state.connections.size() < state.limits.maxConnections()) {
+        if (connection != 0 && state.connections.size() < state.inForce.of(ReferenceLimits.CONNECTIONS)) {
             state.connections.putIfAbsent(connection, participant);
         }
     }

@@ -36,7 +36,8 @@ final class ReferenceInstruments {
         if (state.instruments.containsKey(instrument.id) || state.removedInstruments.contains(instrument.id)) {
             return Outcome.rejected(Reason.ALREADY_DEFINED);
         }
-        if (state.instruments.size() + state.removedInstruments.size() == state.limits.maxInstruments()) {
+        if (state.instruments.size() + state.removedInstruments.size()
+            == state.inForce.of(ReferenceLimits.INSTRUMENTS)) {
             return Outcome.rejected(Reason.TOO_MANY);
         }
         state.instruments.put(instrument.id, instrument);

@@ -13,16 +13,18 @@ final class ReferenceSlots {
     private static final long LAST_GENERATION = (1L << 24) - 1;
 
     private final Limits limits;
+    private final ReferenceLimits inForce;
     private final Deque<Integer> free = new ArrayDeque<>();
     private final Map<Integer, Long> generations = new HashMap<>();
     private int fresh;
 
-    ReferenceSlots(final Limits limits) {
+    ReferenceSlots(final Limits limits, final ReferenceLimits inForce) {
         this.limits = limits;
+        this.inForce = inForce;
     }
 
     int free() {
-        return free.size() + limits.maxOrders() - fresh;
+        return free.size() + inForce.of(ReferenceLimits.ORDERS) - fresh;
     }
 
     void place(final ReferenceOrder order) {

@@ -14,6 +14,7 @@ import java.util.TreeSet;
  */
 final class ReferenceState {
     final Limits limits;
+    final ReferenceLimits inForce;
     final ReferenceSlots slots;
     final TreeSet<Integer> participants = new TreeSet<>();
     final Map<Integer, ReferenceSession> sessions = new LinkedHashMap<>();
@@ -39,7 +40,8 @@ final class ReferenceState {
 
     ReferenceState(final Limits limits) {
         this.limits = limits;
-        this.slots = new ReferenceSlots(limits);
+        this.inForce = new ReferenceLimits(limits);
+        this.slots = new ReferenceSlots(limits, inForce);
         participants.add(1);
         sessions.put(1, new ReferenceSession(1, 1, 64,
             ReferenceSession.RISK | ReferenceSession.MARKET_OPS | ReferenceSession.SYSTEM));
@@ -53,6 +55,10 @@ final class ReferenceState {
 
     boolean hasVenueRules() {
         return logicVersion >= 4;
+    }
+
+    boolean canRaiseLimits() {
+        return logicVersion >= 6;
     }
 
     ReferenceSession operator() {

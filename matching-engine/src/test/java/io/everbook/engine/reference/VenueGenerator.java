@@ -30,9 +30,10 @@ final class VenueGenerator {
     Map<CommandBytes, Long> world() {
         final Map<CommandBytes, Long> world = new LinkedHashMap<>();
         if (state.limits.has(Family.VENUES) && chance.percent(70)) {
-            world.put(CommandBytes.of(CommandBytes.SITE_REPORT, 0, 0, 0).putI32(84, 1).putI32(88, 4),
+            final int newest = chance.oneOf(4, 5, 6, 6);
+            world.put(CommandBytes.of(CommandBytes.SITE_REPORT, 0, 0, 0).putI32(84, 1).putI32(88, newest),
                 DefinitionGenerator.SITES_CONNECTION);
-            IntStream.rangeClosed(2, 4).forEach(version ->
+            IntStream.rangeClosed(2, newest).forEach(version ->
                 world.put(CommandBytes.of(CommandBytes.CHANGE_LOGIC_VERSION, 1, 0, 0).putI32(48, version), 1L));
             IntStream.rangeClosed(1, chance.oneOf(0, 3)).forEach(instrument -> world.put(
                 scaled(CommandBytes.of(CommandBytes.CHANGE_INSTRUMENT_TERMS, 1, instrument, 0), instrument == 2), 1L));

@@ -18,6 +18,7 @@ import io.everbook.api.MassCancel;
 import io.everbook.api.MoveLeader;
 import io.everbook.api.NewOrder;
 import io.everbook.api.NewSpecialOrder;
+import io.everbook.api.RaiseLimits;
 import io.everbook.api.Remark;
 import io.everbook.api.Reopen;
 import io.everbook.api.RequireApproval;
@@ -283,6 +284,8 @@ final class EveryMessage implements AutoCloseable {
         append(new SteerReopening(), start ->
             new SessionRestatedEncoder().wrapAndApplyHeader(buffer, start, message).lastSequence(72).limit());
         appendAccepted(new Remark().memo("35=0\u0001112=a,\"b\"\u0001".getBytes(StandardCharsets.US_ASCII)));
+        appendAccepted(new RaiseLimits().maxOrders(1 << 21).maxParticipants(5_001).maxSessions(5_002)
+            .maxConnections(9_003).maxInstruments(5_004).maxAccounts(5_005));
     }
 
     private void appendWithoutAnswer(final DirectBuffer command) {

@@ -1,0 +1,47 @@
+package io.everbook.engine.admin;
+
+import io.everbook.engine.command.IncomingCommand;
+import io.everbook.engine.event.AccessPublisher;
+import io.everbook.engine.partition.EngineState;
+import io.everbook.engine.partition.Limits;
+import io.everbook.protocol.RaiseLimitsDecoder;
+import io.everbook.protocol.Reason;
+
+/**
+ * Lets the engine hold more (CAP-1).
+ */
+public final class LimitCommands {
+    private final EngineState state;
+    private final AccessPublisher publisher;
+    private final RaiseLimitsDecoder raise = new RaiseLimitsDecoder();
+
+    /** Answers through the publisher. */
+    public LimitCommands(final EngineState state, final AccessPublisher publisher) {
+        this.state = state;
+        this.publisher = publisher;
+    }
+
+    /** Raises all that the command names, or none. */
+    public Reason raise(final IncomingCommand command) {
+        raise.wrap(command.buffer(), command.bodyOffset(), RaiseLimitsDecoder.BLOCK_LENGTH, command.version());
+        final Limits wanted = wanted(state.limits());
+        if (!wanted.areValid() || !wanted.areAtLeast(state.limits())) {
+            return Reason.INVALID_FIELD;
+        }
+        if (!wanted.equals(state.limits())) {
+            state.raiseLimits(wanted);
+        }
+        publisher.accepted(command);
+        return Reason.NONE;
+    }
+
+    private Limits wanted(final Limits now) {
+        return new Limits(or(raise.maxOrders(), now.orders()), or(raise.maxParticipants(), now.participants()),
+            or(raise.maxSessions(), now.sessions()), or(raise.maxConnections(), now.connections()),
+            or(raise.maxInstruments(), now.instruments()), or(raise.maxAccounts(), now.accounts()));
+    }
+
+    private static int or(final int named, final int inForce) {
+        return named == 0 ? inForce : named;
+    }
+}

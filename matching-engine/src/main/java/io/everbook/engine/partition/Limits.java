@@ -1,0 +1,43 @@
+package io.everbook.engine.partition;
+
+import io.everbook.engine.book.OrderId;
+import io.everbook.engine.state.Hasher;
+
+/**
+ * The part of the {@link Bounds} that the log can raise (CAP-1).
+ *
+ * @param orders       live at once.
+ * @param participants the operator included.
+ * @param sessions     the operator's included.
+ * @param connections  open at once.
+ * @param instruments  removed ones included.
+ * @param accounts     that commands may define.
+ */
+public record Limits(int orders, int participants, int sessions, int connections, int instruments, int accounts) {
+    /** Of all but orders: an order's row has 20 bits for the slot of its session and of its instrument. */
+    public static final int MOST = 1 << 20;
+
+    private static final Limits LOWEST = new Limits(1, 1, 1, 1, 1, 1);
+    private static final Limits HIGHEST = new Limits(OrderId.MAX_SLOTS, MOST, MOST, MOST, MOST, MOST);
+
+    static Limits of(final Bounds bounds) {
+        return new Limits(bounds.maxOrders(), bounds.maxParticipants(), bounds.maxSessions(), bounds.maxConnections(),
+            bounds.maxInstruments(), bounds.maxAccounts());
+    }
+
+    /** {@return whether an engine can have them} */
+    public boolean areValid() {
+        return areAtLeast(LOWEST) && HIGHEST.areAtLeast(this);
+    }
+
+    /** {@return whether none is below the other's} */
+    public boolean areAtLeast(final Limits other) {
+        return orders >= other.orders && participants >= other.participants && sessions >= other.sessions
+            && connections >= other.connections && instruments >= other.instruments && accounts >= other.accounts;
+    }
+
+    /** Adds them to a hash. */
+    public void addTo(final Hasher hasher) {
+        hasher.add(orders).add(participants).add(sessions).add(connections).add(instruments).add(accounts);
+    }
+}
