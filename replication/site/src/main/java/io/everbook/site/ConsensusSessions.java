@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
+import java.util.function.IntSupplier;
 
 /**
  * Connects a new leader's consensus module to the clients while the exchange goes on.
@@ -37,6 +38,7 @@ final class ConsensusSessions {
         Comparator.comparing(ClusterClientSession::timeOfLastActivityNs, Comparator.reverseOrder());
 
     private final Introductions introductions;
+    private final ConsensusLimit limit;
     private final MutableDirectBuffer label = new ExpandableArrayBuffer();
     private final List<ClusterClientSession> aside = new ArrayList<>();
     private final Deque<ClusterClientSession> waiting = new ArrayDeque<>();
@@ -49,8 +51,9 @@ final class ConsensusSessions {
     private Method open;
     private Method tellOfLeader;
 
-    ConsensusSessions(final Speakers speakers) {
+    ConsensusSessions(final Speakers speakers, final IntSupplier maxConnections) {
         introductions = new Introductions(speakers);
+        limit = new ConsensusLimit(maxConnections);
     }
 
     @SuppressWarnings("unchecked") // of ClusterSession, which nobody outside may name
@@ -66,6 +69,7 @@ final class ConsensusSessions {
         final Object manager = ConsensusMembers.read(conductor, "sessionManager");
         all = (List<ClusterClientSession>) ConsensusMembers.read(manager, "sessions");
         introductions.attachTo(manager, all);
+        limit.attachTo(manager);
     }
 
     private static Method method(final Class<?> owner, final String name, final Class<?>... parameters)
@@ -110,6 +114,7 @@ final class ConsensusSessions {
     /** Goes on connecting; to be called again and again while this site leads. */
     void connect(final long nowNs) {
         introductions.tell();
+        limit.apply();
         while (connecting.size() < AT_ONCE && !waiting.isEmpty()) {
             final ClusterClientSession session = waiting.pop();
             if (session.isOpen()) {

@@ -1,5 +1,6 @@
 package io.everbook.site;
 
+import io.everbook.engine.EngineLimits;
 import io.everbook.engine.OutageView;
 import io.everbook.protocol.ChangeLogicVersionDecoder;
 import io.everbook.protocol.CommandHeaderDecoder;
@@ -17,11 +18,14 @@ import java.util.Map;
  * Tells a site's other threads what its records have come to. The thread that applies them.
  */
 final class Outlook {
+    private static final String LIMIT = "limit";
+
     private final SiteRecords records;
     private final SiteState state;
     private final Standing standing;
     private final OutageView view;
     private long reopeningChanges = -1;
+    private EngineLimits limits;
 
     Outlook(final SiteRecords records, final SiteState state) {
         this.records = records;
@@ -48,11 +52,23 @@ final class Outlook {
     void tell(final long logPosition) {
         state.logPosition(logPosition);
         state.logicVersions(records.engine().logicVersion(), records.engine().maxLogicVersion());
+        if (limits != records.engine().limits()) {
+            lookAtLimits();
+        }
         state.update(records.sequence(), records.chain(), records.engine().epoch());
         if (reopeningChanges != view.reopeningChanges()) {
             reopeningChanges = view.reopeningChanges();
             state.figures().replace(PeerStatus.REOPENING, reopening());
         }
+    }
+
+    private void lookAtLimits() {
+        limits = records.engine().limits();
+        state.maxConnections(limits.maxConnections());
+        state.figures().replace(LIMIT, Map.of(
+            "Orders", (long) limits.maxOrders(), "Participants", (long) limits.maxParticipants(),
+            "Sessions", (long) limits.maxSessions(), "Connections", (long) limits.maxConnections(),
+            "Instruments", (long) limits.maxInstruments(), "Accounts", (long) limits.maxAccounts()));
     }
 
     private Map<String, Long> reopening() {

@@ -76,7 +76,7 @@ final class SiteContexts {
         driverSleeper = ground.driverSleeper();
         archiveSleeper = alarm.add(new ParkingSleeper(alarm, Alarm.ARCHIVE, audience::ofArchive));
         members = new ConsensusMembers(config.member());
-        sessions = new ConsensusSessions(ground.speakers);
+        sessions = new ConsensusSessions(ground.speakers, ground.state::maxConnections);
         fit = new TimerFit(config.timers(), System.err);
         snapshots = new LogSnapshots(config.snapshots(), directory.cluster(), directory.journal());
         ground.state.figures().add("connectionsRefused", strangers::count);

@@ -35,6 +35,7 @@ final class SiteState {
     private volatile Hashed hashed = new Hashed(0, 0);
     private volatile int logicVersion = 1;
     private volatile int maxLogicVersion = 1;
+    private volatile int maxConnections;
     private volatile boolean caughtUp;
     private volatile boolean fresh;
     private volatile long logStart;
@@ -218,6 +219,15 @@ final class SiteState {
     /** Where the time of commands goes. */
     CommandTimes times() {
         return times;
+    }
+
+    void maxConnections(final int inForce) {
+        maxConnections = inForce;
+    }
+
+    /** The engine's limit in force; 0 until there is an engine. */
+    int maxConnections() {
+        return maxConnections;
     }
 
     /** What the site's parts count. */

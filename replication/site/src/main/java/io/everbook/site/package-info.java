@@ -13,7 +13,7 @@
  * <li>the exchange: {@code SiteService}, {@code SiteRecords}, {@code EgressPublisher}, {@code DueTimer},
  * {@code Quarantine}
  * <li>who comes in: {@code ParticipantAuthenticator}, {@code InquiryDoor}, {@code Bouncer}, {@code KeyFileAgent}, all
- * by {@link io.everbook.site.access}
+ * by {@link io.everbook.site.access}; how many: {@code ConsensusLimit}
  * <li>what a site stands on: {@code SiteGround}, {@code SiteContexts}, {@code SiteDriver}, {@code SiteDirectory}; how
  * its threads sleep: {@code Alarm}; how it warms up: {@code DryRun}
  * <li>the log and its snapshots: {@code LogSnapshots}, {@code LogPurge}, {@code LogRecording}, {@code ServiceSnapshot}

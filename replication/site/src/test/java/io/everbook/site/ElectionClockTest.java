@@ -140,7 +140,7 @@ class ElectionClockTest {
         final SiteConfig config = SiteConfigTest.load("site.dir", "/x");
         return new ElectionClock(
             new SiteClock(), new Nomination(Roster.of(config), config.timers(), () -> -1), conductor.members(0),
-            new ConsensusSessions(new Speakers()),
+            new ConsensusSessions(new Speakers(), () -> 0),
             new TimerFit(config.timers(), System.err), new Pauses(),
             new LogSnapshots(new SnapshotRule(0, 2), Path.of("/x"), Path.of("/x")), context);
     }
