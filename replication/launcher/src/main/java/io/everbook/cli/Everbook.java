@@ -7,6 +7,7 @@ import io.everbook.cli.feed.ReadersCommand;
 import io.everbook.cli.journal.AuditCommand;
 import io.everbook.cli.journal.JournalCommand;
 import io.everbook.cli.operate.KeyCommand;
+import io.everbook.cli.operate.LimitsCommand;
 import io.everbook.cli.operate.ParticipantsCommand;
 import io.everbook.cli.operate.PromoteCommand;
 import io.everbook.cli.operate.QuarantineCommand;
@@ -46,7 +47,7 @@ public final class Everbook implements Runnable {
         NetworkCommand.class, ParticipantsCommand.class, QuarantineCommand.class, ReadersCommand.class,
         SiteCommand.class, StatusCommand.class, SwitchoverCommand.class, UpgradeCommand.class,
         PromoteCommand.class, ReopenCommand.class, StandbyCommand.class, GatewayCommand.class, ConsoleCommand.class,
-        DoctorCommand.class);
+        DoctorCommand.class, LimitsCommand.class);
 
     @Spec
     private CommandSpec spec;

@@ -32,6 +32,11 @@ final class Errand {
         return this;
     }
 
+    /** For what is told in place of a {@link #run}. */
+    Report report() {
+        return report;
+    }
+
     Map<Integer, PeerStatus> statuses(final long timeoutMs) {
         return sites.statuses(person.credentials(), timeoutMs);
     }
