@@ -2,16 +2,12 @@ package io.everbook.site;
 
 import io.everbook.client.Credentials;
 
-import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
 /**
- * What the configurations of all sites have in common: renders it for {@link SiteConfig#agreement()}, and compares two.
+ * What the configurations of all sites have in common: renders it for {@link SiteConfig#agreement()}.
  */
 final class Agreement {
     private static final int LENGTH_MAX = 60_000;
@@ -19,6 +15,10 @@ final class Agreement {
     private Agreement() {
     }
 
+    /**
+     * With {@code log.batches}, which is no setting, a build that takes messages of several commands apart isn't let in
+     * among older ones, which would make one record of each.
+     */
     static String render(final SiteConfig config) {
         final StringBuilder text = new StringBuilder();
         for (final SiteMember each : config.members()) {
@@ -29,7 +29,7 @@ final class Agreement {
             .append("durability=").append(config.durability()).append('\n')
             .append("divergence.interval=").append(TimeUnit.NANOSECONDS.toMillis(config.divergenceIntervalNs()))
             .append("\nlog.termLength=").append(config.logTermLength()).append('\n')
-            .append("log.mtuLength=").append(SiteConfig.MTU_LENGTH).append('\n')
+            .append("log.mtuLength=").append(SiteDriver.MTU_LENGTH).append('\n')
             .append("log.batches=1\n")
             .append(config.clusterSecret().canonical())
             .append(config.participants().canonical(LENGTH_MAX - text.length()))
@@ -44,9 +44,9 @@ final class Agreement {
      * @param responseChannel that the answer goes to.
      */
     static String toldTo(final SiteConfig config, final String responseChannel) {
-        return isAtSite(config, responseChannel) ? config.agreement() : config.agreement().lines()
-            .filter(line -> !line.startsWith("auth") && !line.startsWith("cluster.secret"))
-            .collect(Collectors.joining("\n", "", "\n"));
+        final String told = config.agreement() + config.known().list().told();
+        return isAtSite(config, responseChannel) ? told
+            : told.lines().filter(line -> !isSecret(line)).collect(Collectors.joining("\n", "", "\n"));
     }
 
     /** Whether a channel leads to the machine of a site. */
@@ -55,37 +55,16 @@ final class Agreement {
         return config.sites().stream().anyMatch(member -> endpoint.startsWith(member.inquiryHost() + ':'));
     }
 
-    /** In the upper half of what decides records, which a standby must share; in the lower of all but secrets. */
+    static boolean isSecret(final String line) {
+        return line.startsWith("auth") || line.startsWith("cluster.secret");
+    }
+
+    /** In the upper half of what decides records, as standbys must; in the lower of all but secrets and sites. */
     static long hash(final String agreement) {
         final List<String> deciding =
             agreement.lines().filter(line -> line.startsWith("engine.") || line.startsWith("quarantine")).toList();
         final List<String> open =
-            agreement.lines().filter(line -> !line.startsWith("auth") && !line.startsWith("cluster.secret")).toList();
+            agreement.lines().filter(line -> !isSecret(line) && !line.startsWith("cluster.member.")).toList();
         return (long) deciding.hashCode() << Integer.SIZE | Integer.toUnsignedLong(open.hashCode());
-    }
-
-    static String difference(final String ours, final String otherName, final String theirs) {
-        if (ours.equals(theirs)) {
-            return null;
-        }
-        final Map<String, String> mine = parse(ours);
-        final Map<String, String> other = parse(theirs);
-        final Set<String> keys = new LinkedHashSet<>(mine.keySet());
-        keys.addAll(other.keySet());
-        for (final String key : keys) {
-            if (!String.valueOf(mine.get(key)).equals(String.valueOf(other.get(key)))) {
-                return key + " is " + mine.get(key) + " here and " + other.get(key) + " at " + otherName;
-            }
-        }
-        return "the same keys and values in another order at " + otherName;
-    }
-
-    private static Map<String, String> parse(final String text) {
-        final Map<String, String> values = new LinkedHashMap<>();
-        text.lines().forEach(line -> {
-            final int equals = line.indexOf('=');
-            values.put(equals < 0 ? line : line.substring(0, equals), line.substring(equals + 1));
-        });
-        return values;
     }
 }

@@ -13,7 +13,6 @@ import org.agrona.concurrent.IdleStrategy;
 
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
-import java.util.stream.Collectors;
 
 /**
  * Runs a site's {@link Courier}, and gives it what the site has to say.
@@ -41,12 +40,15 @@ final class Beacons implements AutoCloseable {
         state.journalEnd(journalEnd());
         final Aeron aeron = InquiryClient.connectUnattended(config, "courier");
         final RoleProbe probe = new RoleProbe(aeron.countersReader());
-        final Courier courier = new Courier(aeron,
-            config.sites().stream().collect(Collectors.toMap(SiteMember::id, SiteMember::consensus)),
+        final Courier courier = new Courier(aeron, config.self().consensus(), config.known(),
             ground.directory.journal(), config.standbys().catchUp(), config.clusterSecret().stamp(), peers,
             () -> own(probe), ground.parts.safeguards().heedsGenerations() ? state.standing()::hear : heard -> { });
         runner = new AgentRunner(idling(courier), ground.errors("courier"), null, courier);
         AgentRunner.startOnThread(runner, new PartThreads(() -> ground.partEnded("courier")));
+    }
+
+    boolean isStarted() {
+        return runner != null;
     }
 
     Peers peers() {

@@ -7,6 +7,7 @@ import io.aeron.driver.media.ImageConnection;
 import io.aeron.driver.media.ReceiveDestinationTransport;
 import io.aeron.driver.media.UdpChannel;
 import io.aeron.protocol.DataHeaderFlyweight;
+import io.aeron.protocol.SetupFlyweight;
 import io.everbook.site.guard.Speakers;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.concurrent.status.AtomicCounter;
@@ -44,7 +45,7 @@ final class CatchupEndpoint extends WakingReceiver {
     private static final long SILENCE_NS = TimeUnit.MILLISECONDS.toNanos(500);
 
     private final String catchup;
-    private final long termLength;
+    private long termLength;
     private int replay = NONE;
     private int replayedTermId;
     private int replayedOffset;
@@ -62,6 +63,20 @@ final class CatchupEndpoint extends WakingReceiver {
         super(speakers, channel, dispatcher, status, context);
         this.catchup = catchup;
         this.termLength = termLength;
+    }
+
+    /** A log keeps the terms that it began with, whatever this site's {@code log.termLength} has become. */
+    @Override
+    public void onSetupMessage(
+        final SetupFlyweight setup,
+        final UnsafeBuffer buffer,
+        final int length,
+        final InetSocketAddress source,
+        final int transport) {
+        if (transport == replay && length >= SetupFlyweight.HEADER_LENGTH) {
+            termLength = setup.termLength();
+        }
+        super.onSetupMessage(setup, buffer, length, source, transport);
     }
 
     @Override

@@ -23,6 +23,7 @@ public final class ClusterSecret {
     private static final byte[] NO_CHALLENGE_RESPONSE = new byte[0];
 
     private final byte[] credentials;
+    private final ClusterSecret also;
 
     /**
      * Takes the secret.
@@ -30,12 +31,23 @@ public final class ClusterSecret {
      * @param secret in ASCII.
      */
     public ClusterSecret(final String secret) {
+        this(secret, "");
+    }
+
+    /** While the secret turns over a second one, unless empty, is accepted and never shown. */
+    ClusterSecret(final String secret, final String also) {
         credentials = ("site:" + secret).getBytes(StandardCharsets.US_ASCII);
+        this.also = also.isEmpty() ? null : new ClusterSecret(also);
     }
 
     /** Whether these are the credentials of a site, compared in constant time. */
     boolean opens(final byte[] encodedCredentials) {
-        return MessageDigest.isEqual(credentials, encodedCredentials);
+        return MessageDigest.isEqual(credentials, encodedCredentials) || also != null && also.opens(encodedCredentials);
+    }
+
+    /** Whether a proof is what {@link #forRequest} makes of these bytes, by either secret. */
+    boolean proves(final byte[] message, final byte[] proof) {
+        return MessageDigest.isEqual(forRequest(message), proof) || also != null && also.proves(message, proof);
     }
 
     /** What a request shows in place of the secret: good for the one channel that it is answered at. */
@@ -62,7 +74,7 @@ public final class ClusterSecret {
 
     /** For whole messages. */
     Stamp stamp() {
-        return new Stamp(this::forRequest);
+        return new Stamp(this::forRequest, this::proves);
     }
 
     CredentialsSupplier supplier() {
@@ -88,7 +100,8 @@ public final class ClusterSecret {
     }
 
     String canonical() {
-        return "cluster.secret=" + Participants.fingerprint(credentials) + '\n';
+        return "cluster.secret=" + Participants.fingerprint(credentials) + '\n'
+            + (also == null ? "" : "cluster.secretAlso=" + Participants.fingerprint(also.credentials) + '\n');
     }
 
     private final class SiteAuthenticator implements Authenticator {

@@ -9,6 +9,7 @@ import io.everbook.site.generation.Standing;
 
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 
 /**
  * Keeps a member that finds no leader at its start, or has had none for a while, from electing one until every standby
@@ -21,7 +22,7 @@ final class ColdStart {
     /** No election takes so long, and no operator is quicker. */
     private static final long LEADERLESS_NS = TimeUnit.SECONDS.toNanos(5);
 
-    private final Roster roster;
+    private final Supplier<Roster> roster;
     private final Peers peers;
     private final Standing standing;
     private final boolean haltsInstruments;
@@ -30,7 +31,8 @@ final class ColdStart {
     private long unledNs;
     private boolean isInDoubt;
 
-    ColdStart(final Roster roster, final Peers peers, final Standing standing, final boolean haltsInstruments) {
+    ColdStart(
+        final Supplier<Roster> roster, final Peers peers, final Standing standing, final boolean haltsInstruments) {
         this.roster = roster;
         this.peers = peers;
         this.standing = standing;
@@ -77,6 +79,6 @@ final class ColdStart {
 
     private List<SiteMember> silent() {
         final List<Integer> heard = peers.since(System.nanoTime() - WORD_NS).map(Beacon::site).toList();
-        return roster.standbys().stream().filter(site -> !heard.contains(site.id())).toList();
+        return roster.get().standbys().stream().filter(site -> !heard.contains(site.id())).toList();
     }
 }

@@ -15,7 +15,7 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Sends what the site wants the log to say until it is there, over a connection that lasts as long. A leader gives the
- * right to be promoted to the first standby that answers, where nobody has it. One thread.
+ * right to be promoted to the first standby that answers, where nobody has it who is still listed. One thread.
  */
 final class Decrees implements AutoCloseable {
     private static final long AGAIN_NS = TimeUnit.SECONDS.toNanos(1);
@@ -43,7 +43,7 @@ final class Decrees implements AutoCloseable {
             send(decree, nowNs);
         } else {
             close();
-            if (standing.heir().isInForce() && standing.heir().site() < 0 && !standing.isEnding() && leads()) {
+            if (standing.heir().isInForce() && !isHeirListed() && !standing.isEnding() && leads()) {
                 nameHeir(nowNs);
             }
         }
@@ -70,12 +70,17 @@ final class Decrees implements AutoCloseable {
         return isLed() && probe.role() == RoleProbe.LEADER;
     }
 
+    private boolean isHeirListed() {
+        return ground.config.sites().stream().anyMatch(site -> site.id() == standing.heir().site());
+    }
+
     private void nameHeir(final long nowNs) {
         final List<Integer> heard = peers.answering(nowNs).filter(each -> each.role() != Beacon.SUPERSEDED)
             .map(Beacon::site).toList();
         ground.roster().standbys().stream().map(SiteMember::id).filter(id -> heard.contains(id) && id < Epoch.SITES)
-            .findFirst().ifPresent(heir -> standing.decrees()
-                .add(Decree.of(DecreeKind.NAME_HEIR, heir, 0, 0, new Mandate("", "the first standby that answers"))));
+            .findFirst().ifPresent(heir -> standing.decrees().add(Decree.of(
+                standing.heir().site() < 0 ? DecreeKind.NAME_HEIR : DecreeKind.FORCE_HEIR, heir, 0,
+                standing.heir().namedAt(), new Mandate("", "the first standby that answers"))));
     }
 
     private void send(final Decree decree, final long nowNs) {

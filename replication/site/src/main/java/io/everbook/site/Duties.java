@@ -15,6 +15,7 @@ import java.util.concurrent.locks.LockSupport;
  */
 final class Duties implements AutoCloseable {
     private static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(1);
+    private static final long DORMANT_NS = TimeUnit.MILLISECONDS.toNanos(250);
 
     private final SiteGround ground;
     private final SiteConfig config;
@@ -43,24 +44,15 @@ final class Duties implements AutoCloseable {
         standing.adopt(Generation.read(config.directory()));
         seeded = SiteSeed.read(config.directory()).generation();
         prepare(ground.roster(), standing.generation());
-        final boolean hasStandbys = !config.standbys().sites().isEmpty();
-        if (hasStandbys || config.standbys().coldOutage()) {
-            aeron = InquiryClient.connectUnattended(config, "duties");
-            decrees = new Decrees(ground, beacons.peers(), aeron);
-            desk = new OrderDesk(ground, beacons, decrees, this);
-        }
-        if (hasStandbys) {
-            ground.answer();
-            beacons.start();
+        if (seeded > 0) {
+            config.known().awaitList();
         }
         while (!isSettled) {
             step();
             LockSupport.parkNanos(POLL_NS);
         }
-        if (desk != null) {
-            thread = new Thread(this::run, "duties-" + config.member());
-            thread.start();
-        }
+        thread = new Thread(this::run, "duties-" + config.member());
+        thread.start();
         if (standing.duty() == Standing.Duty.FOLLOWS && !isToVote && !ground.warmsUp()) {
             DryRun.run(config, 0);
         }
@@ -82,6 +74,7 @@ final class Duties implements AutoCloseable {
     @Override
     public void close() {
         if (thread != null && thread != Thread.currentThread()) {
+            LockSupport.unpark(thread);
             CloseHelper.quietClose(thread::join);
         }
         if (membership != null) {
@@ -91,6 +84,9 @@ final class Duties implements AutoCloseable {
     }
 
     private void run() {
+        while (desk == null && !config.known().hasGenerations() && !ground.isClosing()) {
+            LockSupport.parkNanos(DORMANT_NS);
+        }
         final Sleeper idle = ground.alarm.add(new ParkingSleeper(ground.alarm, Alarm.DUTIES, () -> 0));
         try {
             while (!ground.isClosing()) {
@@ -106,7 +102,25 @@ final class Duties implements AutoCloseable {
         }
     }
 
+    /** The first members alone need no desk and no beacons, until they are told a list. */
+    private void equip() {
+        final boolean hasGenerations = config.known().hasGenerations();
+        if (desk == null && (hasGenerations || config.standbys().coldOutage())) {
+            aeron = InquiryClient.connectUnattended(config, "duties");
+            decrees = new Decrees(ground, beacons.peers(), aeron);
+            desk = new OrderDesk(ground, beacons, decrees, this);
+        }
+        if (hasGenerations && !beacons.isStarted()) {
+            ground.answer();
+            beacons.start();
+        }
+    }
+
     private int step() {
+        equip();
+        if (standing.duty() != Standing.Duty.SUPERSEDED && config.known().isRetired()) {
+            retire();
+        }
         if (standing.isEnding()) {
             adopt(standing.next());
         }
@@ -210,6 +224,15 @@ final class Duties implements AutoCloseable {
             + "; this site's records, up to " + ground.records().sequence() + ", are not all of it. Start it with"
             + " --seed-from, which keeps them as evidence";
         Generation.supersede(config.directory(), why);
+        standBack(why);
+    }
+
+    private void retire() {
+        final String why =
+            "taken off the list of sites by 'everbook replace': end this site. It comes back as a new one"
+            + " does, on an empty directory";
+        Generation.supersede(config.directory(), why);
+        leave();
         standBack(why);
     }
 

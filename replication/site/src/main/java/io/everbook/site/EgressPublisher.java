@@ -24,7 +24,7 @@ import java.util.function.IntToLongFunction;
 final class EgressPublisher {
     /** The longest message, in bytes. */
     static final int MAX_LENGTH =
-        SiteConfig.MTU_LENGTH - DataHeaderFlyweight.HEADER_LENGTH - AeronCluster.SESSION_HEADER_LENGTH;
+        SiteDriver.MTU_LENGTH - DataHeaderFlyweight.HEADER_LENGTH - AeronCluster.SESSION_HEADER_LENGTH;
 
     private static final long NOBODY = 0;
 

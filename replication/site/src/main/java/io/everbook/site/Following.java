@@ -31,7 +31,6 @@ final class Following implements AutoCloseable {
     private final SiteGround ground;
     private final SiteState state;
     private final Generation generation;
-    private final Roster roster;
     private final Beacons beacons;
     private final Sources sources;
     private final Replica replica;
@@ -51,9 +50,9 @@ final class Following implements AutoCloseable {
         this.beacons = beacons;
         state = ground.state;
         generation = state.standing().generation();
-        roster = ground.roster();
+        final Roster roster = ground.roster();
         sources = new Sources(beacons.peers(), roster.self(), beacons.agreement(), ground.config.standbys().sources()
-            .stream().map(name -> SiteMember.find(ground.config.sites(), name).id()).toList());
+            .stream().flatMap(name -> ground.config.known().list().find(name).stream()).map(SiteMember::id).toList());
         final boolean isFounder = roster.votes(roster.self()) && ground.records().sequence() < generation.sequence();
         replica = new Replica(ground, isFounder ? generation.sequence() : Long.MAX_VALUE);
         tap = new Tap(replica);
@@ -99,7 +98,7 @@ final class Following implements AutoCloseable {
         if (isOver || site != want.source()) {
             if (site != said && source != null) {
                 said = site;
-                ground.reporter.say("source=" + roster.name(site));
+                ground.reporter.say("source=" + ground.roster().name(site));
             }
             want = tap.open(site, sequence(), replica.records().chain());
             progressNs = nowNs;
@@ -130,14 +129,14 @@ final class Following implements AutoCloseable {
 
     private void onDeleted(final long nowNs) {
         if (sequence() == 0) {
-            replica.beginBehind(SiteMember.find(ground.config.sites(), want.source()));
+            replica.beginBehind(SiteMember.find(ground.config.known().ever(), want.source()));
         } else {
             avoid("has deleted the records behind " + sequence() + ": start this site on an empty directory", nowNs);
         }
     }
 
     private void avoid(final String why, final long nowNs) {
-        trouble = roster.name(want.source()) + " " + why;
+        trouble = ground.roster().name(want.source()) + " " + why;
         sources.avoid(want.source(), nowNs + AVOID_NS);
     }
 
@@ -163,10 +162,10 @@ final class Following implements AutoCloseable {
     private String whyNotLive(final Beacon source, final long nowNs) {
         final Beacon differing = sources.differing(nowNs);
         if (differing != null && source == null) {
-            return "its engine.* or its quarantine differ from those of " + roster.name(differing.site());
+            return "its engine.* or its quarantine differ from those of " + ground.roster().name(differing.site());
         }
         if (beacons.peers().answering(nowNs).findAny().isEmpty()) {
-            return "no site answers: they are down, or lack it in cluster.standbys, or have another secret";
+            return "no site answers: they are down, or don't list this one, or have another secret";
         }
         return trouble.isEmpty() ? "no leader" : trouble;
     }

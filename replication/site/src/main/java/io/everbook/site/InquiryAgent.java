@@ -25,6 +25,7 @@ import java.io.PrintStream;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -55,7 +56,6 @@ final class InquiryAgent implements Agent {
     private final Refusals refusals;
     private final InquiryPlaces ofSites;
     private final InquiryPlaces ofOthers;
-    private final Set<String> siteHosts;
     private final SiteConfig config;
     private final SiteState state;
     private final Path journalDirectory;
@@ -65,6 +65,8 @@ final class InquiryAgent implements Agent {
     private final RoleProbe probe;
     private final SiteClock clock;
     private JournalReader journal;
+    private List<SiteMember> sites = List.of();
+    private Set<String> siteHosts = Set.of();
 
     InquiryAgent(
         final SiteConfig config,
@@ -83,8 +85,6 @@ final class InquiryAgent implements Agent {
         orders = new OrderDoor(config, state.standing(), clock, door);
         ofSites = new InquiryPlaces(refusals);
         ofOthers = new InquiryPlaces(refusals);
-        siteHosts = config.sites().stream().map(SiteMember::inquiryHost)
-            .map(host -> new InetSocketAddress(host, 0).getAddress().getHostAddress()).collect(Collectors.toSet());
         aeron = InquiryClient.connect(config, "inquiry");
         subscription = aeron.addSubscription("aeron:udp?endpoint=" + config.self().inquiry(), STREAM_ID);
         probe = new RoleProbe(aeron.countersReader());
@@ -128,6 +128,11 @@ final class InquiryAgent implements Agent {
     }
 
     private InquiryPlaces places(final String source) {
+        if (!sites.equals(config.sites())) {
+            sites = config.sites();
+            siteHosts = sites.stream().map(SiteMember::inquiryHost)
+                .map(host -> new InetSocketAddress(host, 0).getAddress().getHostAddress()).collect(Collectors.toSet());
+        }
         return siteHosts.contains(source.substring(0, source.lastIndexOf(':'))) ? ofSites : ofOthers;
     }
 
@@ -140,7 +145,7 @@ final class InquiryAgent implements Agent {
             copy(source, buffer, offset);
         } else if (OrderDoor.SHAPE.measure(buffer, offset, length) != MessageShape.REFUSED) {
             places(source).begin(() -> orders.take(aeron, source, buffer, offset, length));
-        } else {
+        } else if (!config.known().hear(buffer, offset, length)) {
             refusals.add("it is none, or doesn't hold what it claims to");
         }
     }

@@ -14,7 +14,6 @@ import io.everbook.site.guard.Refusals;
 import org.agrona.DirectBuffer;
 
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -99,8 +98,7 @@ final class InquiryDoor {
     }
 
     private boolean isOfSites(final byte[] credentials, final String channel) {
-        return MessageDigest.isEqual(
-            config.clusterSecret().forRequest(channel.getBytes(StandardCharsets.US_ASCII)), credentials);
+        return config.clusterSecret().proves(channel.getBytes(StandardCharsets.US_ASCII), credentials);
     }
 
     private void status(final String source, final Doorkeeper.Verdict verdict, final Runnable tell) {

@@ -103,6 +103,6 @@ abstract class InquiryJob implements AutoCloseable {
             throw new EverbookException("an inquiry names the response channel '" + channel
                 + "'; expected aeron:udp?endpoint=address:port");
         }
-        return "aeron:udp?endpoint=" + endpoint + "|mtu=" + SiteConfig.MTU_LENGTH;
+        return "aeron:udp?endpoint=" + endpoint + "|mtu=" + SiteDriver.MTU_LENGTH;
     }
 }

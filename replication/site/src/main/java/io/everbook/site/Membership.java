@@ -53,7 +53,7 @@ final class Membership implements AutoCloseable {
         directory = ground.directory;
         generation = state.standing().generation();
         roster = ground.roster();
-        cold = new ColdStart(roster, peers, state.standing(), config.standbys().coldOutage());
+        cold = new ColdStart(ground::roster, peers, state.standing(), config.standbys().coldOutage());
         probe = new RoleProbe(ground.counters());
         moves = new LeaderMoves(ground.clock);
         nomination = new Nomination(roster, config.timers(), state::leader);
@@ -156,7 +156,8 @@ final class Membership implements AutoCloseable {
     /** A later generation's log begins empty on all; a site that came to it with nothing is marked incomplete. */
     private PeerSurvey survey() {
         final boolean lostTail = directory.isIncomplete()
-            || config.durability() == SiteDurability.MEMORY_QUORUM && directory.rebootedWithoutStop();
+            || (config.durability() == SiteDurability.MEMORY_QUORUM || directory.ranUnsynced())
+            && directory.rebootedWithoutStop();
         final boolean asks = !config.acceptsLostTail();
         return new PeerSurvey(
             config, generation, asks && lostTail, asks && directory.isFresh() && generation.number() == 0);
@@ -183,6 +184,7 @@ final class Membership implements AutoCloseable {
 
     private void vote() {
         directory.markRunning();
+        directory.markSynced(config.durability() == SiteDurability.DISK_QUORUM);
         consensusModule = contexts.launchConsensusModule(state);
         container = ClusteredServiceContainer.launch(
             contexts.container(ground.parts.services().apply(service())).isRespondingService(false));

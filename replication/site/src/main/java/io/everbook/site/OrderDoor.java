@@ -98,7 +98,7 @@ final class OrderDoor {
     }
 
     private String refusal(final StandbyOrderDecoder order) {
-        if (config.standbys().sites().isEmpty()) {
+        if (!config.known().hasGenerations()) {
             return config.name() + " was started without cluster.standbys";
         }
         if (Math.abs(clock.wallNs() - order.sentNs()) > FRESH_NS) {

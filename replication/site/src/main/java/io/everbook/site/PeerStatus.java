@@ -143,7 +143,8 @@ public record PeerStatus(
      * @param config of any site.
      */
     public List<SiteMember> members(final SiteConfig config) {
-        return generation() == 0 ? config.members() : Roster.of(config, figures.get(MEMBERS).intValue()).members();
+        return generation() == 0 ? config.members() : Roster.among(
+            KnownSites.union(SiteList.toldBy(this).sites(), config.known().ever()), figures.get(MEMBERS).intValue());
     }
 
     /** {@return the id of the standby that has the right to be promoted; -1: none has} */

@@ -11,7 +11,7 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Asks the other sites for their status before this one votes: enough of them to make a quorum with it must answer, and
- * every answer must show the configuration that this site has.
+ * no answer may show a configuration that can't run beside this site's.
  *
  * <p>A site whose machine went down under it, under MEMORY_QUORUM, also waits for a leader to answer, since it may have
  * lost the tail of what it acknowledged, and an election it took part in could lose that for good. So does one that
@@ -50,7 +50,8 @@ final class PeerSurvey implements AutoCloseable {
         roster = Roster.of(config, generation);
         this.needsLeader = needsLeader;
         aeron = InquiryClient.connect(config, "survey");
-        peers = new StatusInquiry(aeron, config.self().inquiryHost(), RESPONSE_STREAM, roster.peers(), this::onAnswer);
+        peers = new StatusInquiry(aeron, config.self().inquiryHost(), RESPONSE_STREAM, roster.peers(), this::onAnswer)
+            .showing(config.clusterSecret()::forRequest);
         nextAskNs = System.nanoTime();
     }
 
@@ -133,8 +134,9 @@ final class PeerSurvey implements AutoCloseable {
     }
 
     private void onAnswer(final PeerStatus status) {
-        check(status.name(), status.configuration());
-        if (status.generation() > generation.number() && config.standbys().sites().isEmpty()) {
+        checkList(status);
+        checkSettings(status);
+        if (status.generation() > generation.number() && !config.known().hasGenerations()) {
             difference = status.name() + " knows of generation " + status.generation() + ", which supersedes this"
                 + " site's. Give this site the cluster.standbys of the others";
         } else if (status.member() != config.member() && status.generation() == generation.number()) {
@@ -145,11 +147,20 @@ final class PeerSurvey implements AutoCloseable {
         }
     }
 
-    private void check(final String peer, final String configuration) {
-        final String what = Agreement.difference(config.agreement(), peer, configuration);
-        if (what != null) {
-            difference = "this site, " + config.name() + ", and " + peer + " are configured differently: " + what
-                + ". Make them equal and start again";
+    private void checkList(final PeerStatus status) {
+        final SiteList theirs = SiteList.toldBy(status);
+        if (theirs.number() > config.known().number()) {
+            config.known().awaitList();
+            if (!theirs.has(config.self())) {
+                difference = "this site, " + config.name() + ", was taken off the list of sites, says " + status.name()
+                    + ". It comes back as a new one does: on an empty directory, by 'everbook replace'";
+            }
         }
+    }
+
+    private void checkSettings(final PeerStatus status) {
+        SiteRules.differences(config, status).stream().filter(each -> !each.isAllowed()).findFirst().ifPresent(each ->
+            difference = "this site, " + config.name() + ", and " + status.name() + " are configured differently: "
+                + each.what() + ". " + each.refusal());
     }
 }

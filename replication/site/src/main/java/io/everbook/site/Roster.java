@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 record Roster(List<SiteMember> members, List<SiteMember> standbys, int self) {
     /** As the exchange begins. */
     static Roster of(final SiteConfig config) {
-        return new Roster(config.members(), config.standbys().sites(), config.member());
+        return of(config, config.members());
     }
 
     static Roster of(final SiteConfig config, final Generation generation) {
@@ -29,14 +29,24 @@ record Roster(List<SiteMember> members, List<SiteMember> standbys, int self) {
 
     /** With a bit for each member. */
     static Roster of(final SiteConfig config, final int bits) {
-        final List<SiteMember> members = config.sites().stream().filter(site -> (bits & bit(site.id())) != 0)
+        return of(config, among(config.known().ever(), bits));
+    }
+
+    /** Those of the sites that have a bit, in the order of their ids. */
+    static List<SiteMember> among(final List<SiteMember> sites, final int bits) {
+        final List<SiteMember> members = sites.stream().filter(site -> (bits & bit(site.id())) != 0)
             .sorted(Comparator.comparingInt(SiteMember::id)).toList();
         if (members.size() != Integer.bitCount(bits)) {
             throw new EverbookException("the sites " + BitSet.valueOf(new long[] {Integer.toUnsignedLong(bits)})
                 + " vote, and cluster.members and cluster.standbys don't name all of them");
         }
-        return new Roster(members, Stream.concat(config.standbys().sites().stream(), config.members().stream())
-            .filter(site -> !members.contains(site)).toList(), config.member());
+        return members;
+    }
+
+    private static Roster of(final SiteConfig config, final List<SiteMember> members) {
+        return new Roster(members, config.sites().stream()
+            .filter(site -> members.stream().noneMatch(member -> member.id() == site.id()))
+            .sorted(Comparator.comparing(config.members()::contains)).toList(), config.member());
     }
 
     /** 0 for an id that has none. */

@@ -2,6 +2,9 @@ package io.everbook.site;
 
 import io.everbook.api.EverbookException;
 
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
 /**
  * What a site's configuration must keep to. Each refusal names its key.
  */
@@ -15,20 +18,30 @@ final class SiteChecks {
         return value;
     }
 
+    static long nanos(final String key, final long milliseconds) {
+        return TimeUnit.MILLISECONDS.toNanos(must(key, milliseconds, milliseconds >= 0, "at least 0"));
+    }
+
+    static int termLength(final int length) {
+        return must("log.termLength", length, Integer.bitCount(length) == 1 && length >= 1 << 16,
+            "a power of two from 65536 to 1073741824");
+    }
+
     static void whole(final SiteConfig config, final boolean hasParticipants) {
         requireSet("site.name", config.name());
         requireSet("site.dir", config.directory());
         requireSet("site.aeronDir", config.aeronDirectory());
         requireSet("cluster.secret", config.clusterSecret());
         standbys(config, config.standbys());
-        SiteMember.check(config.sites(), config.member(), config.name());
+        SiteMember.check(KnownSites.configured(config), config.member(), config.name());
         require(hasParticipants, "no auth.<participant> is set: nobody could connect");
     }
 
     private static void standbys(final SiteConfig config, final StandbySettings standbys) {
+        final List<SiteMember> sites = KnownSites.configured(config);
         final boolean isListed = standbys.sites().stream().anyMatch(site -> site.id() == config.member());
         for (final SiteMember standby : standbys.sites()) {
-            require(standby.id() >= 0 && config.sites().stream().noneMatch(other -> other != standby
+            require(standby.id() >= 0 && sites.stream().noneMatch(other -> other != standby
                 && (other.id() == standby.id() || other.name().equals(standby.name())
                 || other.consensus().equals(standby.consensus()))),
                 "cluster.standbys: " + standby.name() + " needs an id, a name and ports that no other site has");
@@ -40,7 +53,7 @@ final class SiteChecks {
         require(!isListed || !config.members().isEmpty(), "cluster.members must be set");
         must("standby.catchUp", standbys.catchUp(), standbys.catchUp() > 0, "at least 1");
         for (final String source : standbys.sources()) {
-            require(!source.equals(config.name()) && config.sites().stream().anyMatch(s -> s.name().equals(source)),
+            require(!source.equals(config.name()) && sites.stream().anyMatch(s -> s.name().equals(source)),
                 "standby.sources: there is no other site " + source);
         }
     }
@@ -49,7 +62,7 @@ final class SiteChecks {
         require(value != null && !value.toString().isBlank(), key + " must be set");
     }
 
-    private static void require(final boolean holds, final String otherwise) {
+    static void require(final boolean holds, final String otherwise) {
         if (!holds) {
             throw new EverbookException(otherwise);
         }

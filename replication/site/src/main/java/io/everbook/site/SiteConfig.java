@@ -11,18 +11,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 
 /**
- * The settings of one site: fluent until {@link #conclude()}, fixed from then on.
- *
- * <p>What all sites must agree on is rendered by {@link #agreement()}; the rest is a site's own.
+ * The settings of one site: fluent until {@link #conclude()}, fixed from then on. Sites compare {@link #agreement()}.
  */
 public final class SiteConfig {
     /** The longest message, in bytes, that is handed to the engine; what is longer is cut to it. */
     public static final int MAX_MESSAGE_LENGTH = 1_032;
-
-    static final int MTU_LENGTH = 1_408;
 
     private String name;
     private int member;
@@ -47,8 +42,8 @@ public final class SiteConfig {
     private long idleNs = TimeUnit.MILLISECONDS.toNanos(6);
     private long warmUpNs = TimeUnit.SECONDS.toNanos(3);
     private Quarantine quarantine;
+    private KnownSites known;
     private String agreement;
-    private boolean concluded;
 
     /** Creates a configuration with every setting at its default. */
     public SiteConfig() {
@@ -171,14 +166,18 @@ public final class SiteConfig {
         return standbys;
     }
 
-    /** {@return the members, then the standbys} */
+    /** {@return the members, then the standbys; or those that {@code replace} has told this site since} */
     public List<SiteMember> sites() {
-        return Stream.concat(members.stream(), standbys.sites().stream()).toList();
+        return known == null ? KnownSites.configured(this) : known.list().sites();
+    }
+
+    KnownSites known() {
+        return known;
     }
 
     /** {@return this site among them} */
     public SiteMember self() {
-        return SiteMember.find(sites(), member);
+        return SiteMember.find(KnownSites.configured(this), member);
     }
 
     /**
@@ -269,7 +268,18 @@ public final class SiteConfig {
      * @return this.
      */
     public SiteConfig clusterSecret(final String secret) {
-        this.clusterSecret = open(secret).isEmpty() ? null : new ClusterSecret(secret);
+        return clusterSecret(secret, "");
+    }
+
+    /**
+     * Sets the secret while it turns over.
+     *
+     * @param secret that this site shows.
+     * @param also   that it accepts too; empty: none.
+     * @return this.
+     */
+    public SiteConfig clusterSecret(final String secret, final String also) {
+        this.clusterSecret = open(secret).isEmpty() ? null : new ClusterSecret(secret, also);
         return this;
     }
 
@@ -316,8 +326,7 @@ public final class SiteConfig {
      * @return this.
      */
     public SiteConfig divergenceIntervalMs(final long milliseconds) {
-        SiteChecks.must("divergence.interval", milliseconds, milliseconds >= 0, "at least 0");
-        divergenceIntervalNs = TimeUnit.MILLISECONDS.toNanos(open(milliseconds));
+        divergenceIntervalNs = open(SiteChecks.nanos("divergence.interval", milliseconds));
         return this;
     }
 
@@ -370,8 +379,7 @@ public final class SiteConfig {
      * @return this.
      */
     public SiteConfig warmUpMs(final long milliseconds) {
-        SiteChecks.must("site.warmUp", milliseconds, milliseconds >= 0, "at least 0");
-        warmUpNs = TimeUnit.MILLISECONDS.toNanos(open(milliseconds));
+        warmUpNs = open(SiteChecks.nanos("site.warmUp", milliseconds));
         return this;
     }
 
@@ -418,9 +426,8 @@ public final class SiteConfig {
     }
 
     /**
-     * Sets how long the journal keeps its records: a file of it is deleted once all it holds is older, the snapshots
-     * that are kept cover it, and no registered reader needs it. Clients that were away for longer can't be told what
-     * they missed.
+     * Sets how long the journal keeps its records: a file is deleted once all it holds is older, the kept snapshots
+     * cover it, and no registered reader needs it. Clients that were away for longer can't be told what they missed.
      *
      * @param minutes by the records' times and by the machine's clock; 0, the default: nothing is deleted.
      * @return this.
@@ -443,9 +450,7 @@ public final class SiteConfig {
      * @return this.
      */
     public SiteConfig logTermLength(final int length) {
-        final boolean fits = Integer.bitCount(length) == 1 && length >= 1 << 16;
-        SiteChecks.must("log.termLength", length, fits, "a power of two from 65536 to 1073741824");
-        logTermLength = open(length);
+        logTermLength = open(SiteChecks.termLength(length));
         return this;
     }
 
@@ -469,18 +474,15 @@ public final class SiteConfig {
         SiteChecks.whole(this, !secretDigests.isEmpty());
         participants = Participants.of(secretDigests);
         quarantine = Quarantine.load(directory);
+        known = new KnownSites(this);
         engine = engine.amongSites();
         agreement = Agreement.render(this);
-        concluded = true;
         return this;
     }
 
     /**
-     * What all sites must agree on, one {@code key=value} a line in a fixed order; secrets as short fingerprints.
-     * With {@code log.batches}, which is no setting, a build that takes messages of several commands apart isn't let in
-     * among older ones, which would make one record of each.
-     *
-     * @return the text; null before {@link #conclude()}.
+     * {@return what sites compare, one {@code key=value} a line in a fixed order, secrets as short fingerprints; null
+     * before {@link #conclude()}}
      */
     public String agreement() {
         return agreement;
@@ -492,9 +494,7 @@ public final class SiteConfig {
     }
 
     private <T> T open(final T value) {
-        if (concluded) {
-            throw new EverbookException("the site's configuration is concluded and can't change");
-        }
+        SiteChecks.require(agreement == null, "the site's configuration is concluded and can't change");
         return value;
     }
 }

@@ -46,6 +46,8 @@ final class SiteDirectory implements AutoCloseable {
     private static final String[] CLUSTER_MARKS = {"cluster-mark.dat", "cluster-mark-service-0.dat"};
     /** The journal tells who trades what; a directory that is there keeps its own. */
     private static final String OWNERS = "rwx------";
+    private static final String SYNCED = SiteDurability.DISK_QUORUM.name();
+    private static final String UNSYNCED = SiteDurability.MEMORY_QUORUM.name();
     private static final Path BOOT_ID = Path.of("/proc/sys/kernel/random/boot_id");
 
     private final Path root;
@@ -168,7 +170,18 @@ final class SiteDirectory implements AutoCloseable {
         fresh = false;
     }
 
-    /** Whether this process has noted that. */
+    /** What a power cut took depends on the durability of the run that it ended, whatever the file says by now. */
+    void markSynced(final boolean isSynced) {
+        if (isSynced == ranUnsynced()) {
+            write("durability", isSynced ? SYNCED : UNSYNCED);
+        }
+    }
+
+    boolean ranUnsynced() {
+        return SyncedFile.read(root.resolve("durability")).equals(UNSYNCED);
+    }
+
+    /** Whether this process has noted that it runs. */
     boolean hasRun() {
         return hasRun;
     }

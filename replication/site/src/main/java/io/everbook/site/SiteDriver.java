@@ -17,6 +17,7 @@ import java.util.concurrent.ThreadFactory;
  * The media driver of a site: its clock, its buffers, and what it does with a packet that comes or can't leave.
  */
 final class SiteDriver {
+    static final int MTU_LENGTH = 1_408;
     /** Of every stream but the log. */
     static final int TERM_LENGTH = 1 << 20;
 
@@ -46,7 +47,7 @@ final class SiteDriver {
             .termBufferSparseFile(true)
             .publicationTermBufferLength(TERM_LENGTH)
             .ipcTermBufferLength(TERM_LENGTH)
-            .mtuLength(SiteConfig.MTU_LENGTH)
+            .mtuLength(MTU_LENGTH)
             .unicastFlowControlRetransmitReceiverWindowMultiple(1)
             .multicastFlowControlRetransmitReceiverWindowMultiple(1)
             .nameResolver(new IpOnlyResolver())

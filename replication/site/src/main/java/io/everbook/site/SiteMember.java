@@ -10,6 +10,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * One site of the quorum and the endpoints it is reached at, each an IP address and a port.
@@ -122,6 +123,24 @@ public record SiteMember(
     public String render() {
         return id + "," + name + "," + ingress + "," + consensus + "," + log + "," + catchup + "," + archive + ","
             + inquiry;
+    }
+
+    /**
+     * {@return sites as {@link #parseAll(String)} reads them, in the short form where their ports allow it}
+     *
+     * @param sites to write.
+     */
+    public static String renderAll(final List<SiteMember> sites) {
+        return sites.stream().map(SiteMember::renderBriefly).collect(Collectors.joining("; "));
+    }
+
+    private String renderBriefly() {
+        final String brief = name + "=" + id + "@" + ingress;
+        return whole(brief).equals(render()) ? brief : render();
+    }
+
+    Stream<String> endpoints() {
+        return Stream.of(ingress, consensus, log, catchup, archive, inquiry);
     }
 
     String renderForConsensus() {

@@ -26,6 +26,7 @@ import java.util.function.Consumer;
  * cluster.members       name=id@address:port; ... that port and the five behind it
  * site.role, cluster.standbys, standby.sources, standby.catchUp, site.coldStart   see {@link StandbySettings}
  * cluster.secret        shared by the sites; or cluster.secretFile, which holds it; or else EVERBOOK_CLUSTER_SECRET
+ * cluster.secretAlso    accepted too, while the secret turns over; or cluster.secretAlsoFile, which holds it
  * auth.PARTICIPANT      SHA-256 of the participant's secret, in hexadecimal
  * divergence.interval   milliseconds between a site's reports to the log (default 1000); 0: none while connected
  * durability            MEMORY_QUORUM (default) or DISK_QUORUM
@@ -48,11 +49,15 @@ import java.util.function.Consumer;
 final class SiteProperties {
     private static final String SECRET = "cluster.secret";
     private static final String SECRET_FILE = "cluster.secretFile";
+    private static final String SECRET_ALSO = "cluster.secretAlso";
+    private static final String SECRET_ALSO_FILE = "cluster.secretAlsoFile";
 
     private final SiteConfig config = new SiteConfig();
     private final EngineConfig.Builder engine = EngineConfig.builder();
     private final Map<String, Long> timers = new HashMap<>();
     private TimerProfile profile = TimerProfile.AUTO;
+    private String secret = System.getenv().getOrDefault("EVERBOOK_CLUSTER_SECRET", "").trim();
+    private String secretAlso = "";
 
     private SiteProperties() {
     }
@@ -85,16 +90,21 @@ final class SiteProperties {
     }
 
     private static SiteConfig of(final Properties properties, final Consumer<EngineConfig.Builder> policies) {
-        if (properties.containsKey(SECRET) && properties.containsKey(SECRET_FILE)) {
-            throw new EverbookException("the configuration has both " + SECRET + " and " + SECRET_FILE + "; keep one");
-        }
+        requireNotBoth(properties, SECRET, SECRET_FILE);
+        requireNotBoth(properties, SECRET_ALSO, SECRET_ALSO_FILE);
         final SiteProperties reader = new SiteProperties();
-        reader.config.clusterSecret(System.getenv().getOrDefault("EVERBOOK_CLUSTER_SECRET", "").trim());
         for (final String key : properties.stringPropertyNames()) {
             reader.set(key, properties.getProperty(key).trim());
         }
         policies.accept(reader.engine);
-        return reader.config.engine(reader.engine.conclude()).timers(SiteTimers.of(reader.profile, reader.timers));
+        return reader.config.clusterSecret(reader.secret, reader.secretAlso)
+            .engine(reader.engine.conclude()).timers(SiteTimers.of(reader.profile, reader.timers));
+    }
+
+    private static void requireNotBoth(final Properties properties, final String one, final String other) {
+        if (properties.containsKey(one) && properties.containsKey(other)) {
+            throw new EverbookException("the configuration has both " + one + " and " + other + "; keep one");
+        }
     }
 
     private void set(final String key, final String value) {
@@ -152,8 +162,10 @@ final class SiteProperties {
             case "site.role", "cluster.standbys", "standby.sources", "standby.catchUp", "site.coldStart" ->
                 config.standbys(config.standbys().with(key, value));
             case "cluster.members" -> config.members(SiteMember.parseAll(value));
-            case SECRET -> config.clusterSecret(value);
-            case SECRET_FILE -> config.clusterSecret(SavedText.secret(key, Path.of(value)));
+            case SECRET -> secret = value;
+            case SECRET_FILE -> secret = SavedText.secret(key, Path.of(value));
+            case SECRET_ALSO -> secretAlso = value;
+            case SECRET_ALSO_FILE -> secretAlso = SavedText.secret(key, Path.of(value));
             case "divergence.interval" -> config.divergenceIntervalMs(number(key, value));
             case "journal.cycle" -> config.journalCycle(journalCycle(value));
             case "retention.minutes" -> config.retention(number(key, value));

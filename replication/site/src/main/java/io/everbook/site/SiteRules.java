@@ -1,9 +1,11 @@
 package io.everbook.site;
 
+import java.util.List;
+
 /** What a site holds its machine and its peers to, for whoever wants to know before it starts. */
 public final class SiteRules {
     /** The longest packet that sites send, in bytes of UDP's payload. */
-    public static final int PACKET_LENGTH = SiteConfig.MTU_LENGTH;
+    public static final int PACKET_LENGTH = SiteDriver.MTU_LENGTH;
     /** What a site asks for as each buffer of its sockets, in bytes. */
     public static final int SOCKET_BUFFER = SiteDriver.SOCKET_BUFFER;
     /** A site whose clock is further from its peers' is not ready. */
@@ -28,7 +30,17 @@ public final class SiteRules {
      * @param other what the other told to the machine of a site.
      */
     public static String difference(final SiteConfig config, final PeerStatus other) {
-        return Agreement.difference(config.agreement(), other.name(), other.configuration());
+        return differences(config, other).stream().findFirst().map(Difference::what).orElse(null);
+    }
+
+    /**
+     * {@return every key in which a configuration differs from that of a site that runs}
+     *
+     * @param config of a site.
+     * @param other  the answer of the site.
+     */
+    public static List<Difference> differences(final SiteConfig config, final PeerStatus other) {
+        return Comparison.of(config.agreement(), other);
     }
 
     /**

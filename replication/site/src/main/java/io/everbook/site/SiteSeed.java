@@ -68,7 +68,7 @@ public final class SiteSeed {
      * @throws EverbookException if the directory isn't empty, or the peer isn't ready.
      */
     public static void prepare(final SiteConfig config, final String peer) {
-        if (config.standbys().sites().isEmpty()) {
+        if (!config.known().hasGenerations()) {
             requireEmpty(config.directory());
         }
         final SiteMember from = Roster.of(config).others().stream().filter(each -> each.name().equals(peer))
@@ -80,8 +80,13 @@ public final class SiteSeed {
             throw new EverbookException("can't seed from " + peer + ": "
                 + (status == null ? "it doesn't answer" : "it is not ready: " + status.notReady()));
         }
-        if (status.generation() > 0 && config.standbys().sites().isEmpty()) {
+        final SiteList list = SiteList.toldBy(status);
+        if (status.generation() > 0 && config.standbys().sites().isEmpty() && list.number() == 0) {
             throw new EverbookException("can't seed from " + peer + " without its cluster.standbys");
+        }
+        if (list.number() > 0 && !list.has(config.self())) {
+            throw new EverbookException("can't seed from " + peer + ": it doesn't list " + config.name()
+                + ". A new site starts without --seed-from, and 'everbook replace' lists it");
         }
         if (status.standby() != null && status.members(config).contains(config.self())) {
             throw new EverbookException("can't seed a member from " + peer + ": a standby has no log");
@@ -121,7 +126,8 @@ public final class SiteSeed {
     /** In the order of their names. */
     private static List<Path> own(final Path directory) throws IOException {
         try (Stream<Path> files = Files.isDirectory(directory) ? Files.list(directory) : Stream.empty()) {
-            return files.filter(file -> !file.getFileName().toString().startsWith(EVIDENCE)).sorted().toList();
+            return files.filter(file -> !file.getFileName().toString().startsWith(EVIDENCE))
+                .filter(file -> !file.endsWith(KnownSites.FILE)).sorted().toList();
         }
     }
 

@@ -7,8 +7,10 @@ import io.everbook.client.Credentials;
 import org.agrona.concurrent.BackoffIdleStrategy;
 import org.agrona.concurrent.IdleStrategy;
 
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 
@@ -30,7 +32,7 @@ public final class SiteStatuses {
      * @return what each site answered, by member; those that were silent are not in it.
      */
     public static Map<Integer, PeerStatus> ask(final SiteConfig config, final String ownHost, final long timeoutNs) {
-        return ask(config.sites(), config.clusterSecret()::forRequest, ownHost, timeoutNs);
+        return ask(config.known().list(), config.clusterSecret()::forRequest, ownHost, timeoutNs);
     }
 
     /**
@@ -44,35 +46,46 @@ public final class SiteStatuses {
      */
     public static Map<Integer, PeerStatus> ask(
         final List<SiteMember> sites, final Credentials credentials, final String ownHost, final long timeoutNs) {
-        return ask(sites, credentials::forRequest, ownHost, timeoutNs);
+        return ask(new SiteList(0, sites), credentials::forRequest, ownHost, timeoutNs);
     }
 
+    /** Asks these sites and no others. */
     static Map<Integer, PeerStatus> ask(
         final List<SiteMember> sites, final UnaryOperator<byte[]> shown, final String ownHost, final long timeoutNs) {
+        return ask(new SiteList(Integer.MAX_VALUE, sites), shown, ownHost, timeoutNs);
+    }
+
+    private static Map<Integer, PeerStatus> ask(
+        final SiteList known, final UnaryOperator<byte[]> shown, final String ownHost, final long timeoutNs) {
         final Map<Integer, PeerStatus> answers = new TreeMap<>();
         try (MediaDriver driver = MediaDriver.launchEmbedded(context());
             Aeron aeron = Aeron.connect(new Aeron.Context().aeronDirectoryName(driver.aeronDirectoryName()));
-            StatusInquiry inquiry = new StatusInquiry(aeron, ownHost, RESPONSE_STREAM, sites,
+            StatusInquiry inquiry = new StatusInquiry(aeron, ownHost, RESPONSE_STREAM, known.sites(),
                 status -> answers.put(status.member(), status))) {
-            await(sites, inquiry.showing(shown), answers, System.nanoTime() + timeoutNs);
+            await(known, inquiry.showing(shown), answers, System.nanoTime() + timeoutNs);
         }
         return answers;
     }
 
+    /** Where a site tells of a newer list, it is the sites of that which are asked. */
     private static void await(
-        final List<SiteMember> sites,
+        final SiteList known,
         final StatusInquiry inquiry,
         final Map<Integer, PeerStatus> answers,
         final long deadlineNs) {
-        final Map<Integer, Boolean> asked = new TreeMap<>();
+        final Set<SiteMember> asked = new HashSet<>();
         final IdleStrategy idle = new BackoffIdleStrategy();
-        while (answers.size() < sites.size() && System.nanoTime() - deadlineNs < 0) {
-            for (final SiteMember site : sites) {
-                if (!asked.containsKey(site.id()) && inquiry.ask(site.id()) != StatusInquiry.NOT_SENT) {
-                    asked.put(site.id(), true);
-                }
+        SiteList list = known;
+        while (!list.sites().stream().allMatch(site -> answers.containsKey(site.id()))
+            && System.nanoTime() - deadlineNs < 0) {
+            list.sites().stream().filter(site -> !asked.contains(site))
+                .filter(site -> inquiry.ask(site.id()) != StatusInquiry.NOT_SENT).forEach(asked::add);
+            final int workCount = inquiry.poll();
+            if (workCount > 0) {
+                list = SiteList.newest(list, answers.values());
+                inquiry.reach(list.sites());
             }
-            idle.idle(inquiry.poll());
+            idle.idle(workCount);
         }
     }
 

@@ -23,7 +23,8 @@ public final class SiteSurvey implements AutoCloseable {
     private static final long STALE_NS = TimeUnit.SECONDS.toNanos(2);
 
     private final Map<Integer, Answer> answers = new TreeMap<>();
-    private final List<SiteMember> sites;
+    private SiteList list;
+    private List<SiteMember> more = List.of();
     private MediaDriver driver;
     private Aeron aeron;
     private StatusInquiry inquiry;
@@ -39,7 +40,7 @@ public final class SiteSurvey implements AutoCloseable {
      * @param ownHost the address of this machine, for the answers.
      */
     public SiteSurvey(final SiteConfig config, final String ownHost) {
-        sites = config.sites();
+        list = config.known().list();
         try {
             connect(ownHost);
             inquiry.showing(config.clusterSecret()::forRequest);
@@ -56,7 +57,7 @@ public final class SiteSurvey implements AutoCloseable {
         aeron = Aeron.connect(new Aeron.Context().aeronDirectoryName(driver.aeronDirectoryName())
             .useConductorAgentInvoker(true).driverAgentInvoker(driver.sharedAgentInvoker())
             .errorHandler(closed -> { }));
-        inquiry = new StatusInquiry(aeron, ownHost, RESPONSE_STREAM, sites,
+        inquiry = new StatusInquiry(aeron, ownHost, RESPONSE_STREAM, list.sites(),
             status -> answers.put(status.member(), new Answer(status, System.nanoTime())));
     }
 
@@ -73,9 +74,22 @@ public final class SiteSurvey implements AutoCloseable {
         final long nowNs = System.nanoTime();
         if (nowNs - nextNs >= 0) {
             nextNs = nowNs + ROUND_NS;
+            list = SiteList.newest(list, statuses().values());
+            final List<SiteMember> sites = KnownSites.union(more, list.sites());
+            inquiry.reach(sites);
             sites.forEach(site -> inquiry.ask(site.id()));
         }
         return driver.sharedAgentInvoker().invoke() + aeron.conductorAgentInvoker().invoke() + inquiry.poll();
+    }
+
+    /**
+     * Asks sites that aren't listed too, or listed ones at other addresses.
+     *
+     * @param sites in place of those that were given before.
+     */
+    public void alsoAsk(final List<SiteMember> sites) {
+        more = List.copyOf(sites);
+        sites.forEach(site -> answers.remove(site.id()));
     }
 
     /** {@return the newest answer of each site that has answered in the last two seconds, by its id} */

@@ -15,6 +15,7 @@ import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 
 import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -32,6 +33,7 @@ final class StatusInquiry implements AutoCloseable {
     private static final MessageShape STATUS = MessageShape.of(SiteStatusDecoder.class);
     private static final int FRAGMENT_LIMIT = 8;
 
+    private final Map<Integer, String> endpoints = new HashMap<>();
     private final Map<Integer, ExclusivePublication> publications = new LinkedHashMap<>();
     private final FragmentAssembler assembler = new FragmentAssembler(this::onFragment);
     private final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer();
@@ -52,9 +54,16 @@ final class StatusInquiry implements AutoCloseable {
         this.responseStream = responseStream;
         this.answers = answers;
         subscription = aeron.addSubscription("aeron:udp?endpoint=" + ownHost + ":0", responseStream);
+        reach(sites);
+    }
+
+    /** Makes the way to these sites, where they are new or have moved. */
+    void reach(final List<SiteMember> sites) {
         for (final SiteMember site : sites) {
-            publications.put(site.id(), aeron.addExclusivePublication(
-                "aeron:udp?term-length=64k|endpoint=" + site.inquiry(), InquiryAgent.STREAM_ID));
+            if (!site.inquiry().equals(endpoints.put(site.id(), site.inquiry()))) {
+                CloseHelper.quietClose(publications.put(site.id(), aeron.addExclusivePublication(
+                    "aeron:udp?term-length=64k|endpoint=" + site.inquiry(), InquiryAgent.STREAM_ID)));
+            }
         }
     }
 

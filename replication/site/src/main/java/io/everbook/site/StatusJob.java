@@ -15,14 +15,13 @@ import java.nio.charset.StandardCharsets;
  */
 final class StatusJob extends InquiryJob {
     /** With what else stands in an answer, it fits into the shortest terms, which cost a driver least. */
-    private static final int SHORT = 3_500;
+    private static final int SHORT = 2_200;
 
     private final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer();
     private final SiteStatusEncoder encoder = new SiteStatusEncoder();
     private final SiteConfig config;
     private final SiteState state;
     private final RoleProbe probe;
-    private final String agreement;
     private final String responseChannel;
     private final int responseStream;
     private final SiteClock clock;
@@ -41,7 +40,6 @@ final class StatusJob extends InquiryJob {
         final SiteClock clock) {
         super(aeron, responseChannel, responseStream, nowNs,
             config.agreement().length() < SHORT ? LogBufferDescriptor.TERM_MIN_LENGTH : TERM_LENGTH);
-        agreement = Agreement.toldTo(config, responseChannel);
         this.responseChannel = responseChannel;
         this.responseStream = responseStream;
         this.correlationId = correlationId;
@@ -98,7 +96,7 @@ final class StatusJob extends InquiryJob {
             .fresh(state.fresh() ? 1 : 0)
             .logStart(state.logStart());
         put(config.name(), encoder::putSiteName);
-        put(agreement, encoder::putConfiguration);
+        put(Agreement.toldTo(config, responseChannel), encoder::putConfiguration);
         put(state.notReady(), encoder::putNotReady);
         final int length = MessageHeaderEncoder.ENCODED_LENGTH + encoder.encodedLength();
         return to.offer(buffer, 0, length + state.figures().encode(buffer, length)) > 0;

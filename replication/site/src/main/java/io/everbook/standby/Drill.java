@@ -30,8 +30,10 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -156,18 +158,22 @@ public final class Drill {
         final UnaryOperator<SiteMember> moved = site -> new SiteMember(site.id(), site.name(),
             ports.next(), ports.next(), ports.next(), ports.next(), ports.next(), ports.next());
         final Generation generation = Generation.read(copy);
-        if (generation.number() == 0 ? !config.standbys().isStandby()
-            : config.member() < Epoch.SITES && (generation.members() >>> config.member() & 1) != 0) {
+        final Map<Boolean, List<SiteMember>> voting = config.sites().stream().map(moved)
+            .collect(Collectors.partitioningBy(site -> votes(site.id(), generation)));
+        if (votes(config.member(), generation)) {
             throw new EverbookException(config.name() + " is a member: 'switchover --drill' proves those");
         }
         return new SiteConfig().name(config.name()).member(config.member()).directory(copy)
             .aeronDirectory(config.aeronDirectory() + "-" + copy.getFileName())
-            .members(config.members().stream().map(moved).toList())
-            .standbys(new StandbySettings(config.standbys().isStandby(),
-                config.standbys().sites().stream().map(moved).toList(), List.of(), 1, false))
+            .members(voting.get(true)).standbys(new StandbySettings(true, voting.get(false), List.of(), 1, false))
             .engine(config.engine()).timers(config.timers()).durability(config.durability())
             .logTermLength(config.logTermLength()).clusterSecret(secret).warmUpMs(0)
             .participant(Genesis.OPERATOR_PARTICIPANT, Participants.digest(operatorsSecret))
             .participant(TestTrade.ID, Participants.digest(secret)).conclude();
+    }
+
+    private boolean votes(final int id, final Generation generation) {
+        return generation.number() == 0 ? config.members().stream().anyMatch(site -> site.id() == id)
+            : id < Epoch.SITES && (generation.members() >>> id & 1) != 0;
     }
 }

@@ -15,6 +15,7 @@ import io.everbook.protocol.StandbyOrderEncoder;
 import io.everbook.site.ClusterSecret;
 import io.everbook.site.IpOnlyResolver;
 import io.everbook.site.SiteConfig;
+import io.everbook.site.SiteList;
 import io.everbook.site.SiteMember;
 import io.everbook.site.generation.Order;
 import io.everbook.site.generation.Stamp;
@@ -26,6 +27,8 @@ import org.agrona.concurrent.SleepingMillisIdleStrategy;
 import org.agrona.concurrent.SystemEpochNanoClock;
 
 import java.security.SecureRandom;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
@@ -68,8 +71,7 @@ final class SiteOrders implements AutoCloseable {
         answer = null;
         correlationId = new SecureRandom().nextLong();
         try (Subscription answers = aeron.addSubscription("aeron:udp?endpoint=" + host + ":0", RESPONSE_STREAM);
-            ExclusivePublication to =
-                aeron.addExclusivePublication("aeron:udp?endpoint=" + site.inquiry(), INQUIRY_STREAM)) {
+            ExclusivePublication to = toward(site)) {
             if (!holds(() -> send(to, answers.tryResolveChannelEndpointPort(), site, order), REACH_NS)) {
                 return new Order.Answer(false, site.name() + " can't be reached: nothing was done");
             }
@@ -78,6 +80,17 @@ final class SiteOrders implements AutoCloseable {
             return isAnswered ? answer : new Order.Answer(false, site.name() + " doesn't answer: it has another"
                 + " secret, can't reach " + host + ", or has ended. It may have acted: see status");
         }
+    }
+
+    /** Tells sites a list, and waits until a condition holds; false if it doesn't come to. */
+    boolean tell(final List<SiteMember> sites, final SiteList list, final BooleanSupplier until) {
+        final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer();
+        final int length = stamp().put(buffer, list.encode(buffer));
+        final List<ExclusivePublication> untold = new ArrayList<>(sites.stream().map(this::toward).toList());
+        return holds(() -> {
+            untold.removeIf(to -> to.offer(buffer, 0, length) > 0);
+            return until.getAsBoolean();
+        }, 2 * REACH_NS);
     }
 
     @Override
@@ -100,7 +113,15 @@ final class SiteOrders implements AutoCloseable {
             .force((short) (order.isForced() ? 1 : 0)).keepTrading((short) (order.keepsTrading() ? 1 : 0))
             .putResponseChannel(channel, 0, channel.length).putCredentials(shown, 0, shown.length)
             .putReason(reason, 0, reason.length).limit();
-        return to.offer(buffer, 0, new Stamp(bytes -> ClusterSecret.sign(config, bytes)).put(buffer, length)) > 0;
+        return to.offer(buffer, 0, stamp().put(buffer, length)) > 0;
+    }
+
+    private ExclusivePublication toward(final SiteMember site) {
+        return aeron.addExclusivePublication("aeron:udp?endpoint=" + site.inquiry(), INQUIRY_STREAM);
+    }
+
+    private Stamp stamp() {
+        return new Stamp(bytes -> ClusterSecret.sign(config, bytes));
     }
 
     private void onFragment(final DirectBuffer buffer, final int offset, final int length, final Header header) {

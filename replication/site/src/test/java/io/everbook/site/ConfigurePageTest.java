@@ -1,6 +1,9 @@
 package io.everbook.site;
 
+import io.everbook.engine.MatchingEngine;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -70,6 +73,25 @@ class ConfigurePageTest {
         TimerProfile.AUTO.milliseconds().keySet().forEach(name -> keys.add("timers." + name));
 
         assertThat(settings().keySet()).containsExactlyInAnyOrderElementsOf(keys);
+    }
+
+    /** What the page calls rolling or by the log is what sites compare, and let differ or don't. */
+    @ParameterizedTest
+    @CsvSource({"site.idleUs, 5", "snapshot.keep, 5", "gray.pauseMs, 5", "durability, DISK_QUORUM",
+        "divergence.interval, 5", "log.termLength, 65536", "timers.profile, WAN", "cluster.secretAlso, next",
+        "engine.partition, 5", "engine.maxOrders, 5", "engine.risk, SPOT", "cluster.members, aws=0@10.0.0.2:1"})
+    void shouldNameTheKinds(final String key, final String value) throws IOException {
+        final Properties file = new Properties();
+        file.putAll(REQUIRED);
+        final PeerStatus other =
+            ComparisonTest.told(SiteProperties.of(file).conclude().agreement(), 0, MatchingEngine.LOGIC_VERSION);
+        file.put(key, value);
+
+        final String kind = SiteRules.differences(SiteProperties.of(file).conclude(), other).stream().findFirst()
+            .map(difference -> difference.isAllowed() ? "rolling" : "log").orElse("own");
+
+        assertThat(ROOT.resolve("docs/configure.md")).content()
+            .containsPattern("`" + key + "` \\|[^|]*\\| " + kind + " \\|");
     }
 
     private static Map<String, String> settings() throws IOException {

@@ -1,6 +1,7 @@
 package io.everbook.site;
 
 import io.everbook.api.EverbookException;
+import io.everbook.engine.MatchingEngine;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -64,8 +65,8 @@ class SiteConfigTest {
     void shouldNameTheKeyThatDiffers(final String key, final String value, final String message) {
         final String ours = load("site.dir", "/x").agreement();
 
-        assertThat(Agreement.difference(ours, "beta", load(key, value).agreement())).startsWith(message);
-        assertThat(Agreement.difference(ours, "beta", ours)).isNull();
+        assertThat(difference(ours, load(key, value).agreement())).startsWith(message);
+        assertThat(difference(ours, ours)).isNull();
     }
 
     @Test
@@ -149,7 +150,7 @@ class SiteConfigTest {
         assertThat(agreement).hasSizeLessThan(1 << 16).contains("auth=4001 participants");
 
         many.setProperty("auth.3000", Participants.digest("another"));
-        assertThat(Agreement.difference(agreement, "beta", SiteProperties.of(many).conclude().agreement()))
+        assertThat(difference(agreement, SiteProperties.of(many).conclude().agreement()))
             .startsWith("auth is 4001 participants");
     }
 
@@ -193,5 +194,10 @@ class SiteConfigTest {
         properties.setProperty("auth.7", Participants.digest("open sesame"));
         properties.setProperty(key, value);
         return properties;
+    }
+
+    private static String difference(final String ours, final String theirs) {
+        return Comparison.of(ours, ComparisonTest.told(theirs, 0, MatchingEngine.LOGIC_VERSION)).stream().findFirst()
+            .map(Difference::what).orElse(null);
     }
 }

@@ -99,6 +99,18 @@ class SiteDirectoryTest {
         assertThat(runOnBoot("third", true)).isFalse();
     }
 
+    @Test
+    void shouldRememberTheDurabilityOfTheLastRun() {
+        for (final boolean isSynced : new boolean[] {true, false, false, true}) {
+            try (SiteDirectory directory = SiteDirectory.open(root, "first")) {
+                directory.markSynced(isSynced);
+            }
+            try (SiteDirectory directory = SiteDirectory.open(root, "second")) {
+                assertThat(directory.ranUnsynced()).isEqualTo(!isSynced);
+            }
+        }
+    }
+
     private boolean runOnBoot(final String bootId, final boolean cleanStop) {
         try (SiteDirectory directory = SiteDirectory.open(root, bootId)) {
             final boolean rebooted = directory.rebootedWithoutStop();

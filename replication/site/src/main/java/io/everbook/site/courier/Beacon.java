@@ -60,11 +60,12 @@ public record Beacon(
             || hops != last.hops || leader != last.leader;
     }
 
-    SiteBeaconEncoder encode(final SiteBeaconEncoder to) {
+    SiteBeaconEncoder encode(final SiteBeaconEncoder to, final int siteList) {
         final byte[] text = generation.render().getBytes(UTF_8);
         return to.sequence(sequence).logPosition(logPosition).agreement(agreement)
             .wantId(want.id).wantBehind(want.behind).wantChain(want.chain).source(want.source)
-            .site(site).role(role).hops(hops).leader(leader).siteList(0).putGeneration(text, 0, text.length);
+            .site(site).role(role).hops(hops).leader(leader).siteList(siteList)
+            .putGeneration(text, 0, text.length);
     }
 
     static Beacon decode(final SiteBeaconDecoder from) {

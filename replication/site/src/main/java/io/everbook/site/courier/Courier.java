@@ -22,6 +22,7 @@ import org.agrona.concurrent.Agent;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -51,6 +52,7 @@ public final class Courier implements Agent {
     private final List<Way> ways = new ArrayList<>();
     private final FragmentHandler onFragment = this::onFragment;
     private final Aeron aeron;
+    private final Listing listing;
     private final Path journal;
     private final int catchUp;
     private final Stamp stamp;
@@ -65,6 +67,7 @@ public final class Courier implements Agent {
     private long toldNs = lookedNs;
     private long fedNs = lookedNs - GONE_NS;
     private long round;
+    private int listed;
 
     /** The way to one other site. */
     private final class Way {
@@ -80,10 +83,11 @@ public final class Courier implements Agent {
         }
     }
 
-    /** Takes for its own an Aeron client that has a thread; the endpoints are by id, this site's among them. */
+    /** Takes for its own an Aeron client that has a thread, and hears beacons at an endpoint. */
     public Courier(
         final Aeron aeron,
-        final Map<Integer, String> endpoints,
+        final String endpoint,
+        final Listing listing,
         final Path journal,
         final int catchUp,
         final Stamp stamp,
@@ -91,6 +95,7 @@ public final class Courier implements Agent {
         final Supplier<Beacon> own,
         final Consumer<Generation> generations) {
         this.aeron = aeron;
+        this.listing = listing;
         this.journal = journal;
         this.catchUp = catchUp;
         this.stamp = stamp;
@@ -99,9 +104,8 @@ public final class Courier implements Agent {
         this.generations = generations;
         marks = new SessionMarks(journal);
         now = own.get();
-        subscription = aeron.addSubscription("aeron:udp?reliable=false|endpoint=" + endpoints.get(now.site()), BEACONS);
-        endpoints.keySet().stream().filter(site -> site != now.site())
-            .forEach(site -> ways.add(new Way(site, endpoints.get(site))));
+        subscription = aeron.addSubscription("aeron:udp?reliable=false|endpoint=" + endpoint, BEACONS);
+        relist();
     }
 
     /** Whether records have left lately, so that the next are worth looking for often. */
@@ -129,6 +133,9 @@ public final class Courier implements Agent {
     private int look(final long nowNs) {
         lookedNs = nowNs;
         now = own.get();
+        if (listed != listing.number()) {
+            relist();
+        }
         final boolean isDue = now.isNewsAfter(told) || nowNs - toldNs >= INTERVAL_NS;
         if (isDue) {
             if (told != null && told.generation() != now.generation()) {
@@ -146,13 +153,32 @@ public final class Courier implements Agent {
         return isDue ? 1 : 0;
     }
 
+    private void relist() {
+        listed = listing.number();
+        final Map<Integer, String> endpoints = new HashMap<>(listing.endpoints());
+        for (final Way way : List.copyOf(ways)) {
+            if (!endpoints.remove(way.site, way.endpoint)) {
+                CloseHelper.quietCloseAll(way.feed, way.beacons);
+                ways.remove(way);
+            }
+        }
+        endpoints.forEach((site, endpoint) -> ways.add(new Way(site, endpoint)));
+    }
+
     private void tell(final Way way, final long nowNs) {
         final Peers.Heard heard = peers.of(way.site);
         final SiteBeaconEncoder beacon =
-            now.encode(new SiteBeaconEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder()))
+            now.encode(new SiteBeaconEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder()), listed)
                 .sentNs(nowNs).echoNs(heard == null ? 0 : heard.sentNs() + nowNs - heard.atNs());
         marks.encode(beacon, heard == null ? Long.MAX_VALUE : heard.beacon().sequence(), round);
-        final int length = stamp.put(buffer, beacon.limit());
+        send(way, beacon.limit());
+        if (listed > 0 && (heard == null || nowNs - heard.atNs() > 2 * INTERVAL_NS)) {
+            send(way, listing.encode(buffer));
+        }
+    }
+
+    private void send(final Way way, final int unstamped) {
+        final int length = stamp.put(buffer, unstamped);
         if (way.beacons.offer(buffer, 0, length) == Publication.ADMIN_ACTION) {
             way.beacons.offer(buffer, 0, length);
         }
@@ -176,14 +202,23 @@ public final class Courier implements Agent {
         return sent;
     }
 
-    /** The generation is told first: whoever finds a site heard has heard what it said. */
     private void onFragment(final DirectBuffer message, final int offset, final int length, final Header header) {
         if (!stamp.isOn(SHAPE, message, offset, length)) {
-            refusals.add("it isn't by the sites' secret", ((Image) header.context()).sourceIdentity());
+            if (!listing.hear(message, offset, length)) {
+                refusals.add("it isn't by the sites' secret", ((Image) header.context()).sourceIdentity());
+            }
             return;
         }
         final SiteBeaconDecoder from =
             new SiteBeaconDecoder().wrapAndApplyHeader(message, offset, new MessageHeaderDecoder());
+        // By another list its ids may mean other sites. It counts as silent, and the silent are told the list.
+        if (from.siteList() == listed && !ways.isEmpty()) {
+            onBeacon(from);
+        }
+    }
+
+    /** The generation is told first: whoever finds a site heard has heard what it said. */
+    private void onBeacon(final SiteBeaconDecoder from) {
         final Beacon beacon = Beacon.decode(from);
         if (ways.stream().noneMatch(way -> way.site == beacon.site())) {
             refusals.add("site " + beacon.site() + " is not among this one's cluster.standbys");

@@ -5,6 +5,7 @@ import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 
 import java.security.MessageDigest;
+import java.util.function.BiPredicate;
 import java.util.function.UnaryOperator;
 
 /**
@@ -12,7 +13,12 @@ import java.util.function.UnaryOperator;
  *
  * @param hmac of any bytes, by that secret.
  */
-public record Stamp(UnaryOperator<byte[]> hmac) {
+public record Stamp(UnaryOperator<byte[]> hmac, BiPredicate<byte[], byte[]> proves) {
+    /** By one secret alone. */
+    public Stamp(final UnaryOperator<byte[]> hmac) {
+        this(hmac, (message, proof) -> MessageDigest.isEqual(hmac.apply(message), proof));
+    }
+
     /** Stamps a message that begins the buffer; gives the length of both. */
     public int put(final MutableDirectBuffer buffer, final int length) {
         final byte[] stamp = hmac.apply(bytes(buffer, 0, length));
@@ -24,7 +30,7 @@ public record Stamp(UnaryOperator<byte[]> hmac) {
     public boolean isOn(final MessageShape shape, final DirectBuffer buffer, final int offset, final int length) {
         final int end = shape.measure(buffer, offset, length);
         return end != MessageShape.REFUSED
-            && MessageDigest.isEqual(hmac.apply(bytes(buffer, offset, end)), bytes(buffer, offset + end, length - end));
+            && proves.test(bytes(buffer, offset, end), bytes(buffer, offset + end, length - end));
     }
 
     private static byte[] bytes(final DirectBuffer buffer, final int offset, final int length) {

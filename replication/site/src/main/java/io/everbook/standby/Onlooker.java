@@ -1,0 +1,95 @@
+package io.everbook.standby;
+
+import io.everbook.site.PeerStatus;
+import io.everbook.site.SiteConfig;
+import io.everbook.site.SiteList;
+import io.everbook.site.SiteMember;
+import io.everbook.site.SiteSurvey;
+
+import java.time.Duration;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
+
+/**
+ * What the sites say while a {@link Replacement} goes on.
+ */
+final class Onlooker implements AutoCloseable {
+    private static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(10);
+
+    private final SiteConfig config;
+    private final SiteSurvey survey;
+    private SiteList list;
+
+    Onlooker(final SiteConfig config, final String host) {
+        this.config = config;
+        survey = new SiteSurvey(config, host);
+        list = SiteList.newest(config, List.of());
+    }
+
+    /** Asks until a condition holds; false if it doesn't in time. */
+    boolean sees(final BooleanSupplier condition, final Duration patience) {
+        final long startNs = System.nanoTime();
+        while (!look(condition)) {
+            if (System.nanoTime() - startNs > patience.toNanos()) {
+                return false;
+            }
+            LockSupport.parkNanos(POLL_NS);
+        }
+        return true;
+    }
+
+    /** Takes what has come, and tells whether a condition holds by now. */
+    boolean look(final BooleanSupplier condition) {
+        while (survey.poll() > 0) {
+            list = SiteList.newest(list, survey.statuses().values());
+        }
+        return condition.getAsBoolean();
+    }
+
+    void alsoAsk(final List<SiteMember> sites) {
+        survey.alsoAsk(sites);
+    }
+
+    SiteList list() {
+        return list;
+    }
+
+    Optional<PeerStatus> of(final SiteMember site) {
+        return Optional.ofNullable(survey.statuses().get(site.id()));
+    }
+
+    /** Of the newest generation. */
+    Optional<PeerStatus> leader() {
+        final Collection<PeerStatus> all = survey.statuses().values();
+        final int generation = all.stream().mapToInt(PeerStatus::generation).max().orElse(0);
+        return all.stream().filter(each -> each.leads() && each.generation() == generation)
+            .max(Comparator.comparingLong(PeerStatus::epoch));
+    }
+
+    /** Empty while nobody leads. */
+    List<SiteMember> members() {
+        return leader().map(leader -> leader.members(config)).orElse(List.of());
+    }
+
+    /** Why there is no leader with all these sites ready; empty if there is. */
+    String trouble(final List<SiteMember> sites) {
+        return leader().isEmpty() ? "no site leads" : sites.stream().filter(site -> !notReady(site).isEmpty())
+            .map(site -> site.name() + " isn't ready: " + notReady(site)).collect(Collectors.joining("; "));
+    }
+
+    private String notReady(final SiteMember site) {
+        return of(site).map(status -> status.notReady().isEmpty() && status.standby() != null && !status.caughtUp()
+            ? "catching up" : status.notReady()).orElse("no answer");
+    }
+
+    @Override
+    public void close() {
+        survey.close();
+    }
+}

@@ -1,0 +1,141 @@
+package io.everbook.standby;
+
+import io.everbook.api.Epoch;
+import io.everbook.api.EverbookException;
+import io.everbook.site.SiteList;
+import io.everbook.site.SiteMember;
+import io.everbook.site.generation.Mandate;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+
+/**
+ * Which sites leave an exchange and which come, for a {@link Replacement}. Not thread-safe.
+ */
+public final class SiteChange {
+    private static final Pattern SITE = Pattern.compile("([^=,;@\\s]+)(?:=([0-9]{1,2}))?(?:@(\\S+))?");
+
+    private final Mandate mandate;
+    private final List<String> leaving = new ArrayList<>();
+    private final List<Matcher> coming = new ArrayList<>();
+    private boolean keeps;
+    private boolean areStandbys;
+
+    /**
+     * Begins with no change.
+     *
+     * @param reason stands in the log.
+     */
+    public SiteChange(final String reason) {
+        mandate = Standby.mandate(reason);
+    }
+
+    /**
+     * Has a site leave.
+     *
+     * @param name of a member or a standby.
+     * @return this.
+     */
+    public SiteChange without(final String name) {
+        leaving.add(name.strip());
+        return this;
+    }
+
+    /**
+     * Has a site come.
+     *
+     * @param site {@code name@address:port}, which takes that port and the five behind it; {@code name=id@address:port}
+     *             to choose its id; or the name of a standby. With the name of one that leaves, that site moves.
+     * @return this.
+     */
+    public SiteChange with(final String site) {
+        final Matcher parts = SITE.matcher(site.strip());
+        Plan.require(parts.matches(), "a site that comes is NAME@ADDRESS:PORT, and not '" + site + "'");
+        coming.add(parts);
+        return this;
+    }
+
+    /**
+     * Sets whether those that leave stay as standbys, from where they can come back.
+     *
+     * @param keep true if they do.
+     * @return this.
+     */
+    public SiteChange keep(final boolean keep) {
+        keeps = keep;
+        return this;
+    }
+
+    /**
+     * Sets whether those that come get no vote.
+     *
+     * @param standbys true if they get none.
+     * @return this.
+     */
+    public SiteChange asStandbys(final boolean standbys) {
+        areStandbys = standbys;
+        return this;
+    }
+
+    Mandate mandate() {
+        return mandate;
+    }
+
+    /** What is left to do, where the exchange has these sites and members. */
+    Plan plan(final SiteList list, final List<SiteMember> members) {
+        Plan.require(!leaving.isEmpty() || !coming.isEmpty(), "name a site that leaves, or one that comes");
+        final List<SiteMember> come = new ArrayList<>();
+        coming.forEach(site -> come.add(resolve(site, list, come)));
+        final List<SiteMember> leave = leaving.stream().map(name -> listed(list, name))
+            .filter(site -> !Plan.has(come, site)).toList();
+        final List<SiteMember> stay = Plan.without(Plan.without(members, leave), come);
+        final List<SiteMember> vote = areStandbys ? stay : Plan.with(stay, come);
+        Plan.require(vote.size() % 2 == 1 || Plan.bits(vote) == Plan.bits(members), vote.isEmpty()
+            ? "no member would be left" : vote.size() + " members survive no more losses than " + (vote.size() - 1)
+            + ": name one more or one less, or have the new ones come as standbys");
+        final Plan plan = new Plan(come, leave, vote, keeps);
+        list.next(Plan.with(list.sites(), come));
+        return plan;
+    }
+
+    private SiteMember resolve(final Matcher site, final SiteList list, final List<SiteMember> others) {
+        final String name = site.group(1);
+        if (site.group(3) == null) {
+            return listed(list, name);
+        }
+        final SiteMember known = list.find(name).orElse(null);
+        final int id = known != null ? known.id()
+            : site.group(2) != null ? Integer.parseInt(site.group(2)) : freeId(Plan.with(list.sites(), others));
+        Plan.require(id < Epoch.SITES, name + " needs an id up to " + (Epoch.SITES - 1));
+        Plan.require(known != null || list.sites().stream().noneMatch(each -> each.id() == id),
+            name + " can't have the id " + id + ": another site has");
+        final SiteMember wanted = parse(name, id, site.group(3));
+        Plan.require(known == null || known.equals(wanted) || leaving.contains(name),
+            "there is a site " + name + " at other addresses; to move it, name it as leaving too");
+        return wanted;
+    }
+
+    private static SiteMember parse(final String name, final int id, final String endpoint) {
+        try {
+            return SiteMember.parseAll(name + "=" + id + "@" + endpoint).get(0);
+        } catch (final EverbookException ex) {
+            throw new EverbookException(name + "@" + endpoint + " has no IP address and port, with five ports behind",
+                ex);
+        }
+    }
+
+    /** Above all others while there is room: clients may still know a lower one at its old address. */
+    private static int freeId(final List<SiteMember> sites) {
+        final int above = sites.stream().mapToInt(SiteMember::id).filter(id -> id < Epoch.SITES).max().orElse(-1) + 1;
+        return IntStream.range(above, above + Epoch.SITES).map(id -> id % Epoch.SITES)
+            .filter(id -> sites.stream().noneMatch(site -> site.id() == id)).findFirst().orElse(Epoch.SITES);
+    }
+
+    private static SiteMember listed(final SiteList list, final String name) {
+        return list.find(name).orElseThrow(() -> new EverbookException(
+            "there is no site " + name + "; there are " + Plan.names(list.sites())));
+    }
+}
