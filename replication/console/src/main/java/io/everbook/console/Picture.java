@@ -2,6 +2,7 @@ package io.everbook.console;
 
 import io.everbook.site.PeerStatus;
 import io.everbook.site.SiteConfig;
+import io.everbook.site.SiteList;
 import io.everbook.site.SiteMember;
 
 import java.util.Comparator;
@@ -14,7 +15,7 @@ import java.util.stream.Collectors;
 /** The sites at one moment, by what they have answered. */
 record Picture(SiteConfig config, Map<Integer, PeerStatus> answers) {
     List<SiteMember> sites() {
-        return config.sites();
+        return SiteList.newest(config, answers.values()).sites();
     }
 
     Optional<PeerStatus> of(final SiteMember site) {

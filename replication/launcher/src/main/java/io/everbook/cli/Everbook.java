@@ -6,12 +6,14 @@ import io.everbook.cli.feed.MarketDataCommand;
 import io.everbook.cli.feed.ReadersCommand;
 import io.everbook.cli.journal.AuditCommand;
 import io.everbook.cli.journal.JournalCommand;
+import io.everbook.cli.operate.ConfigCommand;
 import io.everbook.cli.operate.KeyCommand;
 import io.everbook.cli.operate.LimitsCommand;
 import io.everbook.cli.operate.ParticipantsCommand;
 import io.everbook.cli.operate.PromoteCommand;
 import io.everbook.cli.operate.QuarantineCommand;
 import io.everbook.cli.operate.ReopenCommand;
+import io.everbook.cli.operate.ReplaceCommand;
 import io.everbook.cli.operate.StandbyCommand;
 import io.everbook.cli.operate.StatusCommand;
 import io.everbook.cli.operate.SwitchoverCommand;
@@ -46,6 +48,7 @@ public final class Everbook implements Runnable {
         AuditCommand.class, DropCopyCommand.class, JournalCommand.class, KeyCommand.class, MarketDataCommand.class,
         NetworkCommand.class, ParticipantsCommand.class, QuarantineCommand.class, ReadersCommand.class,
         SiteCommand.class, StatusCommand.class, SwitchoverCommand.class, UpgradeCommand.class,
+        ReplaceCommand.class, ConfigCommand.class,
         PromoteCommand.class, ReopenCommand.class, StandbyCommand.class, GatewayCommand.class, ConsoleCommand.class,
         DoctorCommand.class, LimitsCommand.class);
 

@@ -5,6 +5,7 @@ import io.everbook.cli.OwnCredentials;
 import io.everbook.client.ClientConfig;
 import io.everbook.site.PeerStatus;
 import io.everbook.site.SiteConfig;
+import io.everbook.site.SiteList;
 import io.everbook.site.SiteMember;
 import io.everbook.site.SiteStatuses;
 import picocli.CommandLine.Option;
@@ -33,6 +34,10 @@ final class Sites {
     @Option(names = "--partition", paramLabel = "N", defaultValue = "1",
         description = "With --members: their engine.partition; default ${DEFAULT-VALUE}.")
     private int partition;
+
+    SiteList list() {
+        return isConfigured() ? SiteList.newest(SiteConfig.load(config), List.of()) : new SiteList(0, members());
+    }
 
     List<SiteMember> members() {
         return isConfigured() ? SiteConfig.load(config).sites() : SiteMember.parseAll(members);

@@ -7,6 +7,7 @@ import io.everbook.cli.Report;
 import io.everbook.cli.Table;
 import io.everbook.cli.Table.Tone;
 import io.everbook.site.PeerStatus;
+import io.everbook.site.SiteList;
 import io.everbook.site.SiteMember;
 import io.everbook.site.StandbyStatus;
 import picocli.CommandLine.Command;
@@ -44,6 +45,8 @@ public final class StatusCommand implements Callable<Integer> {
     @Mixin
     private Report report;
 
+    private List<SiteMember> listed;
+
     /**
      * Creates the command.
      */
@@ -56,7 +59,8 @@ public final class StatusCommand implements Callable<Integer> {
         final PeerStatus leader = answers.values().stream().filter(PeerStatus::leads)
             .max(Comparator.comparingLong(PeerStatus::epoch)).orElse(null);
         final List<Map<String, Object>> sites = new ArrayList<>();
-        for (final SiteMember member : where.members()) {
+        listed = SiteList.newest(where.list(), answers.values()).sites();
+        for (final SiteMember member : listed) {
             sites.add(describe(member, answers.get(member.id()), leader));
             tell(sites.get(sites.size() - 1));
         }
@@ -108,7 +112,7 @@ public final class StatusCommand implements Callable<Integer> {
     }
 
     private String source(final StandbyStatus standby) {
-        return where.members().stream().filter(each -> each.id() == standby.source()).map(SiteMember::name)
+        return listed.stream().filter(each -> each.id() == standby.source()).map(SiteMember::name)
             .findFirst().orElse(null);
     }
 
