@@ -102,6 +102,7 @@ public final class ControlledSite {
             ReadersCommand.launch(config, config.readers().inProcess());
         }
         site = launcher.launch(config, gate, clock);
+        Runtime.getRuntime().addShutdownHook(new Thread(site::close, "site-close"));
         site.awaitEnd();
     }
 

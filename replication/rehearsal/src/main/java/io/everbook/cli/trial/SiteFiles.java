@@ -12,6 +12,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -36,7 +37,7 @@ final class SiteFiles {
      * @param firstPort of {@link #PORTS_EACH} for each.
      * @param workspace to write to.
      * @param secrets   of the participants.
-     * @param settings  of every site besides those written here.
+     * @param settings  of every site besides those written here; an empty one leaves its key out.
      */
     SiteFiles(
         final List<String> names, final Hosts hosts, final int firstPort, final Workspace workspace,
@@ -55,16 +56,16 @@ final class SiteFiles {
      * @return the setting's value.
      */
     String members() {
-        return sites(false);
+        return sites(SiteGroup::isMember);
     }
 
     /** The {@code cluster.standbys} setting; empty where there are none. */
     String standbys() {
-        return sites(true);
+        return sites(SiteGroup::isStandby);
     }
 
-    private String sites(final boolean standbys) {
-        return IntStream.range(0, names.size()).filter(id -> SiteGroup.isStandby(names.get(id)) == standbys)
+    private String sites(final Predicate<String> named) {
+        return IntStream.range(0, names.size()).filter(id -> named.test(names.get(id)))
             .mapToObj(id ->
                 id + "," + names.get(id) + endpoints(hosts.address(names.get(id)), firstPort + id * PORTS_EACH))
             .collect(Collectors.joining(";"));
@@ -102,11 +103,15 @@ final class SiteFiles {
             properties.setProperty("cluster.standbys", standbys());
             properties.setProperty("site.role", SiteGroup.isStandby(name) ? "STANDBY" : "MEMBER");
         }
+        if (SiteGroup.isSpare(name)) {
+            properties.putAll(Map.of("cluster.standbys", sites(name::equals), "site.role", "STANDBY"));
+        }
         if (settings.containsKey("readers") && hosts != Hosts.LOOPBACK) {
             properties.setProperty("readers.live", hosts.address(name) + ":" + SitePort.LIVE_PORT);
             properties.setProperty("readers.requests", hosts.address(name) + ":" + SitePort.REQUESTS_PORT);
         }
         settings.forEach(properties::setProperty);
+        properties.values().removeIf(""::equals);
         return properties;
     }
 

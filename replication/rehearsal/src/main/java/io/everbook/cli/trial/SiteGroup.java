@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 import org.agrona.concurrent.status.AtomicCounter;
 
 /**
@@ -48,17 +49,18 @@ public final class SiteGroup implements AutoCloseable {
         this.standbys = files.standbys();
         for (int member = 0; member < names.size(); member++) {
             final Path file = files.write(member);
-            sites.add(new SiteProcess(names.get(member), member, hosts.inside(names.get(member), parts.java().of(
+            final String name = names.get(member);
+            sites.add(new SiteProcess(name, member, parts.java(), java -> hosts.inside(name, java.of(
                 parts.siteMain(), "--config", file.toString(), "--remove", workspace.shm().toString())),
                 workspace.logs()));
         }
     }
 
     /**
-     * Starts every site and waits until all take part and one leads.
+     * Starts every site but the spare ones, and waits until all take part and one leads.
      */
     public void start() {
-        sites.forEach(SiteProcess::start);
+        atFirst().forEach(SiteProcess::start);
         Waiting.until(this::isUp, START_MS, () -> {
             sites.forEach(SiteProcess::printThreads);
             return "the sites to start; see " + workspace.logs();
@@ -86,6 +88,24 @@ public final class SiteGroup implements AutoCloseable {
      */
     public static boolean isStandby(final String name) {
         return name.startsWith("standby-");
+    }
+
+    /**
+     * {@return whether a site is a machine that stands ready, and that nobody knows of at first}
+     *
+     * @param name of the site, which says so.
+     */
+    public static boolean isSpare(final String name) {
+        return name.startsWith("spare-");
+    }
+
+    /**
+     * {@return whether a site begins as a member}
+     *
+     * @param name of the site, which says so.
+     */
+    public static boolean isMember(final String name) {
+        return !isStandby(name) && !isSpare(name);
     }
 
     /**
@@ -184,14 +204,18 @@ public final class SiteGroup implements AutoCloseable {
         killAll();
     }
 
+    private Stream<SiteProcess> atFirst() {
+        return sites.stream().filter(site -> !isSpare(site.name()));
+    }
+
     /** A standby tells its gap once its dry run is over. */
     private boolean isUp() {
-        sites.stream().filter(site -> !site.isAlive()).findFirst().ifPresent(site -> {
+        atFirst().filter(site -> !site.isAlive()).findFirst().ifPresent(site -> {
             throw new EverbookException(
                 site.name() + " ended at once; see " + workspace.logs().resolve(site.name() + ".err"));
         });
         askStates();
-        return leader().isPresent() && sites.stream().allMatch(site -> site.state().ready())
+        return leader().isPresent() && atFirst().allMatch(site -> site.state().ready())
             && sites.stream().filter(site -> isStandby(site.name())).allMatch(site -> site.promisedGapMs() > 0);
     }
 }

@@ -4,6 +4,7 @@ import io.everbook.cli.SystemCommand;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 
 /**
  * A site as a process of its own, which can be told to stop at a point, killed outright, and started again on the same
@@ -13,11 +14,12 @@ public final class SiteProcess implements AutoCloseable {
     private static final long NOT_STOPPED = -1;
     private final String name;
     private final int member;
-    private final List<String> command;
+    private final Function<JavaCommand, List<String>> command;
     private final Path logs;
     private volatile SiteState state = SiteState.DOWN;
     private volatile long stoppedAt = NOT_STOPPED;
     private volatile long promisedGapMs;
+    private JavaCommand java;
     private ChildProcess process;
 
     /**
@@ -25,14 +27,26 @@ public final class SiteProcess implements AutoCloseable {
      *
      * @param name    of the site.
      * @param member  its number among the sites.
-     * @param command that runs it.
+     * @param java    of the build that it begins on.
+     * @param command that runs it on a build.
      * @param logs    directory of its output.
      */
-    SiteProcess(final String name, final int member, final List<String> command, final Path logs) {
+    SiteProcess(final String name, final int member, final JavaCommand java,
+        final Function<JavaCommand, List<String>> command, final Path logs) {
+        this.java = java;
         this.name = name;
         this.member = member;
         this.command = command;
         this.logs = logs;
+    }
+
+    /**
+     * Chooses the build of its next start.
+     *
+     * @param build its command line.
+     */
+    public void runOn(final JavaCommand build) {
+        java = build;
     }
 
     /**
@@ -63,7 +77,7 @@ public final class SiteProcess implements AutoCloseable {
     private void start(final List<String> options) {
         stoppedAt = NOT_STOPPED;
         state = SiteState.STARTING;
-        final List<String> all = new ArrayList<>(command);
+        final List<String> all = new ArrayList<>(command.apply(java));
         all.addAll(options);
         process = ChildProcess.start(name, all, logs, this::onLine);
     }

@@ -1,5 +1,6 @@
 package io.everbook.cli.verify;
 
+import io.everbook.cli.trial.SiteGroup;
 import io.everbook.cli.verify.fault.FaultKind;
 
 import java.nio.file.Path;
@@ -18,7 +19,7 @@ import java.util.stream.Stream;
  * @param directory  for the run's files; null for a temporary one.
  * @param keep       keep the files even if all is well.
  * @param checkEarly check after every period, and end at the first violation.
- * @param standbys   how many sites follow without a vote.
+ * @param moreSites  beside the three members; their names tell standbys from spare machines.
  */
 record VerifyConfig(
     long seed,
@@ -28,7 +29,7 @@ record VerifyConfig(
     Path directory,
     boolean keep,
     boolean checkEarly,
-    int standbys) {
+    List<String> moreSites) {
     /** Sites, by provider. */
     static final List<String> SITES = List.of("aws-tokyo", "azure-singapore", "onprem-equinix");
     /**
@@ -38,9 +39,13 @@ record VerifyConfig(
     static final Map<String, String> SETTINGS =
         Map.of("snapshot.interval", "10000", "snapshot.keep", "60");
 
-    /** The members, then the standbys. */
+    boolean hasStandbys() {
+        return moreSites.stream().anyMatch(SiteGroup::isStandby);
+    }
+
+    /** The members, then the others. */
     List<String> sites() {
-        return Stream.concat(SITES.stream(), Stream.of("standby-a", "standby-b", "standby-c").limit(standbys)).toList();
+        return Stream.concat(SITES.stream(), moreSites.stream()).toList();
     }
 
     long faultyNs() {

@@ -77,7 +77,7 @@ final class VerifyRun implements AutoCloseable {
         final Consumer<String> live) {
         this.config = config;
         this.workspace = workspace;
-        final Market market = config.standbys() == 0 ? Market.lively(config.seed()) : Market.distant(config.seed());
+        final Market market = config.hasStandbys() ? Market.distant(config.seed()) : Market.lively(config.seed());
         network = VirtualNetwork.create(
             Stream.concat(config.sites().stream(), Stream.of(ClientHost.NAME)).toList(), config.seed());
         final Hosts hosts = new NetworkHosts(network, shares);
@@ -100,7 +100,7 @@ final class VerifyRun implements AutoCloseable {
         rig = new Rig(sites, network.faults(), clients, workspace, disks, shares);
         faults = new FaultLog(this::logLengths, live);
         stage = new Stage(config.seed(), rig, clients, tally, faults, standstills);
-        if (config.standbys() > 0) {
+        if (config.hasStandbys()) {
             // No session repeats a command on purpose here.
             List.of(Invariant.I7, Invariant.I8).forEach(tally::spare);
         }
@@ -277,7 +277,7 @@ final class VerifyRun implements AutoCloseable {
     }
 
     private void endPositions(final String site) {
-        if (!site.equals(stage.excused())) {
+        if (!stage.excused().contains(site)) {
             try (JournalReader reader = JournalReader.open(workspace.journal(site))) {
                 stage.endPositions(site, reader.lastSequence());
             } catch (final EverbookException e) {
@@ -288,7 +288,7 @@ final class VerifyRun implements AutoCloseable {
 
     private Evidence evidence(final boolean complete) {
         final List<String> level = new ArrayList<>(complete ? config.sites() : List.of());
-        level.remove(stage.excused());
+        level.removeAll(stage.excused());
         return Evidence.of(workspace, config.sites(), level, levelSequence, complete);
     }
 

@@ -13,6 +13,7 @@ import io.everbook.client.ClientConfig;
 import io.everbook.client.InDoubt;
 import org.agrona.CloseHelper;
 
+import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -27,6 +28,8 @@ public final class ClientHost implements AutoCloseable {
     private final String standbys;
     private final String address;
     private final SessionOpener opener;
+    private final Hosts hosts;
+    private final Path logs;
     private final ChildProcess driver;
     private final Aeron aeron;
     private volatile boolean ready;
@@ -47,6 +50,8 @@ public final class ClientHost implements AutoCloseable {
         this.members = sites.members();
         this.standbys = sites.standbys();
         this.opener = opener;
+        this.hosts = hosts;
+        this.logs = workspace.logs();
         this.address = hosts.address(NAME);
         final String directory = workspace.shm().resolve(NAME).toString();
         this.driver = ChildProcess.start(NAME, hosts.inside(NAME, new JavaCommand().flag("-Xmx128m")
@@ -83,6 +88,12 @@ public final class ClientHost implements AutoCloseable {
     RawConnection connect(final int participant, final RawConnection.Listener listener) {
         return new RawConnection(
             aeron, members, address, participant + ":" + market.secret(participant), listener);
+    }
+
+    Guest guest(final JavaCommand java) {
+        final int participant = Market.participantOf(Guest.SESSION);
+        return new Guest(hosts.inside(NAME, java.of(GuestMain.class.getName(), members, address, driverDirectory(),
+            Integer.toString(participant), market.secret(participant))), logs);
     }
 
     Market market() {

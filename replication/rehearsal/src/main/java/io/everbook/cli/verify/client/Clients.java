@@ -1,11 +1,14 @@
 package io.everbook.cli.verify.client;
 
 import io.everbook.api.Command;
+import io.everbook.api.DefineInstrument;
+import io.everbook.api.DefineSession;
 import io.everbook.api.EventListener;
 import io.everbook.api.EverbookException;
 import io.everbook.api.MassCancel;
 import io.everbook.api.NewOrder;
 import io.everbook.cli.trial.DutyLoop;
+import io.everbook.cli.trial.JavaCommand;
 import io.everbook.cli.trial.OrderFlow;
 import io.everbook.cli.trial.Silences;
 import io.everbook.cli.trial.TimeSpan;
@@ -198,6 +201,18 @@ public final class Clients implements AutoCloseable {
     /** {@return of the sessions that trade, when the newest generation that each knows first answered it} */
     public LongSummaryStatistics crossedNs() {
         return loop.call(() -> traded.stream().mapToLong(each -> each.recorder().crossedNs()).summaryStatistics());
+    }
+
+    /**
+     * {@return a client in a process of its own, which trades an instrument of its own}
+     *
+     * @param java its command line.
+     */
+    public Guest guest(final JavaCommand java) {
+        administer(new DefineSession().newSession(Guest.SESSION).participant(Market.participantOf(Guest.SESSION))
+            .window(Market.UNRULY_WINDOW));
+        administer(new DefineInstrument().instrument(Guest.INSTRUMENT));
+        return host.guest(java);
     }
 
     /** {@return a client that has heard of no standby and no generation, for the caller to poll and close} */

@@ -81,6 +81,7 @@ public final class Rig implements AutoCloseable {
         this.workspace = workspace;
         this.disks = disks;
         this.processors = processors;
+        sites().stream().map(SiteProcess::name).filter(SiteGroup::isSpare).forEach(meantToBeDown::add);
     }
 
     /** {@return the links between the hosts} */
@@ -295,8 +296,10 @@ public final class Rig implements AutoCloseable {
 
     /**
      * Lets a site end by itself without that being a failure of the run.
+     *
+     * @param site that may.
      */
-    void mayEnd(final SiteProcess site) {
+    public void mayEnd(final SiteProcess site) {
         meantToBeDown.add(site.name());
     }
 

@@ -2,7 +2,6 @@ package io.everbook.cli.verify.scenario;
 
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
-import io.everbook.api.EverbookException;
 import io.everbook.api.Reopen;
 import io.everbook.cli.network.FaultInForce;
 import io.everbook.cli.network.Link;
@@ -19,26 +18,25 @@ import io.everbook.protocol.InstrumentState;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
 /**
  * What the plays with standbys share. Members and clients are on one continent, the standbys on another: 40 ms away,
- * over links that lose one packet in a hundred. Operators type the launcher's commands on the sites' machines.
+ * over links that lose one packet in a hundred.
  */
 final class Continents {
     /** From this many commands a second the sites need every compiler, and the compilers time. */
     static final int HEAVY = 5_000;
     static final long DELAY_MS = 40;
-    static final long PATIENCE_MS = 45_000;
 
     private static final int BURSTS_A_SITE = 20;
     private static final int LOSS_PPM = 10_000;
 
     final List<SiteProcess> members;
     final List<SiteProcess> standbys;
+    final Operator operator;
     private final Stage stage;
     private final Rig rig;
 
@@ -46,6 +44,7 @@ final class Continents {
     Continents(final Stage stage) {
         this.stage = stage;
         rig = stage.rig();
+        operator = new Operator(stage);
         members = rig.sites().stream().filter(site -> !SiteGroup.isStandby(site.name())).toList();
         standbys = rig.sites().stream().filter(site -> SiteGroup.isStandby(site.name())).toList();
         rig.links().impose(LinkFault.delayed(Duration.ofMillis(DELAY_MS), Duration.ZERO).and(LinkFault.lossy(LOSS_PPM)),
@@ -70,7 +69,7 @@ final class Continents {
             stage.clients().flow(true);
             stage.steady(flowMs);
             stage.clients().flow(false);
-            stage.watch(() -> stage.clients().open() == 0, PATIENCE_MS);
+            stage.watch(() -> stage.clients().open() == 0, Operator.PATIENCE_MS);
             stage.steady(1_000 - flowMs);
         }
     }
@@ -90,26 +89,6 @@ final class Continents {
 
     FaultInForce cut(final List<SiteProcess> some, final List<SiteProcess> others) {
         return rig.links().partition(names(some), names(others));
-    }
-
-    /** Types a command with the site's own file. */
-    CompletableFuture<JsonObject> type(final SiteProcess at, final String line) {
-        return rig.everbook(at.name(), Stream.concat(Stream.of(line.split(" ")),
-            Stream.of("--config", rig.workspace().configuration(at.name()).toString())).toList());
-    }
-
-    JsonObject await(final CompletableFuture<JsonObject> command) {
-        stage.watch(command::isDone, PATIENCE_MS);
-        return command.join();
-    }
-
-    /** The play can't go on where it isn't done. */
-    JsonObject done(final CompletableFuture<JsonObject> command) {
-        final JsonObject told = await(command);
-        if (!told.has("done") || !told.get("done").getAsBoolean()) {
-            throw new EverbookException("an operator's command wasn't carried out: " + told);
-        }
-        return told;
     }
 
     /** Waits until the new generation has answered every session; gives how long after the order that was. */
@@ -156,18 +135,12 @@ final class Continents {
         if (!stage.watch(all, Stage.BOUND_MS)) {
             stage.measured("the flow paused for sites to catch up", true);
             stage.clients().flow(false);
-            stage.require(stage.watch(all, 2 * PATIENCE_MS), "not all sites came back");
+            stage.require(stage.watch(all, 2 * Operator.PATIENCE_MS), "not all sites came back");
             stage.clients().flow(true);
         }
     }
 
     static boolean isSuperseded(final SiteProcess site) {
         return site.state().role().equals("SUPERSEDED");
-    }
-
-    /** Notes a figure, and holds it to its limit. */
-    void atMost(final String what, final double value, final double limit) {
-        stage.measured(what, value);
-        stage.require(value <= limit, what + ": " + value + ", and " + limit + " is the most");
     }
 }

@@ -47,8 +47,8 @@ final class FarStandby implements Play {
         final JournalLag lag = lag(rig.leader().orElseThrow(), () -> measure("following"));
         final Histogram lagUs = lag.behindMemberUs;
         stage.measured("from the leader's stamp ms, p50", lag.behindStampUs.getValueAtPercentile(50) / 1e3);
-        world.atMost("lag ms, p50", lagUs.getValueAtPercentile(50) / 1e3, Continents.DELAY_MS + 3);
-        world.atMost("lag ms, p99", lagUs.getValueAtPercentile(99) / 1e3, Continents.DELAY_MS + 50);
+        world.operator.atMost("lag ms, p50", lagUs.getValueAtPercentile(50) / 1e3, Continents.DELAY_MS + 3);
+        world.operator.atMost("lag ms, p99", lagUs.getValueAtPercentile(99) / 1e3, Continents.DELAY_MS + 50);
         harm();
         rates.forEach((when, rate) -> stage.require(rate >= 0.98 * rates.get("without"),
             "the members answer " + rate + " a second with a standby that is " + when));
@@ -75,11 +75,11 @@ final class FarStandby implements Play {
     }
 
     private void loseTheSource() {
-        final String name = world.await(world.type(standby, "status")).getAsJsonArray("sites")
+        final String name = world.operator.await(world.operator.type(standby, "status")).getAsJsonArray("sites")
             .get(standby.member()).getAsJsonObject().get("source").getAsString();
         final SiteProcess source = world.members.get(Continents.names(world.members).indexOf(name));
         final SiteProcess other = world.members.get((source.member() + 1) % world.members.size());
-        world.atMost("longest lag ms when its source is killed", lag(other, () -> {
+        world.operator.atMost("longest lag ms when its source is killed", lag(other, () -> {
             rig.kill(source);
             stage.steady(3_000);
         }).behindMemberUs.getMaxValue() / 1e3, 1_000);

@@ -1,13 +1,11 @@
 package io.everbook.cli.verify.scenario;
 
 import io.everbook.cli.trial.SiteProcess;
-import io.everbook.cli.trial.TimeSpan;
 import io.everbook.cli.verify.check.Invariant;
 import io.everbook.cli.verify.stage.Play;
 import io.everbook.cli.verify.stage.Stage;
 
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 
 /**
  * The exchange moves to another continent and back, while it trades.
@@ -32,14 +30,13 @@ final class MoveAndBack implements Play {
     }
 
     private static void move(final Stage stage, final Continents world, final String how, final List<SiteProcess> to) {
-        final long startNs = System.nanoTime();
-        world.answeredMs(world.done(world.type(
-            to.get(0), "promote --planned --reason=move --members=" + String.join(",", Continents.names(to)))));
-        stage.resolve(Stage.BOUND_MS);
-        stage.steady(3_000);
+        final Operator operator = world.operator;
+        operator.quietly(how, 2_000, () -> {
+            world.answeredMs(operator.done(operator.type(
+                to.get(0), "promote --planned --reason=move --members=" + String.join(",", Continents.names(to)))));
+            stage.steady(2_000);
+        });
         stage.require(stage.rig().leader().filter(to::contains).isPresent(),
             "none of " + Continents.names(to) + " leads");
-        world.atMost("silence ms, " + how, TimeUnit.NANOSECONDS.toMillis(stage.clients().silences().stream()
-            .filter(silence -> silence.toNs() > startNs).mapToLong(TimeSpan::lengthNs).max().orElse(0)), 2_000);
     }
 }

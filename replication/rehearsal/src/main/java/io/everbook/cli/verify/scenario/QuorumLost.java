@@ -34,16 +34,16 @@ final class QuorumLost implements Play {
     public void play(final Stage stage) {
         final Continents world = new Continents(stage);
         final SiteProcess heir = world.standbys.get(0);
-        final JsonObject early = world.await(world.type(heir, "promote --reason=rash"));
+        final JsonObject early = world.operator.await(world.operator.type(heir, "promote --reason=rash"));
         stage.check(Invariant.I6, String.valueOf(early.get("refused")).contains(" leads"),
             () -> "a promotion beside a leader came to " + early);
 
         stage.passOn();
         burn(stage, world);
         stage.steady(OPERATOR_MS);
-        final JsonObject report = world.done(world.type(heir, "promote --reason=fire"));
-        world.atMost("leader after ms", report.get("leaderMs").getAsLong(), 1_000);
-        world.atMost("all sessions answered after ms", world.answeredMs(report), 2_000);
+        final JsonObject report = world.operator.done(world.operator.type(heir, "promote --reason=fire"));
+        world.operator.atMost("leader after ms", report.get("leaderMs").getAsLong(), 1_000);
+        world.operator.atMost("all sessions answered after ms", world.answeredMs(report), 2_000);
         stage.measured("acknowledged, lost and told", world.lostAsReported(report));
 
         world.reopenAtOnce();

@@ -3,10 +3,12 @@ package io.everbook.cli.verify.scenario;
 import io.everbook.cli.SystemCommand;
 import io.everbook.cli.network.Tunnels;
 import io.everbook.cli.trial.ControlledSite;
+import io.everbook.cli.trial.ReleasedBuild;
 import io.everbook.cli.trial.TrialParts;
 import io.everbook.cli.verify.stage.Play;
 import io.everbook.client.ExchangeClient;
 
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -66,7 +68,11 @@ public enum Scenario {
     /** {@link FarStandby}. */
     FAR_STANDBY(FarStandby::new),
     /** {@link StagedReopening}. */
-    REOPEN(StagedReopening::new);
+    REOPEN(StagedReopening::new),
+    /** {@link Growing}. */
+    GROWING(Growing::new, null, Map.of("timers.profile", "LAN")),
+    /** {@link RollingUpgrade}. */
+    ROLLING_UPGRADE(RollingUpgrade::new);
 
     /** A thousand of them are decided: unruly sessions spend a part of theirs on repeats. */
     private static final int BUSY = 1_200;
@@ -92,6 +98,10 @@ public enum Scenario {
      * @param rate commands a second.
      */
     public TrialParts parts(final int rate) {
+        if (this == ROLLING_UPGRADE) {
+            return new TrialParts(ReleasedBuild.siteJava(), ControlledSite.class.getName(), ExchangeClient::new,
+                Map.of("site.warmUp", ""));
+        }
         if (standbys() > 0 && rate >= Continents.HEAVY) {
             return new TrialParts(TrialParts.measuredSiteJava(), ControlledSite.class.getName(), ExchangeClient::new);
         }
@@ -104,6 +114,9 @@ public enum Scenario {
      * @return the reason and what to do about it, or null if it can.
      */
     public String unavailable() {
+        if (this == ROLLING_UPGRADE) {
+            return ReleasedBuild.unavailable();
+        }
         if (this == STRANGERS && !SystemCommand.exists("nft")) {
             return "no nft on the path: install nftables";
         }
@@ -117,11 +130,19 @@ public enum Scenario {
      * @return the same, or what the scenario's story names if that is more.
      */
     public int rate(final int asked) {
-        return Math.max(asked, this == STRANGERS || this == KEYS_CHANGED ? BUSY : standbys() > 0 ? THOUSAND : 0);
+        return Math.max(asked, switch (this) {
+            case STRANGERS, KEYS_CHANGED, GROWING, ROLLING_UPGRADE -> BUSY;
+            default -> standbys() > 0 ? THOUSAND : 0;
+        });
     }
 
-    /** {@return how many standbys it has beside the three members} */
-    public int standbys() {
+    /** {@return the names of the sites that it has beside the three members} */
+    public List<String> moreSites() {
+        return this == GROWING ? List.of("spare-a", "spare-b", "spare-c")
+            : List.of("standby-a", "standby-b", "standby-c").subList(0, standbys());
+    }
+
+    private int standbys() {
         return switch (this) {
             case PLANNED_MOVE -> 3;
             case QUORUM_LOST, SUPERSEDED -> 2;

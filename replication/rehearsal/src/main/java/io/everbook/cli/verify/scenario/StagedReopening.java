@@ -62,7 +62,8 @@ final class StagedReopening implements Play, EventListener {
         stage = on;
         final Continents world = new Continents(stage);
         stage.clients().administer(new SteerReopening().steering(Steering.OUTAGE));
-        stage.require(String.valueOf(world.await(world.type(world.members.get(0), "status")).get("reopening"))
+        stage.require(
+            String.valueOf(world.operator.await(world.operator.type(world.members.get(0), "status")).get("reopening"))
             .contains("OUTAGE"), "status doesn't show the outage");
         stage.clients().administer(new Reopen().step(STEPS.get(1), STEP_NS, Market.participants(), 0)
             .step(STEPS.get(2), STEP_NS).step(STEPS.get(3), STEP_NS, 0, 10_000).step(STEPS.get(4), 0));

@@ -66,9 +66,10 @@ final class Superseded implements Play {
     private JsonObject promoteBoth(final SiteProcess heir, final SiteProcess rival) {
         stage.steady(1_000);
         final FaultInForce split = world.cut(List.of(heir), List.of(rival));
-        final CompletableFuture<JsonObject> other = world.type(rival, "promote --reason=split");
-        final JsonObject report = world.done(world.type(heir, "promote --reason=split --keep-trading"));
-        stage.check(Invariant.I6, String.valueOf(world.await(other).get("refused")).contains("has the right"),
+        final CompletableFuture<JsonObject> other = world.operator.type(rival, "promote --reason=split");
+        final JsonObject report =
+            world.operator.done(world.operator.type(heir, "promote --reason=split --keep-trading"));
+        stage.check(Invariant.I6, String.valueOf(world.operator.await(other).get("refused")).contains("has the right"),
             () -> "the standby without the right came to " + other.join());
         world.answeredMs(report);
         stage.measured("acknowledged, lost and told", world.lostAsReported(report));
@@ -80,7 +81,8 @@ final class Superseded implements Play {
         try (ExchangeClient client = stage.clients().oldClient()) {
             world.members.forEach(rig::start);
             noneLeads(client, () -> false);
-            stage.require(world.await(world.type(world.members.get(0), "status --timeout=1000")).toString()
+            stage.require(world.operator.await(world.operator.type(world.members.get(0), "status --timeout=1000"))
+                .toString()
                 .contains("OUTAGE"), "the members don't say that they wait for the standbys");
             ocean.close();
             stage.require(noneLeads(client, () -> world.members.stream().allMatch(Continents::isSuperseded)),
@@ -126,14 +128,15 @@ final class Superseded implements Play {
         final FaultInForce cable = world.cut(List.of(leader), List.of(heir));
         stage.steady(UNHEARD_MS);
         rig.kill(leader);
-        final CompletableFuture<JsonObject> command = world.type(heir, "promote --reason=again --keep-trading");
+        final CompletableFuture<JsonObject> command =
+            world.operator.type(heir, "promote --reason=again --keep-trading");
         stage.steady(UNHEARD_MS);
         final long most = world.members.stream().mapToLong(site -> site.state().sequence()).max().orElseThrow();
         stage.measured("records that the second heir lacked", most - heir.state().sequence());
         stage.watch(command::isDone, 3_000);
         slow.close();
         cable.close();
-        final JsonObject report = world.done(command);
+        final JsonObject report = world.operator.done(command);
         stage.check(Invariant.I1, report.get("lastSequence").getAsLong() >= most,
             () -> "promoted at sequence " + report.get("lastSequence") + ", though another standby held " + most);
         world.answeredMs(report);

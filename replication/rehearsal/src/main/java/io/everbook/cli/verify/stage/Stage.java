@@ -13,9 +13,11 @@ import io.everbook.cli.verify.fault.FaultKind;
 import io.everbook.cli.verify.fault.Rig;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
@@ -40,7 +42,7 @@ public final class Stage {
     private final Majority majority = new Majority();
     private final PromisedGaps promised = new PromisedGaps();
     private final List<Struck> inForce = new ArrayList<>();
-    private String excused = "";
+    private final Set<String> excused = new HashSet<>();
     private long askedNs;
     private boolean isPassingOn;
 
@@ -163,7 +165,7 @@ public final class Stage {
             positions.look(rig.sites());
         }
         final List<SiteProcess> members =
-            rig.sites().stream().filter(site -> !SiteGroup.isStandby(site.name())).toList();
+            rig.sites().stream().filter(site -> SiteGroup.isMember(site.name())).toList();
         majority.look(nowNs, isPassingOn ? 0 : members.stream().filter(this::isHealthy).count(), members.size());
         promised.look(nowNs, rig.sites().stream().mapToLong(SiteProcess::promisedGapMs).max().orElse(0));
         inForce.removeIf(struck -> !struck.tick());
@@ -298,15 +300,15 @@ public final class Stage {
      * @param site its name.
      */
     public void excuse(final String site) {
-        excused = site;
+        excused.add(site);
     }
 
     /**
-     * The site that may be unwell in the end.
+     * The sites that may be unwell in the end.
      *
-     * @return its name; empty if all must be well.
+     * @return their names.
      */
-    public String excused() {
+    public Set<String> excused() {
         return excused;
     }
 
@@ -323,10 +325,10 @@ public final class Stage {
     /**
      * The sites that must be well.
      *
-     * @return all but the one excused.
+     * @return all but those excused.
      */
     public List<SiteProcess> well() {
-        return rig.sites().stream().filter(site -> !site.name().equals(excused)).toList();
+        return rig.sites().stream().filter(site -> !excused.contains(site.name())).toList();
     }
 
     /**
@@ -349,7 +351,8 @@ public final class Stage {
     }
 
     private boolean isHealthy(final SiteProcess site) {
-        return site.isAlive() && site.state().caughtUp() && !site.name().equals(excused) && !faults.harms(site.name());
+        return site.isAlive() && site.state().caughtUp() && !excused.contains(site.name())
+            && !faults.harms(site.name());
     }
 
     private int strikeSlowly(final Fault fault, final int burst) {

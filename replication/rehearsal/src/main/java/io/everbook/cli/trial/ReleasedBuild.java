@@ -1,0 +1,35 @@
+package io.everbook.cli.trial;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/**
+ * The jar of the last release, to run beside this build.
+ */
+public final class ReleasedBuild {
+    private static final String VARIABLE = "EVERBOOK_RELEASED";
+
+    private ReleasedBuild() {
+    }
+
+    /** {@return where it is said to be} */
+    public static Path jar() {
+        return Path.of(System.getenv().getOrDefault(VARIABLE, "../shared/released/47fd193/everbook.jar"))
+            .toAbsolutePath().normalize();
+    }
+
+    /** {@return why it can't be run, and what to do about it; null if it can} */
+    public static String unavailable() {
+        return Files.isRegularFile(jar()) ? null : "no " + jar() + ": name the released everbook.jar in " + VARIABLE;
+    }
+
+    /** {@return the command line of a site that has nothing of this build} */
+    public static JavaCommand siteJava() {
+        return TrialParts.siteJava().classPath(jar().toString());
+    }
+
+    /** {@return the command line of a program of this build whose libraries are the release's} */
+    public static JavaCommand clientJava() {
+        return TrialParts.siteJava().classPathFirst(jar());
+    }
+}
