@@ -1,13 +1,10 @@
 package io.everbook.gateway;
 
-import io.everbook.api.EverbookException;
 import io.everbook.client.ClientConfig;
 import io.everbook.client.Credentials;
 import io.everbook.engine.EngineConfig;
 import io.everbook.site.access.SavedText;
 
-import java.io.IOException;
-import java.io.StringReader;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.List;
@@ -33,17 +30,11 @@ final class GatewayProperties {
     private final Map<String, String> unread = new TreeMap<>();
 
     private GatewayProperties(final Properties properties) {
-        properties.stringPropertyNames().forEach(key -> unread.put(key, properties.getProperty(key).strip()));
+        properties.stringPropertyNames().forEach(key -> unread.put(key, properties.getProperty(key)));
     }
 
     static GatewayConfig load(final Path file) {
-        final Properties properties = new Properties();
-        try {
-            properties.load(new StringReader(SavedText.read("the configuration", file)));
-        } catch (final IOException | IllegalArgumentException ex) {
-            throw new EverbookException("can't read the configuration " + file + ": " + ex, ex);
-        }
-        return new GatewayProperties(properties).read();
+        return new GatewayProperties(SavedText.properties("the configuration", file)).read();
     }
 
     private GatewayConfig read() {

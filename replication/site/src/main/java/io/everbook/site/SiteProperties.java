@@ -5,8 +5,6 @@ import io.everbook.engine.EngineConfig;
 import io.everbook.journal.JournalCycle;
 import io.everbook.site.access.SavedText;
 
-import java.io.IOException;
-import java.io.StringReader;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
@@ -76,13 +74,7 @@ final class SiteProperties {
     }
 
     private static Properties read(final Path file) {
-        try {
-            final Properties properties = new Properties();
-            properties.load(new StringReader(SavedText.read("the configuration", file)));
-            return properties;
-        } catch (final IOException | IllegalArgumentException ex) {
-            throw new EverbookException("can't read the configuration " + file + ": " + ex, ex);
-        }
+        return SavedText.properties("the configuration", file);
     }
 
     static SiteConfig of(final Properties properties) {

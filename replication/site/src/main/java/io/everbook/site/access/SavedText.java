@@ -4,17 +4,27 @@ import io.everbook.api.EverbookException;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.StringReader;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Properties;
+import java.util.function.BiConsumer;
+import java.util.regex.Pattern;
 
 /**
  * Reads a small text file as editors save it: UTF-8, or UTF-16 behind its byte order mark.
  */
 public final class SavedText {
     private static final int LENGTH_MAX = 1 << 24;
+    /** Also the spaces that come with text from a web page, and the mark of a file that was appended to another. */
+    private static final String BLANK = "[\\h\\u200B\\uFEFF]";
+    private static final Pattern MARGINS = Pattern.compile("(?m)^" + BLANK + "++|(?<!" + BLANK + ")" + BLANK + "++$");
+    private static final Pattern QUOTED = Pattern.compile("[\"'\\u201C\\u2018].*[\"'\\u201D\\u2019]");
+    private static final Pattern COMMENTED = Pattern.compile("(^|\\h)#\\h");
 
     private SavedText() {
     }
@@ -24,15 +34,13 @@ public final class SavedText {
         try (InputStream in = Files.newInputStream(file)) {
             final byte[] bytes = in.readNBytes(LENGTH_MAX);
             if (in.read() >= 0) {
-                throw new EverbookException("can't read " + what + " " + file + ": it is longer than 16 MiB");
+                throw new IllegalArgumentException("it is longer than 16 MiB");
             }
-            final boolean isWide = bytes.length > 1 && (bytes[0] | 1) == -1 && (bytes[0] ^ bytes[1]) == 1;
-            return (isWide ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8).newDecoder()
-                .decode(ByteBuffer.wrap(bytes)).toString().replaceFirst("^\uFEFF", "");
-        } catch (final CharacterCodingException ex) {
-            throw new EverbookException("can't read " + what + " " + file + ": save it as UTF-8", ex);
+            return decode(bytes).replaceFirst("^\uFEFF", "");
+        } catch (final IllegalArgumentException ex) {
+            throw unreadable(what, file, ex.getMessage(), ex);
         } catch (final IOException ex) {
-            throw new EverbookException("can't read " + what + " " + file + ": " + ex, ex);
+            throw unreadable(what, file, ex.toString(), ex);
         }
     }
 
@@ -43,5 +51,71 @@ public final class SavedText {
             throw new EverbookException(what + " " + file + " must hold one line of printable ASCII");
         }
         return secret;
+    }
+
+    /**
+     * {@return the keys and values of a properties file, without the white space around them} What would be taken
+     * otherwise than it was meant is refused: a key with two values, quotes around a value, a comment behind one.
+     */
+    public static Properties properties(final String what, final Path file) {
+        final Properties properties = new Properties();
+        try {
+            forEach(trim(read(what, file)), (key, value) -> add(properties, key, value));
+            return properties;
+        } catch (final IOException | IllegalArgumentException ex) {
+            throw unreadable(what, file, ex.getMessage(), ex);
+        }
+    }
+
+    private static void forEach(final String text, final BiConsumer<String, String> entries) throws IOException {
+        new Properties() {
+            private static final long serialVersionUID = 1;
+
+            @Override
+            public Object put(final Object key, final Object value) {
+                entries.accept(trim((String) key), trim((String) value).strip());
+                return null;
+            }
+        }.load(new StringReader(text));
+    }
+
+    /** No message shows a value, since it may be a secret; and a secret may look as it pleases. */
+    private static void add(final Properties properties, final String key, final String value) {
+        final Object earlier = properties.setProperty(key, value);
+        require(earlier == null || earlier.equals(value), key + " is given twice, with different values; keep one");
+        if (!key.endsWith(".secret")) {
+            require(!COMMENTED.matcher(value).find(), key + " has a comment behind it; give that a line of its own");
+            require(!QUOTED.matcher(value).matches(), key + " has its value in quotes; take them away");
+        }
+    }
+
+    private static String trim(final String text) {
+        return MARGINS.matcher(text).replaceAll("");
+    }
+
+    private static String decode(final byte[] bytes) {
+        final boolean isWide = bytes.length > 1 && (bytes[0] | 1) == -1 && (bytes[0] ^ bytes[1]) == 1;
+        final Charset charset = isWide ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8;
+        final String lenient = new String(bytes, charset);
+        require(lenient.indexOf(0) < 0, "it has zero bytes, as in the encodings UTF-32 and UTF-16 without a byte order"
+            + " mark, or in a damaged file; save it as UTF-8");
+        try {
+            return charset.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
+        } catch (final CharacterCodingException ex) {
+            final long line = lenient.substring(0, lenient.indexOf('\uFFFD') + 1).lines().count();
+            throw new IllegalArgumentException("line " + line + " is in another encoding than " + charset
+                + ", such as Latin-1 or Windows-1252; save it as UTF-8", ex);
+        }
+    }
+
+    private static void require(final boolean holds, final String otherwise) {
+        if (!holds) {
+            throw new IllegalArgumentException(otherwise);
+        }
+    }
+
+    private static EverbookException unreadable(
+        final String what, final Path file, final String why, final Exception cause) {
+        return new EverbookException("can't read " + what + " " + file + ": " + why, cause);
     }
 }

@@ -1,0 +1,59 @@
+package io.everbook.site.access;
+
+import io.everbook.api.EverbookException;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import java.io.IOException;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Properties;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+class SavedTextTest {
+    @TempDir
+    private Path directory;
+
+    @ParameterizedTest
+    @ValueSource(strings = {
+        "\uFEFFa=1\r\nb=x y\r\n", "a=1\rb=x y", "  a = 1 \t\n \n\tb: x y  ", "\u00A0a\u00A0=\u00A01\u00A0\nb=x y\u200B",
+        "a=1\n\uFEFF# appended\nb=x y", "a=1\nb=x \\  \r\n    y", "a=1\nb=x y\na = 1 "})
+    void shouldReadTheSameHoweverItWasTyped(final String text) throws IOException {
+        assertThat(read(text, StandardCharsets.UTF_8)).isEqualTo(Map.of("a", "1", "b", "x y"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', value = {
+        "ISO-8859-1|line 2 is in another encoding than UTF-8, such as Latin-1", "UTF-16LE|UTF-16 without a byte order",
+        "UTF-16BE|UTF-16 without a byte order", "X-UTF-32LE-BOM|UTF-32", "X-UTF-32BE-BOM|UTF-32"})
+    void shouldNameAnotherEncodingAsTheCause(final Charset charset, final String cause) {
+        assertThatThrownBy(() -> read("a=1\r\n# Z\u00FCrich\r\nb=2", charset)).isInstanceOf(EverbookException.class)
+            .hasMessageContainingAll("the file " + directory, cause, "save it as UTF-8");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', value = {
+        "a=hidden|a is given twice", "b=\"hidden\"|b has its value in quotes", "b=hidden # why|b has a comment"})
+    void shouldRefuseByItsKeyWhatWouldBeMisread(final String line, final String cause) {
+        assertThatThrownBy(() -> read("a=1\n" + line, StandardCharsets.UTF_8)).isInstanceOf(EverbookException.class)
+            .hasMessageContaining(cause).hasMessageNotContaining("hidden");
+    }
+
+    @Test
+    void shouldLeaveSecretsAndPathsTheirSigns() throws IOException {
+        assertThat(read("cluster.secret=\"a # b\"\ndir=/disk #2/ann's", StandardCharsets.UTF_8))
+            .isEqualTo(Map.of("cluster.secret", "\"a # b\"", "dir", "/disk #2/ann's"));
+    }
+
+    private Properties read(final String text, final Charset charset) throws IOException {
+        return SavedText.properties("the file", Files.writeString(directory.resolve("saved"), text, charset));
+    }
+}
