@@ -26,7 +26,8 @@ import java.util.function.Supplier;
  * reaches matching or consensus, and the journal may come, grow and be rebuilt as it pleases.
  *
  * <ul>
- * <li>OUTCOMES: the store of outcomes, and the answers to who asks it.</li>
+ * <li>OUTCOMES: the store of outcomes, and the answers to who asks it. On a runtime without a compiler it is left
+ * out, which the messages are told.</li>
  * <li>MARKET_DATA: live packets, retransmissions and snapshots. Registered with the journal as "market-data".</li>
  * <li>DROP_COPY: a subscription for each who asks.</li>
  * </ul>
@@ -75,14 +76,22 @@ public final class Readers implements AutoCloseable {
 
     private void start(final ReaderKind kind) {
         switch (kind) {
-            case OUTCOMES -> {
-                run(new OutcomeStore(store()));
-                serve(OutcomeQueriesPart.NAME, () -> new OutcomeQueriesPart(config));
-            }
+            case OUTCOMES -> startOutcomes();
             case MARKET_DATA -> serve(MarketDataPart.READER_NAME, () -> new MarketDataPart(config));
             case DROP_COPY -> serve(DropCopyPart.NAME, () -> new DropCopyPart(config));
             default -> throw new IllegalArgumentException("no reader " + kind);
         }
+    }
+
+    /** A compiler won't come while the process runs, so its lack is told once, and nothing is tried again. */
+    private void startOutcomes() {
+        if (ModuleLayer.boot().findModule("jdk.compiler").isEmpty()) {
+            config.messages().accept("outcomes are off: they need a JDK, and this Java has no compiler (jdk.compiler);"
+                + " install a JDK and set JAVA_HOME to it");
+            return;
+        }
+        run(new OutcomeStore(store()));
+        serve(OutcomeQueriesPart.NAME, () -> new OutcomeQueriesPart(config));
     }
 
     private OutcomeConfig store() {

@@ -4,6 +4,7 @@ import io.everbook.cli.ExitCode;
 import io.everbook.cli.OptionRange;
 import io.everbook.cli.Report;
 import io.everbook.cli.Table;
+import io.everbook.site.ReaderKind;
 import io.everbook.site.SiteConfig;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -51,7 +52,9 @@ public final class DoctorCommand implements Callable<Integer> {
         final SiteConfig site = SiteConfig.load(file);
         final Findings findings = new Findings();
         final boolean isRunning = new NetworkChecks(site, machine, findings).run(waitNs);
-        new HostChecks(machine, findings).run(file, isRunning);
+        final HostChecks host = new HostChecks(machine, findings);
+        host.run(file, isRunning);
+        host.compiler(site.readers().inProcess().contains(ReaderKind.OUTCOMES));
         new DiskChecks(site, machine, findings).run(isRunning);
         return findings;
     }

@@ -1,5 +1,6 @@
 package io.everbook.cli.doctor;
 
+import io.everbook.cli.JavaRuntime;
 import io.everbook.site.SiteRules;
 
 import java.io.IOException;
@@ -28,6 +29,14 @@ final class HostChecks {
         findings.add("jdk", missing.isEmpty(), "JDK " + Runtime.version()
             + (missing.isEmpty() ? "" : " lacks flags"), "add to java: " + String.join(" ", missing));
         secret(file);
+    }
+
+    /** Wrong only where the site itself is to keep outcomes: readers beside it may have another Java. */
+    void compiler(final boolean keepsOutcomes) {
+        final boolean isThere = machine.hasCompiler();
+        findings.add("compiler", isThere || !keepsOutcomes,
+            isThere ? "this Java has the compiler that outcomes need" : JavaRuntime.NO_COMPILER,
+            JavaRuntime.CURE + ", or take outcomes out of readers");
     }
 
     /** A network namespace may hide the setting. */

@@ -1,6 +1,7 @@
 package io.everbook.cli.doctor;
 
 import io.everbook.api.JvmFlags;
+import io.everbook.cli.JavaRuntime;
 import org.agrona.concurrent.SystemEpochNanoClock;
 
 import java.io.IOException;
@@ -46,6 +47,10 @@ class Machine {
 
     List<String> missingFlags() {
         return JvmFlags.missing();
+    }
+
+    boolean hasCompiler() {
+        return JavaRuntime.hasCompiler();
     }
 
     /** Writes a file there, and takes it away again. */

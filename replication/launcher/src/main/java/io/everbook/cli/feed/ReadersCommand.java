@@ -1,6 +1,8 @@
 package io.everbook.cli.feed;
 
+import io.everbook.api.EverbookException;
 import io.everbook.cli.ExitCode;
+import io.everbook.cli.JavaRuntime;
 import io.everbook.cli.Report;
 import io.everbook.publish.Readers;
 import io.everbook.publish.ReadersConfig;
@@ -41,6 +43,9 @@ public final class ReadersCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         final Set<ReaderKind> chosen = ReaderKind.parseAll(kinds);
+        if (!JavaRuntime.hasCompiler() && chosen.remove(ReaderKind.OUTCOMES)) {
+            leaveOutOutcomes(chosen.isEmpty());
+        }
         final CountDownLatch ended = new CountDownLatch(1);
         final Readers readers = launch(SiteConfig.load(config), chosen);
         Runtime.getRuntime().addShutdownHook(new Thread(() -> {
@@ -51,6 +56,14 @@ public final class ReadersCommand implements Callable<Integer> {
         ended.await();
         report.field("readers", chosen.toString()).end();
         return ExitCode.DONE;
+    }
+
+    private static void leaveOutOutcomes(final boolean areAlone) {
+        final String why = JavaRuntime.NO_COMPILER + "; " + JavaRuntime.CURE;
+        if (areAlone) {
+            throw new EverbookException(why);
+        }
+        System.err.println("WARN " + why);
     }
 
     /**
