@@ -4,6 +4,7 @@ import io.everbook.cli.doctor.DoctorCommand;
 import io.everbook.cli.feed.DropCopyCommand;
 import io.everbook.cli.feed.MarketDataCommand;
 import io.everbook.cli.feed.ReadersCommand;
+import io.everbook.cli.init.InitCommand;
 import io.everbook.cli.journal.AuditCommand;
 import io.everbook.cli.journal.JournalCommand;
 import io.everbook.cli.operate.ConfigCommand;
@@ -48,9 +49,8 @@ public final class Everbook implements Runnable {
         AuditCommand.class, DropCopyCommand.class, JournalCommand.class, KeyCommand.class, MarketDataCommand.class,
         NetworkCommand.class, ParticipantsCommand.class, QuarantineCommand.class, ReadersCommand.class,
         SiteCommand.class, StatusCommand.class, SwitchoverCommand.class, UpgradeCommand.class,
-        ReplaceCommand.class, ConfigCommand.class,
         PromoteCommand.class, ReopenCommand.class, StandbyCommand.class, GatewayCommand.class, ConsoleCommand.class,
-        DoctorCommand.class, LimitsCommand.class);
+        DoctorCommand.class, LimitsCommand.class, ReplaceCommand.class, ConfigCommand.class, InitCommand.class);
 
     @Spec
     private CommandSpec spec;

@@ -1,0 +1,251 @@
+package io.everbook.cli.init;
+
+import io.everbook.api.EverbookException;
+import io.everbook.cli.ExitCode;
+import io.everbook.cli.Report;
+import io.everbook.cli.SystemCommand;
+import io.everbook.cli.operate.NewKey;
+import io.everbook.site.SiteConfig;
+import io.everbook.site.SiteMember;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+import java.io.IOException;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.attribute.UserPrincipal;
+import java.nio.file.attribute.UserPrincipalNotFoundException;
+import java.security.SecureRandom;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.Callable;
+import java.util.stream.Stream;
+
+/**
+ * {@code everbook init}: writes a site's configuration, all of it or nothing, and never over a file that is there.
+ */
+@Command(name = "init", description = "Writes a site's configuration and makes its directory. The first member makes"
+    + " the sites' secret and the operator's key; all others are made --like it.")
+public final class InitCommand implements Callable<Integer> {
+    private static final String SERVICE_USER = "everbook";
+    private static final int SECRET_LENGTH = 32;
+
+    @Option(names = "--site", paramLabel = "NAME", required = true, description = "The site on this machine.")
+    private String site;
+
+    @Option(names = "--members", paramLabel = "LIST",
+        description = "The sites that vote: 'aws=0@10.9.0.1:9000; gcp=1@10.9.0.2:9000; azure=2@10.9.0.3:9000'.")
+    private String members;
+
+    @Option(names = "--standbys", paramLabel = "LIST", description = "The sites without a vote, written as members.")
+    private String standbys;
+
+    @Option(names = "--like", paramLabel = "FILE", description = "Another site's configuration: all is taken but"
+        + " site.*, readers and readers.*. --members and --standbys replace its own.")
+    private Path like;
+
+    @Option(names = "--readers", paramLabel = "LIST",
+        description = "Which of outcomes, market-data and drop-copy run in the site's process; default: none.")
+    private String readers;
+
+    @Option(names = "--to", paramLabel = "DIR",
+        description = "Where NAME.properties is written; default: ~/.config/everbook, for root /etc/everbook.")
+    private Path to;
+
+    @Option(names = "--data", paramLabel = "DIR", description = "The site's directory, new or empty; default:"
+        + " ~/.local/share/everbook/NAME, for root /var/lib/everbook/NAME.")
+    private Path data;
+
+    @Option(names = "--owner", paramLabel = "USER",
+        description = "For root: who runs the site and gets its files; default: everbook, if there is such a user.")
+    private String user;
+
+    @Mixin
+    private Report report;
+
+    /**
+     * Creates the command.
+     */
+    public InitCommand() {
+    }
+
+    @Override
+    public Integer call() {
+        require(site.matches("\\w[\\w.-]*"), "--site " + site + " names files: use letters, digits, '.', '_' and '-'");
+        require(like != null || members != null && !members.isBlank(),
+            "which sites? Name the --members, or another site's configuration by --like");
+        try {
+            init(Places.ofThisUser());
+            return ExitCode.DONE;
+        } catch (final IOException ex) {
+            throw new EverbookException("can't make the files of " + site + ": " + ex, ex);
+        }
+    }
+
+    private void init(final Places places) throws IOException {
+        final Path file = absolute(to, places.configurations()).resolve(site + ".properties");
+        final Draft draft = draft(places);
+        final NewKey key = like == null ? addSecrets(draft) : null;
+        final SiteConfig config = draft.check();
+        requireFirstOrAlike(config);
+        final UserPrincipal owner = owner();
+        write(file, draft, config, key, owner);
+        tellMade(file, config, owner);
+        tellOthers(file, config, draft.leftOut());
+        tellNext(file, owner);
+        report.end();
+    }
+
+    private Draft draft(final Places places) {
+        final Draft draft = new Draft(site);
+        if (like != null) {
+            draft.takeFrom(like);
+        }
+        draft.set(Draft.MEMBERS, members);
+        draft.set(Draft.STANDBYS, standbys);
+        draft.set("readers", readers);
+        draft.place(absolute(data, places.data().resolve(site)), places.driver(site));
+        return draft;
+    }
+
+    private static NewKey addSecrets(final Draft draft) {
+        final byte[] secret = new byte[SECRET_LENGTH];
+        new SecureRandom().nextBytes(secret);
+        final NewKey key = NewKey.pair();
+        draft.set("cluster.secret", HexFormat.of().formatHex(secret));
+        draft.set("auth.1", key.known());
+        return key;
+    }
+
+    /** The same line typed on every machine would give each site a secret of its own, and they would never meet. */
+    private void requireFirstOrAlike(final SiteConfig config) {
+        final String first = config.sites().get(0).name();
+        require(like != null || first.equals(site), "the first of --members makes the sites' secret: run init for "
+            + first + ", copy its file here, and type: everbook init --site " + site + " --like " + first
+            + ".properties");
+    }
+
+    /** Null for whoever runs this. */
+    private UserPrincipal owner() throws IOException {
+        try {
+            return user == null && !SystemCommand.isRoot() ? null : FileSystems.getDefault()
+                .getUserPrincipalLookupService().lookupPrincipalByName(Objects.requireNonNullElse(user, SERVICE_USER));
+        } catch (final UserPrincipalNotFoundException ex) {
+            require(user == null, "--owner: there is no user " + user);
+            return null;
+        }
+    }
+
+    /** The operator's key stays with who made it: the site has no use for it. */
+    private static void write(
+        final Path file, final Draft draft, final SiteConfig config, final NewKey key, final UserPrincipal owner)
+        throws IOException {
+        final Path directory = config.directory();
+        requireNew(file);
+        requireEmpty(directory);
+        try (NewFiles files = new NewFiles()) {
+            files.directory(file.getParent(), owner);
+            files.directory(directory, owner);
+            makeForReaders(files, config, owner);
+            if (key != null) {
+                files.file(requireNew(keyBeside(file)), "1:" + key.own() + "\n", null);
+            }
+            files.file(file, draft.text(), owner);
+            requireOwned(directory, owner);
+            files.keep();
+        }
+    }
+
+    /** Theirs stands beside the site's, where the site's user may be unable to make it later. */
+    private static void makeForReaders(final NewFiles files, final SiteConfig config, final UserPrincipal owner)
+        throws IOException {
+        final Path directory = Path.of(config.directory() + "-readers");
+        if (!config.readers().inProcess().isEmpty() || Files.isWritable(directory.getParent())) {
+            files.directory(directory, owner);
+        }
+    }
+
+    private void tellMade(final Path file, final SiteConfig config, final UserPrincipal owner) {
+        final String role = config.standbys().isStandby() ? "STANDBY" : "MEMBER";
+        final String key = like == null ? keyBeside(file).toString() : null;
+        report.field("site", site).field("member", config.member()).field("role", role)
+            .field("config", file.toString()).field("data", config.directory().toString()).field("operatorKey", key)
+            .field("owner", owner == null ? System.getProperty("user.name") : owner.getName());
+        report.line("configuration of %s, %s %d: %s", site, role, config.member(), file);
+        report.line("its directory: %s", config.directory());
+        if (key != null) {
+            report.line("the operator's key, for --credentials-file; keep a copy, no site needs it: %s", key);
+        }
+    }
+
+    private void tellOthers(final Path file, final SiteConfig config, final List<String> leftOut) {
+        final List<String> others = like != null ? List.of() : config.sites().stream().map(SiteMember::name)
+            .filter(name -> !name.equals(site)).map(name -> "everbook init --site " + word(name) + " --like "
+                + file.getFileName() + (readers == null ? "" : " --readers " + word(readers))).toList();
+        report.field("leftOut", leftOut).field("others", others);
+        if (!leftOut.isEmpty()) {
+            report.line("not taken, since each site has its own: %s", String.join(", ", leftOut));
+        }
+        if (like != null) {
+            report.line("if %s is a copy, delete it: it may hold the sites' secret", like);
+        } else if (!others.isEmpty()) {
+            report.line("%ncopy %s to the other machines, by scp since it holds the sites' secret, and type there:",
+                file);
+            others.forEach(line -> report.line("    %s", line));
+        }
+    }
+
+    private void tellNext(final Path file, final UserPrincipal owner) {
+        final String as = owner != null && SystemCommand.isRoot() ? "runuser -u " + owner.getName() + " -- " : "";
+        final boolean isService = !as.isEmpty() && owner.getName().equals(SERVICE_USER)
+            && file.getParent().equals(Places.SYSTEM.configurations()) && data == null;
+        final String config = " --config " + word(file.toString());
+        final List<String> next = List.of(as + "everbook doctor" + config + " --wait 60",
+            isService ? "systemctl enable --now everbook-site@" + site : as + "everbook site" + config,
+            "everbook status" + config);
+        report.field("next", next).line("%nthen type here:");
+        next.forEach(line -> report.line("    %s", line));
+    }
+
+    private static Path keyBeside(final Path file) {
+        return file.resolveSibling("operator.key");
+    }
+
+    private static Path absolute(final Path named, final Path otherwise) {
+        return Objects.requireNonNullElse(named, otherwise).toAbsolutePath().normalize();
+    }
+
+    /** As a shell takes it. */
+    private static String word(final String text) {
+        return text.matches("[\\w./,-]+") ? text : "'" + text.replace("'", "'\\''") + "'";
+    }
+
+    private static Path requireNew(final Path file) {
+        require(!Files.exists(file, LinkOption.NOFOLLOW_LINKS),
+            file + " is there already, and stays: move it away, or name another directory by --to");
+        return file;
+    }
+
+    /** A disk that was mounted for the site has its lost+found. */
+    private static void requireEmpty(final Path directory) throws IOException {
+        try (Stream<Path> entries = Files.isDirectory(directory) ? Files.list(directory) : Stream.empty()) {
+            require(entries.allMatch(entry -> entry.endsWith("lost+found")),
+                directory + " isn't empty, and may be another site's: move it away, or name another by --data");
+        }
+    }
+
+    private static void requireOwned(final Path directory, final UserPrincipal owner) throws IOException {
+        require(owner == null ? Files.isWritable(directory) : Files.getOwner(directory).equals(owner), directory
+            + " isn't " + (owner == null ? "yours" : owner.getName() + "'s") + ": chown it, or name another by --data");
+    }
+
+    private static void require(final boolean holds, final String otherwise) {
+        if (!holds) {
+            throw new EverbookException(otherwise);
+        }
+    }
+}
