@@ -79,12 +79,16 @@
     <jvm.opens>java.base/java.lang java.base/java.lang.reflect java.base/java.util.zip java.base/jdk.internal.misc</jvm.opens>
     <jvm.exports>java.base/jdk.internal.ref java.base/sun.nio.ch jdk.compiler/com.sun.tools.javac.file</jvm.exports>
     <jvm.other>-Dchronicle.analytics.disable=true -Dchronicle.announcer.disable=true</jvm.other>
-    <!-- What JDK 24 and later want in addition; empty before. -->
-    <jvm.newer/>
+    <!-- What JDK 24 and later want in addition, and the same where the build runs on one; empty before. -->
+    <jvm.newer>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</jvm.newer>
+    <jvm.flags.newer/>
     <!-- What the launcher adds, and whoever runs an exchange may: the engine needs no collector that works beside it, and
          checks what it reads itself. With room for its classes, a site that starts isn't collected whole because of them.
          Tests do without, so that Agrona's checks find what ours miss. -->
     <jvm.production>-Dagrona.disable.bounds.checks=true -XX:+UseSerialGC -XX:MetaspaceSize=128m</jvm.production>
+    <!-- The launchers' alone. Trials keep the histories of their clients. Collected often, they are copied a little at a
+         time, and a heap that begins large is never collected whole: either paused the clients for longer than sites wait. -->
+    <jvm.heap>-Xmn32m -XX:InitialRAMPercentage=12</jvm.heap>
     <argLine/>
   </properties>
 
@@ -302,7 +306,7 @@
           <version>3.6.1</version>
           <configuration>
             <!-- With assertions on, each queue of Chronicle's that is opened would look through all that ever were. -->
-            <argLine>@{argLine} ${jvm.flags.opens} ${jvm.flags.exports} ${jvm.other} ${jvm.newer} -Ddisable.ctl.orphan.tracking=true</argLine>
+            <argLine>@{argLine} ${jvm.flags.opens} ${jvm.flags.exports} ${jvm.other} ${jvm.flags.newer} -Ddisable.ctl.orphan.tracking=true</argLine>
             <trimStackTrace>false</trimStackTrace>
             <systemPropertyVariables>
               <everbook.root>${maven.multiModuleProjectDirectory}</everbook.root>
@@ -327,6 +331,10 @@
         <plugin>
           <artifactId>maven-deploy-plugin</artifactId>
           <version>3.1.4</version>
+        </plugin>
+        <plugin>
+          <artifactId>maven-assembly-plugin</artifactId>
+          <version>3.7.1</version>
         </plugin>
         <plugin>
           <artifactId>maven-shade-plugin</artifactId>
@@ -522,7 +530,7 @@
         <jdk>[24,)</jdk>
       </activation>
       <properties>
-        <jvm.newer>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</jvm.newer>
+        <jvm.flags.newer>${jvm.newer}</jvm.flags.newer>
       </properties>
     </profile>
   </profiles>

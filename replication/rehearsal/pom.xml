@@ -15,6 +15,7 @@
     <module.name>io.everbook.rehearsal</module.name>
     <!-- Where the launcher has always looked for it. -->
     <everbook.jars>${project.basedir}/../target</everbook.jars>
+    <distribution.root>${project.basedir}/../..</distribution.root>
   </properties>
 
   <dependencies>
@@ -244,6 +245,33 @@
                   </excludes>
                 </filter>
               </filters>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <!-- Behind the shade plugin, whose jars it packs. -->
+      <plugin>
+        <artifactId>maven-assembly-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>distribution</id>
+            <phase>package</phase>
+            <goals>
+              <goal>single</goal>
+            </goals>
+            <configuration>
+              <descriptors>
+                <descriptor>${distribution.root}/distribution/assembly.xml</descriptor>
+              </descriptors>
+              <outputDirectory>${everbook.jars}</outputDirectory>
+              <finalName>everbook-${project.version}</finalName>
+              <appendAssemblyId>false</appendAssemblyId>
+              <attach>false</attach>
+              <tarLongFileMode>posix</tarLongFileMode>
+              <!-- The usual ones mean something to the shell. -->
+              <delimiters>
+                <delimiter>{{*}}</delimiter>
+              </delimiters>
             </configuration>
           </execution>
         </executions>

@@ -1,0 +1,54 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<assembly xmlns="http://maven.apache.org/ASSEMBLY/2.2.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+          xsi:schemaLocation="http://maven.apache.org/ASSEMBLY/2.2.0 https://maven.apache.org/xsd/assembly-2.2.0.xsd">
+  <id>distribution</id>
+  <formats>
+    <format>tar.gz</format>
+  </formats>
+  <!-- Modes are stated, so that the umask of whoever builds has no say. -->
+  <fileSets>
+    <fileSet>
+      <directory>${distribution.root}/distribution</directory>
+      <outputDirectory/>
+      <includes>
+        <include>bin/**</include>
+      </includes>
+      <filtered>true</filtered>
+      <lineEnding>unix</lineEnding>
+      <fileMode>0755</fileMode>
+      <directoryMode>0755</directoryMode>
+    </fileSet>
+    <fileSet>
+      <directory>${distribution.root}/distribution</directory>
+      <outputDirectory/>
+      <excludes>
+        <exclude>assembly.xml</exclude>
+        <exclude>bin/**</exclude>
+      </excludes>
+      <fileMode>0644</fileMode>
+      <directoryMode>0755</directoryMode>
+    </fileSet>
+    <fileSet>
+      <directory>${everbook.jars}</directory>
+      <outputDirectory>lib</outputDirectory>
+      <includes>
+        <include>everbook.jar</include>
+        <include>everbook-journal-tool.jar</include>
+      </includes>
+      <fileMode>0644</fileMode>
+      <directoryMode>0755</directoryMode>
+    </fileSet>
+    <fileSet>
+      <directory>${distribution.root}</directory>
+      <outputDirectory/>
+      <includes>
+        <include>docs/**</include>
+        <include>monitoring/**</include>
+        <include>*.md</include>
+        <include>LICENSE</include>
+      </includes>
+      <fileMode>0644</fileMode>
+      <directoryMode>0755</directoryMode>
+    </fileSet>
+  </fileSets>
+</assembly>
