@@ -11,8 +11,13 @@ import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Properties;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
 /**
@@ -23,6 +28,8 @@ public final class SavedText {
     /** Also the spaces that come with text from a web page, and the mark of a file that was appended to another. */
     private static final String BLANK = "[\\h\\u200B\\uFEFF]";
     private static final Pattern MARGINS = Pattern.compile("(?m)^" + BLANK + "++|(?<!" + BLANK + ")" + BLANK + "++$");
+    /** A command may read its file several times. */
+    private static final Set<String> WARNED = ConcurrentHashMap.newKeySet();
     private static final Pattern QUOTED = Pattern.compile("[\"'\\u201C\\u2018].*[\"'\\u201D\\u2019]");
     private static final Pattern COMMENTED = Pattern.compile("(^|\\h)#\\h");
 
@@ -54,13 +61,23 @@ public final class SavedText {
     }
 
     /**
-     * {@return the keys and values of a properties file, without the white space around them} What would be taken
-     * otherwise than it was meant is refused: a key with two values, quotes around a value, a comment behind one.
+     * {@return the keys and values of a properties file, without the white space around them} What may be taken
+     * otherwise than it was meant is warned of: a key with two values, quotes around a value, a comment behind one. It
+     * isn't refused, since such files have always worked.
      */
     public static Properties properties(final String what, final Path file) {
+        return properties(what, file, doubt -> {
+            if (WARNED.add(file + ": " + doubt)) {
+                System.err.println("WARN " + file + ": " + doubt);
+            }
+        });
+    }
+
+    static Properties properties(final String what, final Path file, final Consumer<String> doubts) {
         final Properties properties = new Properties();
         try {
-            forEach(trim(read(what, file)), (key, value) -> add(properties, key, value));
+            forEach(trim(read(what, file)), (key, value) -> doubts(key, value, properties.setProperty(key, value))
+                .forEach(doubts));
             return properties;
         } catch (final IOException | IllegalArgumentException ex) {
             throw unreadable(what, file, ex.getMessage(), ex);
@@ -80,13 +97,19 @@ public final class SavedText {
     }
 
     /** No message shows a value, since it may be a secret; and a secret may look as it pleases. */
-    private static void add(final Properties properties, final String key, final String value) {
-        final Object earlier = properties.setProperty(key, value);
-        require(earlier == null || earlier.equals(value), key + " is given twice, with different values; keep one");
-        if (!key.endsWith(".secret")) {
-            require(!COMMENTED.matcher(value).find(), key + " has a comment behind it; give that a line of its own");
-            require(!QUOTED.matcher(value).matches(), key + " has its value in quotes; take them away");
+    private static List<String> doubts(final String key, final String value, final Object earlier) {
+        final List<String> doubts = new ArrayList<>();
+        final boolean isSecret = key.matches(".*\\.secret(Also)?");
+        if (earlier != null && !earlier.equals(value)) {
+            doubts.add(key + " is given twice, and the last counts");
         }
+        if (!isSecret && COMMENTED.matcher(value).find()) {
+            doubts.add(key + " has a comment behind it, which counts as part of its value");
+        }
+        if (!isSecret && QUOTED.matcher(value).matches()) {
+            doubts.add(key + " has its value in quotes, which count as part of it");
+        }
+        return doubts;
     }
 
     private static String trim(final String text) {

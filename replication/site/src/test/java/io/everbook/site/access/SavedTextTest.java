@@ -12,6 +12,8 @@ import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 
@@ -21,6 +23,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 class SavedTextTest {
     @TempDir
     private Path directory;
+    private final List<String> doubts = new ArrayList<>();
 
     @ParameterizedTest
     @ValueSource(strings = {
@@ -42,18 +45,20 @@ class SavedTextTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', value = {
         "a=hidden|a is given twice", "b=\"hidden\"|b has its value in quotes", "b=hidden # why|b has a comment"})
-    void shouldRefuseByItsKeyWhatWouldBeMisread(final String line, final String cause) {
-        assertThatThrownBy(() -> read("a=1\n" + line, StandardCharsets.UTF_8)).isInstanceOf(EverbookException.class)
-            .hasMessageContaining(cause).hasMessageNotContaining("hidden");
+    void shouldReadAsEverAndWarnOfWhatMayBeMeantOtherwise(final String line, final String cause) throws IOException {
+        assertThat(read("a=1\n" + line, StandardCharsets.UTF_8)).containsEntry(line.substring(0, 1), line.substring(2));
+        assertThat(doubts).singleElement().asString().contains(cause).doesNotContain("hidden");
     }
 
     @Test
     void shouldLeaveSecretsAndPathsTheirSigns() throws IOException {
         assertThat(read("cluster.secret=\"a # b\"\ndir=/disk #2/ann's", StandardCharsets.UTF_8))
             .isEqualTo(Map.of("cluster.secret", "\"a # b\"", "dir", "/disk #2/ann's"));
+        assertThat(doubts).isEmpty();
     }
 
     private Properties read(final String text, final Charset charset) throws IOException {
-        return SavedText.properties("the file", Files.writeString(directory.resolve("saved"), text, charset));
+        return SavedText.properties("the file", Files.writeString(directory.resolve("saved"), text, charset),
+            doubts::add);
     }
 }
