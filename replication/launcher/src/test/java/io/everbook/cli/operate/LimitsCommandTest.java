@@ -35,7 +35,7 @@ class LimitsCommandTest {
     @TempDir
     private Path directory;
     private final TestCluster sites = new TestCluster("limits", 28_700, "delta").set("timers.profile", "METRO")
-        .set("engine.maxConnections", Integer.toString(FIRST)).set("timers.sessionTimeout", "30000");
+        .set("engine.maxConnections", Integer.toString(FIRST));
     private final List<BareClient> clients = new ArrayList<>();
     private Path config;
     private int names;
@@ -53,13 +53,13 @@ class LimitsCommandTest {
         Files.writeString(directory.resolve("auth"), OPERATOR);
         assertThat(operate("limits --connections 7")).contains("run 'everbook upgrade commit'", "exit 1");
         sites.await(() -> "the newest rules", () -> operate("upgrade commit").endsWith("exit 0"));
-        final int before = clientsLetIn();
+        letInExactly(FIRST - MEMBERS.size());
 
         raise();
-        assertThat(clientsLetIn()).isEqualTo(before + 2);
+        letInExactly(7 - MEMBERS.size());
 
         restartFromASnapshot();
-        sites.await(() -> "as many as before the restart", () -> clientsLetIn() == before + 2);
+        letIn(7 - MEMBERS.size());
         sites.succeeded();
     }
 
@@ -98,19 +98,26 @@ class LimitsCommandTest {
         return sites.directory(site).resolve("cluster").toFile();
     }
 
-    /** Connects until one is refused, and closes all again. */
-    private int clientsLetIn() {
-        try {
-            while (clients.size() < 2 * FIRST) {
-                clients.add(new BareClient(sites, "client-" + names++, OPERATOR));
-            }
-        } catch (final AeronException ex) {
-            assertThat(ex).hasMessageContaining(ConsensusModule.Configuration.SESSION_LIMIT_MSG);
-        }
-        final int count = clients.size();
+    private void letInExactly(final int count) {
+        letIn(count);
+        assertThat(connects()).as("one more than " + count).isFalse();
         CloseHelper.closeAll(clients);
         clients.clear();
-        return count;
+    }
+
+    /** Who was killed, or whose last word was lost, keeps a place until it times out. */
+    private void letIn(final int count) {
+        sites.await(() -> count + " clients, not " + clients.size(), () -> connects() && clients.size() == count);
+    }
+
+    private boolean connects() {
+        clients.forEach(client -> client.cluster().sendKeepAlive());
+        try {
+            return clients.add(new BareClient(sites, "client-" + names++, OPERATOR));
+        } catch (final AeronException ex) {
+            assertThat(ex).hasMessageContaining(ConsensusModule.Configuration.SESSION_LIMIT_MSG);
+            return false;
+        }
     }
 
     private String operate(final String words) {
