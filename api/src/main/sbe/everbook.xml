@@ -890,6 +890,7 @@
   </sbe:message>
   <sbe:message name="ExchangeMoved" id="105" sinceVersion="2" description="To every connection: these sites decide nothing more; connect anew.">
     <field name="header" id="1" type="eventHeader"/>
+    <data name="members" id="2" type="varDataEncoding" description="Those that decide from now on, as cluster.members is written."/>
   </sbe:message>
   <sbe:message name="SessionRestated" id="106" sinceVersion="2" description="Before the LogonAccepted of a client that knows an earlier generation: what was kept of that one.">
     <field name="header" id="1" type="eventHeader"/>

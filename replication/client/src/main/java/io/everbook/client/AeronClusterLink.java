@@ -10,6 +10,8 @@ import io.aeron.logbuffer.Header;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 
+import java.util.List;
+
 /**
  * The link as Aeron Cluster's client gives it. That client closes itself when no new leader speaks up in time, when the
  * cluster closes its session and when its position is used up; each is told as a loss here.
@@ -18,6 +20,7 @@ final class AeronClusterLink implements ClusterLink, EgressListener {
     private static final String INGRESS_CHANNEL = "aeron:udp?term-length=256k|alias=everbook-ingress";
     /** Aeron asks again for a lost packet after a hundred times this: by default 800 times in a round trip of 80 ms. */
     private static final String FAR = "|nak-delay=300us";
+    private static final int TIMEOUTS_A_MOVE = 4;
 
     private final AeronHolder holder;
     private final ClientConfig config;
@@ -59,11 +62,8 @@ final class AeronClusterLink implements ClusterLink, EgressListener {
             return failed("no media driver");
         }
         try {
-            search = new LeaderSearch(
-                config.members(),
-                endpoints -> AeronCluster.asyncConnect(context(aeron, endpoints)),
-                config.nanoClock());
-            search.limit(config.hasStandbys() ? config.timeouts().connectTimeoutNs() : 0);
+            final List<SiteAddress> movedTo = holder.sites().takeMovedTo();
+            search = movedTo.isEmpty() ? searchAll(aeron) : follow(aeron, movedTo);
             search.shun(shunned);
             shunned = LeaderSearch.NOBODY;
         } catch (final RuntimeException ex) {
@@ -72,10 +72,30 @@ final class AeronClusterLink implements ClusterLink, EgressListener {
         return 1;
     }
 
+    private LeaderSearch searchAll(final Aeron aeron) {
+        final long timeoutNs = config.timeouts().connectTimeoutNs();
+        final LeaderSearch all = search(aeron, holder.sites().all(), timeoutNs * (config.hasStandbys() ? 2 : 1));
+        all.limit(config.hasStandbys() ? timeoutNs : 0);
+        return all;
+    }
+
+    /** New members are all alive, and busy: to ask each of them, or to ask anew, would only keep them longer. */
+    private LeaderSearch follow(final Aeron aeron, final List<SiteAddress> members) {
+        final long timeoutNs = config.timeouts().connectTimeoutNs();
+        final LeaderSearch moved = search(aeron, members, TIMEOUTS_A_MOVE * timeoutNs);
+        moved.alone((TIMEOUTS_A_MOVE - 1) * timeoutNs);
+        return moved;
+    }
+
+    private LeaderSearch search(final Aeron aeron, final List<SiteAddress> sites, final long timeoutNs) {
+        return new LeaderSearch(sites,
+            endpoints -> AeronCluster.asyncConnect(context(aeron, endpoints).messageTimeoutNs(timeoutNs)),
+            config.nanoClock());
+    }
+
     private AeronCluster.Context context(final Aeron aeron, final String endpoints) {
         return new AeronCluster.Context()
             .aeron(aeron)
-            .messageTimeoutNs(config.timeouts().connectTimeoutNs() * (config.hasStandbys() ? 2 : 1))
             .newLeaderTimeoutNs(config.timeouts().newLeaderTimeoutNs())
             .ingressChannel(INGRESS_CHANNEL)
             .ingressEndpoints(endpoints)
@@ -182,7 +202,7 @@ final class AeronClusterLink implements ClusterLink, EgressListener {
         final int offset,
         final int length,
         final Header header) {
-        listener.onMessage(buffer, offset, length);
+        listener.onMessage(buffer, offset, holder.sites().hear(buffer, offset, length));
     }
 
     @Override

@@ -11,7 +11,7 @@ import org.agrona.concurrent.SleepingMillisIdleStrategy;
 
 /**
  * The Aeron client in use: the embedder's, or one of our own that is made anew when its media driver has died and
- * another runs in its place.
+ * another runs in its place. With it, what all links of one client share.
  */
 final class AeronHolder implements AutoCloseable {
     private static final long RETRY_INTERVAL_NS = 100_000_000L;
@@ -20,15 +20,21 @@ final class AeronHolder implements AutoCloseable {
     private final String directory;
     private final boolean owned;
     private final NanoClock clock;
+    private final KnownAddresses sites;
     private Aeron aeron;
     private long nextAttemptNs;
 
     AeronHolder(final ClientConfig config) {
+        sites = new KnownAddresses(config.members());
         aeron = config.aeron();
         owned = null == aeron;
         directory = config.aeronDirectory();
         clock = config.nanoClock();
         nextAttemptNs = clock.nanoTime();
+    }
+
+    KnownAddresses sites() {
+        return sites;
     }
 
     /** The Aeron client, or null as long as there is none to use. */

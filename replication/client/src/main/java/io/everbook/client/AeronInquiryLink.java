@@ -7,12 +7,13 @@ import io.aeron.Subscription;
 import io.aeron.exceptions.RegistrationException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.List;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 
 /**
  * The inquiry endpoints over Aeron: a publication to each site, and one subscription on a free port for the answers.
- * They are made in the background, and made anew when the Aeron client was.
+ * They are made in the background, and made anew when the Aeron client was, or the sites change.
  */
 final class AeronInquiryLink implements InquiryLink {
     /** Status and replays. */
@@ -26,8 +27,9 @@ final class AeronInquiryLink implements InquiryLink {
     private final ClientConfig config;
     private final int requestStream;
     private final FragmentAssembler assembler = new FragmentAssembler((b, o, l, h) -> onFragment(b, o, l));
-    private final ExclusivePublication[] publications;
-    private final long[] publicationIds;
+    private List<SiteAddress> sites;
+    private ExclusivePublication[] publications;
+    private long[] publicationIds;
     private long subscriptionId = Aeron.NULL_VALUE;
     private Subscription subscription;
     private byte[] responseChannel;
@@ -38,7 +40,12 @@ final class AeronInquiryLink implements InquiryLink {
         this.holder = holder;
         this.config = config;
         this.requestStream = requestStream;
-        publications = new ExclusivePublication[config.members().size()];
+        address();
+    }
+
+    private void address() {
+        sites = holder.sites().all();
+        publications = new ExclusivePublication[sites.size()];
         publicationIds = new long[publications.length];
         Arrays.fill(publicationIds, Aeron.NULL_VALUE);
     }
@@ -50,7 +57,7 @@ final class AeronInquiryLink implements InquiryLink {
 
     @Override
     public int member(final int site) {
-        return config.members().get(site).id();
+        return sites.get(site).id();
     }
 
     @Override
@@ -71,7 +78,7 @@ final class AeronInquiryLink implements InquiryLink {
     @Override
     public int poll(final Listener caller) {
         listener = caller;
-        if (null == aeron || aeron.isClosed()) {
+        if (null == aeron || aeron.isClosed() || sites != holder.sites().all()) {
             start();
             return 0;
         }
@@ -86,6 +93,7 @@ final class AeronInquiryLink implements InquiryLink {
 
     private void start() {
         reset();
+        address();
         aeron = holder.aeron();
         if (null != aeron) {
             subscriptionId = aeron.asyncAddSubscription(
@@ -97,7 +105,7 @@ final class AeronInquiryLink implements InquiryLink {
     }
 
     private String channel(final int site) {
-        return "aeron:udp?endpoint=" + config.members().get(site).inquiry() +
+        return "aeron:udp?endpoint=" + sites.get(site).inquiry() +
             "|term-length=64k|alias=everbook-inquiries";
     }
 

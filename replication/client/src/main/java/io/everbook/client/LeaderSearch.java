@@ -28,6 +28,7 @@ final class LeaderSearch implements AutoCloseable {
     private final NanoClock clock;
     private final long startNs;
     private boolean spread;
+    private long aloneNs = ALONE_NS;
     private long patienceNs;
     private long limitNs;
     private long reached;
@@ -58,7 +59,7 @@ final class LeaderSearch implements AutoCloseable {
      * @throws RuntimeException of the last attempt when every one has failed.
      */
     AeronCluster poll() {
-        if (!spread && clock.nanoTime() - startNs >= ALONE_NS) {
+        if (!spread && clock.nanoTime() - startNs >= aloneNs) {
             spread();
         }
         RuntimeException failure = null;
@@ -98,6 +99,11 @@ final class LeaderSearch implements AutoCloseable {
     void limit(final long nanoseconds) {
         patienceNs = nanoseconds;
         limitNs = nanoseconds;
+    }
+
+    /** Lets the first attempt go on for so long before every site is asked. */
+    void alone(final long nanoseconds) {
+        aloneNs = nanoseconds;
     }
 
     private void endIfLate() {

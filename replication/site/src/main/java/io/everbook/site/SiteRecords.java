@@ -43,12 +43,14 @@ final class SiteRecords implements AutoCloseable {
     private final SiteState state;
     private final Retainer retainer;
     private final int partition;
+    private final KnownSites known;
     private volatile boolean isClosed;
 
     private SiteRecords(
         final SiteConfig config, final JournalWriter journal, final EngineSnapshot start, final SiteParts parts,
         final SiteState state, final Path snapshots) {
         this.journal = journal;
+        known = config.known();
         partition = config.engine().partition();
         follower = new SnapshotFollower(new FollowerSettings(journal.directory(), snapshots,
             parts.engines().apply(config.engine()), config.quarantine()::contains, config.snapshots().keep(),
@@ -181,6 +183,12 @@ final class SiteRecords implements AutoCloseable {
         final Finished newest = follower.newest();
         return new ServiceSnapshot(sequence(), chain(), engine.epoch(), logPosition, newest.sequence(),
             newest.fullHash(), nextConnection);
+    }
+
+    /** Those that the log has handed over to. */
+    List<SiteMember> nextMembers() {
+        final int bits = engine().outage().nextMembers();
+        return known.ever().stream().filter(site -> (bits & Roster.bit(site.id())) != 0).toList();
     }
 
     @Override

@@ -27,8 +27,9 @@ import io.everbook.protocol.SiteReportDecoder;
 import io.everbook.site.access.Principal;
 import io.everbook.site.generation.Generation;
 import org.agrona.DirectBuffer;
-import org.agrona.concurrent.UnsafeBuffer;
+import org.agrona.ExpandableArrayBuffer;
 
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
@@ -415,14 +416,15 @@ public final class SiteService implements ClusteredService {
         return moves.onApplied(cluster, streams, records.sequence(), timestamp, buffer, offset, takesTwo);
     }
 
-    /** Behind the events of all that was decided, connections are told to look for the next generation. */
+    /** Behind the events of all that was decided, connections are told where the next generation is. */
     private void sendAway() {
         if (cluster.role() == Cluster.Role.LEADER) {
             flush();
-            final UnsafeBuffer moved =
-                new UnsafeBuffer(new byte[MessageHeaderEncoder.ENCODED_LENGTH + ExchangeMovedEncoder.BLOCK_LENGTH]);
-            new ExchangeMovedEncoder().wrapAndApplyHeader(moved, 0, new MessageHeaderEncoder());
-            cluster.forEachClientSession(session -> streams.offer(session.id(), moved, 0, moved.capacity()));
+            final ExpandableArrayBuffer moved = new ExpandableArrayBuffer();
+            final byte[] members = SiteMember.renderAll(records.nextMembers()).getBytes(StandardCharsets.UTF_8);
+            final int length = new ExchangeMovedEncoder().wrapAndApplyHeader(moved, 0, new MessageHeaderEncoder())
+                .putMembers(members, 0, members.length).limit();
+            cluster.forEachClientSession(session -> streams.offer(session.id(), moved, 0, length));
         }
     }
 

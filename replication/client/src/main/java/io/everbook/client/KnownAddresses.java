@@ -1,0 +1,71 @@
+package io.everbook.client;
+
+import io.everbook.api.EverbookException;
+import io.everbook.protocol.ExchangeMovedDecoder;
+import io.everbook.protocol.MessageHeaderDecoder;
+import org.agrona.DirectBuffer;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+/**
+ * The sites that a client knows: those of its configuration, and those that the exchange has said it moves to. A site
+ * keeps its place among them for good. One thread.
+ */
+final class KnownAddresses {
+    private static final int FIXED_LENGTH = MessageHeaderDecoder.ENCODED_LENGTH + ExchangeMovedDecoder.BLOCK_LENGTH;
+
+    private final MessageHeaderDecoder header = new MessageHeaderDecoder();
+    private List<SiteAddress> all;
+    private List<SiteAddress> movedTo = List.of();
+
+    KnownAddresses(final List<SiteAddress> configured) {
+        all = List.copyOf(configured);
+    }
+
+    /** The same instance until it changes. */
+    List<SiteAddress> all() {
+        return all;
+    }
+
+    /** The members that the exchange has just moved to, once; else none. */
+    List<SiteAddress> takeMovedTo() {
+        final List<SiteAddress> members = movedTo;
+        movedTo = List.of();
+        return members;
+    }
+
+    /** Looks at a message of the leader; gives its length without the members that an ExchangeMoved names. */
+    int hear(final DirectBuffer buffer, final int offset, final int length) {
+        if (length < FIXED_LENGTH + ExchangeMovedDecoder.membersHeaderLength()
+            || header.wrap(buffer, offset).templateId() != ExchangeMovedDecoder.TEMPLATE_ID) {
+            return length;
+        }
+        final ExchangeMovedDecoder moved = new ExchangeMovedDecoder().wrapAndApplyHeader(buffer, offset, header);
+        final int end = moved.limit() - offset;
+        final int most = length - end - ExchangeMovedDecoder.membersHeaderLength();
+        if (most > 0 && moved.membersLength() <= most) {
+            final byte[] text = new byte[moved.membersLength()];
+            moved.getMembers(text, 0, text.length);
+            learn(new String(text, UTF_8));
+        }
+        return Math.min(end, length);
+    }
+
+    /** What it can't read leaves the client with the sites that it knows, which send it on. */
+    private void learn(final String members) {
+        try {
+            movedTo = SiteAddress.parseAll("ExchangeMoved", members);
+        } catch (final EverbookException | NumberFormatException unreadable) {
+            return;
+        }
+        final Map<Integer, SiteAddress> byId = new LinkedHashMap<>();
+        Stream.concat(all.stream(), movedTo.stream()).forEach(site -> byId.put(site.id(), site));
+        final List<SiteAddress> next = List.copyOf(byId.values());
+        all = next.equals(all) ? all : next;
+    }
+}
