@@ -4,8 +4,8 @@ import io.aeron.Aeron;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
 import io.everbook.client.Credentials;
-import org.agrona.concurrent.BackoffIdleStrategy;
 import org.agrona.concurrent.IdleStrategy;
+import org.agrona.concurrent.SleepingMillisIdleStrategy;
 
 import java.util.HashSet;
 import java.util.List;
@@ -74,7 +74,7 @@ public final class SiteStatuses {
         final Map<Integer, PeerStatus> answers,
         final long deadlineNs) {
         final Set<SiteMember> asked = new HashSet<>();
-        final IdleStrategy idle = new BackoffIdleStrategy();
+        final IdleStrategy idle = new SleepingMillisIdleStrategy(1);
         SiteList list = known;
         while (!list.sites().stream().allMatch(site -> answers.containsKey(site.id()))
             && System.nanoTime() - deadlineNs < 0) {
@@ -92,6 +92,7 @@ public final class SiteStatuses {
     static MediaDriver.Context context() {
         return new MediaDriver.Context()
             .threadingMode(ThreadingMode.SHARED)
+            .sharedIdleStrategy(new SleepingMillisIdleStrategy(1))
             .dirDeleteOnStart(true)
             .dirDeleteOnShutdown(true)
             .publicationTermBufferLength(1 << 16)

@@ -26,7 +26,7 @@ import java.util.function.IntConsumer;
  */
 public final class Switchover implements AutoCloseable {
     private static final int RESPONSE_STREAM = 24;
-    private static final long POLL_NS = TimeUnit.MICROSECONDS.toNanos(200);
+    private static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(1);
     private static final long ANSWER_NS = TimeUnit.SECONDS.toNanos(3);
     private static final long MOVE_NS = TimeUnit.SECONDS.toNanos(10);
     private static final long ASK_NS = TimeUnit.MILLISECONDS.toNanos(50);

@@ -9,6 +9,7 @@ import io.everbook.cli.Report;
 import io.everbook.protocol.Reason;
 import io.everbook.site.SiteConfig;
 import io.everbook.site.Switchover;
+import org.agrona.concurrent.SleepingMillisIdleStrategy;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -108,10 +109,12 @@ public final class SwitchoverCommand implements Callable<Integer> {
         }
     }
 
+    /** It sleeps: the command often runs beside a site, which needs its processors most during the election. */
     private static MediaDriver.Context driver() {
         return new MediaDriver.Context()
             .dirDeleteOnShutdown(true)
             .threadingMode(ThreadingMode.SHARED)
+            .sharedIdleStrategy(new SleepingMillisIdleStrategy(1))
             .termBufferSparseFile(true)
             .publicationTermBufferLength(1 << 16)
             .ipcTermBufferLength(1 << 16);
