@@ -45,12 +45,13 @@ class KnownSitesTest {
 
     @Test
     void shouldStillKnowWhoVotedInAGenerationThatItHasYetToLeave() {
-        tell(config(), 1, LATER, "secret");
+        final SiteConfig config = config();
+        tell(config, 1, LATER, "secret");
 
-        final Roster roster = Roster.of(config(), 0b111);
-
-        assertThat(Roster.names(roster.members())).isEqualTo("a,b,c");
-        assertThat(Roster.names(roster.standbys())).isEqualTo("d ø");
+        assertThat(List.of(config, config())).map(each -> Roster.of(each, 0b111)).allSatisfy(roster -> {
+            assertThat(Roster.names(roster.members())).isEqualTo("a,b,c");
+            assertThat(Roster.names(roster.standbys())).isEqualTo("d ø");
+        });
     }
 
     @Test
