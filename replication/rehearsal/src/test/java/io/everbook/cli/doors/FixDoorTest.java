@@ -47,6 +47,7 @@ class FixDoorTest extends DoorRig {
         expect(ann.send("D", FixLine.order("bid", 1, "100")), "150=0");
         expect(ann.send("D", terms("stop", 1) + "|38=0.001|40=4|99=105|44=106"), "150=0|40=4|99=105.00|636=N");
         expect(ann.send("G", terms("moved", 1) + "|41=stop|38=0.001|40=4|99=104|44=106"), "150=5|99=104.00");
+        expect(ann.send("D", terms("loss", 2) + "|38=0.001|40=3|99=50"), "150=0|40=3|99=50.00|636=N");
         expect(ann.send("D", terms("peg", 1) + "|38=0.001|40=P|18=R|211=-1|835=1"), "150=0|40=P|44=99.00");
         expect(ann.send("D", terms("trails", 2) + "|38=0.001|40=P|18=a|211=5000|836=1"), "150=0|40=P|636=N");
         expect(ann.send("D", terms("post", 2) + "|38=0.001|40=2|44=100|18=6"), "150=8|58=POST_ONLY_WOULD_TRADE");
@@ -60,8 +61,8 @@ class FixDoorTest extends DoorRig {
         expect(ann, "11=moved|150=F|39=2");
         expect(ann, "11=ice|150=F");
         ann.send("q", "11=all|530=7|60=" + FixLine.now());
-        IntStream.range(0, 4).forEach(i -> expect(ann, "150=4|58=MASS_CANCEL"));
-        expect(ann, "35=r|11=all|531=7|533=4");
+        IntStream.range(0, 5).forEach(i -> expect(ann, "150=4|58=MASS_CANCEL"));
+        expect(ann, "35=r|11=all|531=7|533=5");
     }
 
     @Test

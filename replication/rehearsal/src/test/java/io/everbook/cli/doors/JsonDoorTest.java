@@ -90,6 +90,7 @@ class JsonDoorTest extends DoorRig {
             OFFER + "&timestamp=" + (System.currentTimeMillis() - 6_000), "-1021",
             OFFER + "&newClientOrderId=%0A", "-1100").forEach((params, error) ->
                 assertThat(order(ANN, params)).startsWith("400 {'code':" + error));
+        assertThat(call(ANN, "GET", "account", "timestamp=" + (System.currentTimeMillis() - 6_000))).contains("-1021");
         assertThat(call(ANN, "POST", "order/test", "symbol=BTCUSDT&" + OFFER)).isEqualTo("200 {}");
         assertThat(get("depth?symbol=NONE")).contains("-1121");
         assertThat(get("nothing")).startsWith("404 {'code':-1020");
