@@ -55,7 +55,7 @@ public final class PlanCommand implements Callable<Integer> {
             throw new EverbookException("plan is not able to measure: " + unavailable);
         }
         final Workspace workspace = new Workspace("plan", null);
-        final VerifyConfig config = new VerifyConfig(1, 0, List.of(), rate, null, false, false, List.of());
+        final VerifyConfig config = new VerifyConfig(1, 0, List.of(), rate, null, false, false, null);
         final Topology topology = new Topology(roundTripsMs);
         try (Cleanup cleanup = new Cleanup(workspace); VerifyRun run = new VerifyRun(config, workspace,
             TrialParts.real().with(Map.of("timers.profile", profile.name())), cleanup, line -> { })) {

@@ -148,7 +148,7 @@ public final class VerifyCommand implements Callable<Integer> {
         }
         if (scenario != null && parts != null) {
             final Scenario shown = scenarios().get(0);
-            return run(new VerifyConfig(chosenSeed(), 0, List.of(), rate, directory, keep, false, shown.moreSites()),
+            return run(new VerifyConfig(chosenSeed(), 0, List.of(), rate, directory, keep, false, shown),
                 shown.play());
         }
         if (scenario != null) {
@@ -158,7 +158,7 @@ public final class VerifyCommand implements Callable<Integer> {
         if (planted != null) {
             return new PlantedRuns(options(), report).run(bugs());
         }
-        return run(new VerifyConfig(chosenSeed(), minutes, kinds(), rate, directory, keep, parts != null, List.of()),
+        return run(new VerifyConfig(chosenSeed(), minutes, kinds(), rate, directory, keep, parts != null, null),
             null);
     }
 

@@ -1,7 +1,7 @@
 package io.everbook.cli.verify;
 
-import io.everbook.cli.trial.SiteGroup;
 import io.everbook.cli.verify.fault.FaultKind;
+import io.everbook.cli.verify.scenario.Scenario;
 
 import java.nio.file.Path;
 import java.util.List;
@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  * @param directory  for the run's files; null for a temporary one.
  * @param keep       keep the files even if all is well.
  * @param checkEarly check after every period, and end at the first violation.
- * @param moreSites  beside the three members; their names tell standbys from spare machines.
+ * @param scenario   that is played; null: none is.
  */
 record VerifyConfig(
     long seed,
@@ -29,7 +29,7 @@ record VerifyConfig(
     Path directory,
     boolean keep,
     boolean checkEarly,
-    List<String> moreSites) {
+    Scenario scenario) {
     /** Sites, by provider. */
     static final List<String> SITES = List.of("aws-tokyo", "azure-singapore", "onprem-equinix");
     /**
@@ -39,13 +39,14 @@ record VerifyConfig(
     static final Map<String, String> SETTINGS =
         Map.of("snapshot.interval", "10000", "snapshot.keep", "60");
 
-    boolean hasStandbys() {
-        return moreSites.stream().anyMatch(SiteGroup::isStandby);
+    boolean isOrderly() {
+        return scenario != null && scenario.isOrderly();
     }
 
     /** The members, then the others. */
     List<String> sites() {
-        return Stream.concat(SITES.stream(), moreSites.stream()).toList();
+        return Stream.concat(SITES.stream(), Stream.ofNullable(scenario).flatMap(it -> it.moreSites().stream()))
+            .toList();
     }
 
     long faultyNs() {

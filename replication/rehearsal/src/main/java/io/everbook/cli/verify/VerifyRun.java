@@ -77,7 +77,7 @@ final class VerifyRun implements AutoCloseable {
         final Consumer<String> live) {
         this.config = config;
         this.workspace = workspace;
-        final Market market = config.hasStandbys() ? Market.distant(config.seed()) : Market.lively(config.seed());
+        final Market market = config.isOrderly() ? Market.distant(config.seed()) : Market.lively(config.seed());
         network = VirtualNetwork.create(
             Stream.concat(config.sites().stream(), Stream.of(ClientHost.NAME)).toList(), config.seed());
         final Hosts hosts = new NetworkHosts(network, shares);
@@ -100,7 +100,7 @@ final class VerifyRun implements AutoCloseable {
         rig = new Rig(sites, network.faults(), clients, workspace, disks, shares);
         faults = new FaultLog(this::logLengths, live);
         stage = new Stage(config.seed(), rig, clients, tally, faults, standstills);
-        if (config.hasStandbys()) {
+        if (config.isOrderly()) {
             // No session repeats a command on purpose here.
             List.of(Invariant.I7, Invariant.I8).forEach(tally::spare);
         }

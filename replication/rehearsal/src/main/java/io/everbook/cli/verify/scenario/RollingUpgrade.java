@@ -54,7 +54,7 @@ final class RollingUpgrade implements Play {
         for (final SiteProcess site : sites) {
             operator.quietly(what + ", " + site.name(), SILENCE_MS, () -> {
                 site.runOn(build);
-                operator.edit(site, file -> file.compute("site.warmUp", (key, ms) -> isNew ? "0" : null));
+                operator.edit(site, file -> file.compute("site.warmUp", (key, ms) -> isNew ? "1000" : null));
                 operator.restart(site, sites);
                 if (allLead && site != sites.get(sites.size() - 1)) {
                     leadInTurn();

@@ -70,7 +70,7 @@ public enum Scenario {
     /** {@link StagedReopening}. */
     REOPEN(StagedReopening::new),
     /** {@link Growing}. */
-    GROWING(Growing::new, null, Map.of("timers.profile", "LAN")),
+    GROWING(Growing::new, null, Map.of("timers.profile", "LAN", "site.warmUp", "1000")),
     /** {@link RollingUpgrade}. */
     ROLLING_UPGRADE(RollingUpgrade::new);
 
@@ -100,7 +100,7 @@ public enum Scenario {
     public TrialParts parts(final int rate) {
         if (this == ROLLING_UPGRADE) {
             return new TrialParts(ReleasedBuild.siteJava(), ControlledSite.class.getName(), ExchangeClient::new,
-                Map.of("site.warmUp", ""));
+                Map.of("site.warmUp", "", "site.idleUs", "1000"));
         }
         if (standbys() > 0 && rate >= Continents.HEAVY) {
             return new TrialParts(TrialParts.measuredSiteJava(), ControlledSite.class.getName(), ExchangeClient::new);
@@ -130,10 +130,12 @@ public enum Scenario {
      * @return the same, or what the scenario's story names if that is more.
      */
     public int rate(final int asked) {
-        return Math.max(asked, switch (this) {
-            case STRANGERS, KEYS_CHANGED, GROWING, ROLLING_UPGRADE -> BUSY;
-            default -> standbys() > 0 ? THOUSAND : 0;
-        });
+        return Math.max(asked, this == STRANGERS || this == KEYS_CHANGED ? BUSY : isOrderly() ? THOUSAND : 0);
+    }
+
+    /** {@return whether its clients send in batches and none is unruly, which leaves a small machine to the sites} */
+    public boolean isOrderly() {
+        return this == ROLLING_UPGRADE || !moreSites().isEmpty();
     }
 
     /** {@return the names of the sites that it has beside the three members} */

@@ -9,6 +9,7 @@ import io.everbook.cli.verify.client.Market;
 import io.everbook.cli.verify.fault.FaultKind;
 import io.everbook.cli.verify.stage.Play;
 import io.everbook.cli.verify.stage.Stage;
+import io.everbook.cli.verify.stage.Struck;
 import io.everbook.journal.JournalReader;
 import io.everbook.journal.RecordView;
 import io.everbook.protocol.AmendOrderDecoder;
@@ -68,7 +69,9 @@ final class StagedReopening implements Play, EventListener {
         stage.clients().administer(new Reopen().step(STEPS.get(1), STEP_NS, Market.participants(), 0)
             .step(STEPS.get(2), STEP_NS).step(STEPS.get(3), STEP_NS, 0, 10_000).step(STEPS.get(4), 0));
         stage.steady(TimeUnit.NANOSECONDS.toMillis(STEP_NS) * 3 / 2);
-        stage.strike(FaultKind.KILL_LEADER).last(TimeUnit.NANOSECONDS.toMillis(2 * STEP_NS)).recover();
+        final Struck kill = stage.strike(FaultKind.KILL_LEADER).last(TimeUnit.NANOSECONDS.toMillis(2 * STEP_NS)).lift();
+        world.awaitCaughtUp();
+        kill.recover();
         judge(stage.rig().workspace().journal(world.standbys.get(0).name()));
     }
 
