@@ -93,7 +93,9 @@ final class MarketHours implements AutoCloseable {
         return command instanceof NewSpecialOrder order ? order.account(account) : command;
     }
 
+    /** No trade from before it is busted after it: nothing may tell any more whose account its orders were of. */
     void snapshot() {
+        lastTrade = 0;
         exchange.snapshot().join();
     }
 
