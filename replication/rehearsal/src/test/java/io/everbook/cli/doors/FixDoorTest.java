@@ -11,6 +11,8 @@ import io.everbook.protocol.InstrumentState;
 import org.junit.jupiter.api.Test;
 
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -140,9 +142,17 @@ class FixDoorTest extends DoorRig {
         final FixLine second = line(ANN, "EVERBOOK").next(3).logOn(signers.get(ANN), "|9013=1000");
         expect(second, "35=A|34=3");
 
-        assertThat(Waiting.holds(() -> get("depth?symbol=BTCUSDT").contains("'bids':[]"), 2_000)).isFalse();
+        assertThat(Waiting.holds(this::hasNoBids, 2_000)).isFalse();
         second.close();
-        assertThat(Waiting.holds(() -> get("depth?symbol=BTCUSDT").contains("'bids':[]"), 5_000)).isTrue();
+        assertThat(Waiting.holds(this::hasNoBids, 5_000)).isTrue();
+    }
+
+    /** Slowly: an address may ask for the book 240 times a minute. */
+    private boolean hasNoBids() {
+        LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(100));
+        final String depth = get("depth?symbol=BTCUSDT");
+        assertThat(depth).contains("'bids'");
+        return depth.contains("'bids':[]");
     }
 
     @Test
