@@ -131,6 +131,17 @@ tests:
         eval_time: 30m
         exp_samples: [{labels: '{alertname="EverbookChainsUnequal"}', value: 1}]
 
+  - name: a site that halted before the others knew that it differs
+    interval: 1m
+    input_series:
+      - {series: 'everbook_leader_present', values: '1x40'}
+      - {series: 'everbook_sites_differing{site="a"}', values: '0x40'}
+      - {series: 'everbook_halted_differing{site="b"}', values: '1x40'}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 30m
+        exp_samples: [{labels: '{alertname="EverbookChainsUnequal"}', value: 1}]
+
   - name: no console
     interval: 1m
     input_series:

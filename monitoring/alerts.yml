@@ -87,7 +87,7 @@ groups:
             chronyc tracking there; ./everbook doctor --config FILE shows it against each site.
 
       - alert: EverbookChainsUnequal
-        expr: max(everbook_sites_differing) > 0
+        expr: max(everbook_sites_differing) > 0 or max(everbook_halted_differing) > 0
         labels:
           severity: critical
         annotations:

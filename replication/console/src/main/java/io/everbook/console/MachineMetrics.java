@@ -42,6 +42,8 @@ final class MachineMetrics {
         disk("disk_size_bytes", "The size of its disk.", File::getTotalSpace);
         disk("journal_files", "Files of its journal.", directory -> Objects.requireNonNullElse(
             new File(directory, "journal").list((in, name) -> name.endsWith(".cq4")), new String[0]).length);
+        disk("halted_differing", "1 if it has halted since its records differ from the others'.",
+            directory -> new File(directory, "differs").exists() ? 1 : 0);
         new Family(registry, "site", "reader").add("reader_records_total", "Records that a reader is done with.",
             to -> sites.forEach(site -> readers(site).forEach(at -> to.add(at.sequence(), site.name(), at.name()))));
         for (final SystemCounterDescriptor counter : OF_AERON) {

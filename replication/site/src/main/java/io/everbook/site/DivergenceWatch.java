@@ -87,6 +87,7 @@ final class DivergenceWatch {
         }
         final long surplus = against.count() - against.holding();
         if (surplus > 0 || surplus == 0 && leader != config.member()) {
+            complaint.outvoted();
             throw new EverbookException(Category.FATAL,
                 "this site differs from others: " + against.inWords() + ". It last"
                 + " agreed with one at sequence " + chains.agreedSequence() + ". Keep its directory as evidence, see"
@@ -113,5 +114,9 @@ final class DivergenceWatch {
          * @param what is wrong, in words.
          */
         void about(String what);
+
+        /** It is this site that differs, and halts: perhaps before its own report has told the others. */
+        default void outvoted() {
+        }
     }
 }

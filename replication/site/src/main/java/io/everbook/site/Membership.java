@@ -7,7 +7,9 @@ import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.service.ClusteredServiceContainer;
 import io.everbook.site.courier.Peers;
 import io.everbook.site.generation.Generation;
+import io.everbook.site.generation.SyncedFile;
 import org.agrona.CloseHelper;
+import org.agrona.IoUtil;
 import org.agrona.collections.MutableBoolean;
 
 import java.util.Set;
@@ -45,6 +47,18 @@ final class Membership implements AutoCloseable {
     private long sayNs;
     private ConsensusModule consensusModule;
     private ClusteredServiceContainer container;
+
+    private final class Divergence implements DivergenceWatch.Complaint {
+        @Override
+        public void about(final String what) {
+            System.err.println("WARN another site differs: " + what);
+        }
+
+        @Override
+        public void outvoted() {
+            SyncedFile.write(directory.differs(), state.read().sequence() + "\n");
+        }
+    }
 
     Membership(final SiteGround ground, final Peers peers) {
         this.ground = ground;
@@ -184,6 +198,7 @@ final class Membership implements AutoCloseable {
 
     private void vote() {
         directory.markRunning();
+        IoUtil.deleteIfExists(directory.differs().toFile());
         directory.markSynced(config.durability() == SiteDurability.DISK_QUORUM);
         consensusModule = contexts.launchConsensusModule(state);
         container = ClusteredServiceContainer.launch(
@@ -202,8 +217,7 @@ final class Membership implements AutoCloseable {
             state,
             ground.parts.stopPoints(),
             new FailureLog(directory.failures(), System.err),
-            new DivergenceWatch(config, roster, what -> System.err.println("WARN another site differs: " + what),
-                SiteSeed.read(config.directory()).in(generation)),
+            new DivergenceWatch(config, roster, new Divergence(), SiteSeed.read(config.directory()).in(generation)),
             contexts.snapshots(),
             moves,
             SiteService.ClusterSide.REAL,

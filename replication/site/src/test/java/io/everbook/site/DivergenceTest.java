@@ -28,6 +28,8 @@ class DivergenceTest {
             sites.awaitLeader();
             order(sites, 7, 10);
             Journals.assertEqual(TestFlow.directories(sites, List.of(1, 2)), 12);
+            assertThat(sites.directory(0).resolve("differs")).exists();
+            assertThat(sites.directory(1).resolve("differs")).doesNotExist();
             sites.succeeded("this site differs from others", "in a message, sequence=");
         }
     }

@@ -111,13 +111,22 @@ public final class AlertRehearsal {
                 List.of(watched.sites.sites().get(SITES.size() - 1)));
             reader();
             disk();
-            Files.createFile(workspace.site(watched.follower().name()).resolve("forget"));
+            Files.createFile(workspace.site(followerThatFeedsNobody().name()).resolve("forget"));
             expect("a follower forgets a command, and halts", "EverbookChainsUnequal", "EverbookOneLossFromStop");
         }
         Prometheus.alerts().stream().filter(alert -> fired.values().stream().noneMatch(some -> some.contains(alert)))
             .forEach(alert -> failures.add(alert + " never fired"));
         report.field("fired", fired);
         return failures;
+    }
+
+    /** A standby that copies wrong records stops too, and has an alert of its own. */
+    private SiteProcess followerThatFeedsNobody() throws IOException {
+        final String source = Files.readAllLines(workspace.logs().resolve(SITES.get(SITES.size() - 1) + ".out"))
+            .stream().filter(line -> line.contains(" source=")).reduce("", (before, last) -> last);
+        final SiteProcess leader = watched.leader();
+        return watched.sites.sites().stream().filter(site -> site != leader && !source.endsWith("=" + site.name()))
+            .findFirst().orElseThrow();
     }
 
     private void clock() {
