@@ -43,7 +43,7 @@ final class Decrees implements AutoCloseable {
             send(decree, nowNs);
         } else {
             close();
-            if (standing.heir().isInForce() && !isHeirListed() && !standing.isEnding() && leads()) {
+            if (standing.heir().isInForce() && !standing.isEnding() && leads() && !isHeirListed()) {
                 nameHeir(nowNs);
             }
         }

@@ -23,6 +23,7 @@ final class KnownSites implements Listing {
     private final Path file;
     private volatile SiteList list;
     private volatile List<SiteMember> former;
+    private volatile boolean isRetired;
     private volatile boolean isListAwaited;
 
     KnownSites(final SiteConfig config) {
@@ -35,6 +36,7 @@ final class KnownSites implements Listing {
         } catch (final EverbookException ex) {
             throw new EverbookException(file + " is no list of sites; copy that of a site that is well", ex);
         }
+        isRetired = !list.has(config.self());
     }
 
     /** As the properties name them: the members, then the standbys. */
@@ -67,8 +69,9 @@ final class KnownSites implements Listing {
         isListAwaited = true;
     }
 
+    /** Asked in every duty cycle of a standby. */
     boolean isRetired() {
-        return !list.has(config.self());
+        return isRetired;
     }
 
     @Override
@@ -102,6 +105,7 @@ final class KnownSites implements Listing {
             final List<SiteMember> before = ever();
             SyncedFile.write(file, next.render() + '\n' + SiteMember.renderAll(before) + '\n');
             former = before;
+            isRetired = !next.has(config.self());
             list = next;
         }
     }
