@@ -1554,10 +1554,13 @@
     <field name="hops" id="12" type="count32" description="0: it leads or follows a leader; n: its source has n - 1; -1: nothing new reaches it."/>
     <field name="leader" id="13" type="id32" description="That it hears itself; -1: none."/>
     <field name="siteList" id="14" type="count32" description="The number of the sender's SiteList; 0: its configuration names the sites."/>
+    <field name="forced" id="17" type="id64" description="Up to where its journal is known to be on the disk."/>
+    <field name="called" id="18" type="id32" description="A bit for each site that it is about to begin a generation with."/>
+    <field name="pad1" id="19" type="pad32"/>
     <data name="generation" id="15" type="varDataEncoding" description="As its file has it."/>
     <data name="sessions" id="16" type="varDataEncoding" description="Pairs of int64: a session, and its last command, which the receiver may lack."/>
   </sbe:message>
-  <sbe:message name="FedRecords" id="331" sinceVersion="2" description="Records for a standby. Each follows the block as time, log position, connection and checksum, all int64, then its command behind an int16 of length.">
+  <sbe:message name="FedRecords" id="331" sinceVersion="2" description="Records for a standby. They follow the block, each as it differs from the one before: see the class Packing.">
     <field name="wantId" id="1" type="id64"/>
     <field name="firstSequence" id="2" type="id64"/>
     <field name="refusal" id="3" type="count32" description="0: none. 1: those records are deleted. 2: the chain differs."/>

@@ -7,6 +7,7 @@ import io.everbook.site.courier.Beacon;
 import io.everbook.site.courier.Courier;
 import io.everbook.site.courier.Peers;
 import io.everbook.site.generation.Generation;
+import io.everbook.site.generation.Standing;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.AgentRunner;
 import org.agrona.concurrent.IdleStrategy;
@@ -25,7 +26,10 @@ final class Beacons implements AutoCloseable {
     private final SiteGround ground;
     private final SiteState state;
     private final long agreement;
+    private final Forcing forcing;
     private AgentRunner runner;
+    private long lookedNs = System.nanoTime();
+    private volatile int called;
     private volatile Beacon.Want want = Beacon.Want.NOTHING;
     private volatile int hops = Beacon.NONE;
 
@@ -33,6 +37,7 @@ final class Beacons implements AutoCloseable {
         this.ground = ground;
         state = ground.state;
         agreement = Agreement.hash(ground.config.agreement());
+        forcing = new Forcing(ground.directory.journal(), () -> state.read().sequence());
     }
 
     void start() {
@@ -65,6 +70,29 @@ final class Beacons implements AutoCloseable {
         hops = hopsToAMember;
     }
 
+    /** Has those sites get ready for a move, a bit for each; 0: none. */
+    void call(final int sites) {
+        called = sites;
+    }
+
+    /** Keeps the journal as near to the disk as a generation that may begin here needs it. */
+    void muster(final long nowNs) {
+        if (nowNs - lookedNs > Forcing.BEFORE_A_MOVE_NS) {
+            lookedNs = nowNs;
+            final int all = peers.answering(nowNs).mapToInt(each -> each.muster().called())
+                .reduce(called, (a, b) -> a | b);
+            if ((all & Roster.bit(ground.config.member())) != 0) {
+                forcing.poll(nowNs, Forcing.BEFORE_A_MOVE_NS);
+            } else if (state.standing().duty() == Standing.Duty.FOLLOWS) {
+                forcing.poll(nowNs, Forcing.OF_A_STANDBY_NS);
+            }
+        }
+    }
+
+    long forced() {
+        return forcing.forced();
+    }
+
     @Override
     public void close() {
         CloseHelper.quietClose(runner);
@@ -89,7 +117,8 @@ final class Beacons implements AutoCloseable {
         final int leader = isLed ? state.leader() : peers.answering(System.nanoTime()).filter(Beacon::leads)
             .filter(each -> each.isOf(generation)).mapToInt(Beacon::site).findFirst().orElse(Beacon.NONE);
         return new Beacon(ground.config.member(), generation, Math.max(state.read().sequence(), state.journalEnd()),
-            state.logPosition(), role, isLed && state.caughtUp() ? 0 : hops, leader, agreement, want);
+            state.logPosition(), role, isLed && state.caughtUp() ? 0 : hops, leader, agreement, want,
+            new Beacon.Muster(called, forced()));
     }
 
     private IdleStrategy idling(final Courier courier) {

@@ -1,10 +1,12 @@
 package io.everbook.site;
 
 import io.aeron.Aeron;
+import io.everbook.site.access.Doorkeeper;
 import io.everbook.site.generation.Generation;
 import io.everbook.site.generation.Standing;
 import org.agrona.CloseHelper;
 
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
@@ -129,6 +131,7 @@ final class Duties implements AutoCloseable {
         if (desk != null) {
             decrees.poll(nowNs);
             desk.poll(nowNs);
+            beacons.muster(nowNs);
         }
         return workCount;
     }
@@ -154,12 +157,13 @@ final class Duties implements AutoCloseable {
 
     private void join() {
         leave();
-        if (isFounding) {
-            ground.records().force();
-        }
         standing.duty(Standing.Duty.VOTES);
         membership = new Membership(ground, beacons.peers());
-        membership.start(isFounding);
+        if (isFounding) {
+            membership.found(CompletableFuture.runAsync(ground.records()::force, Doorkeeper.thread("to-disk"))::join);
+        } else {
+            membership.start();
+        }
         isFounding = false;
     }
 

@@ -65,7 +65,7 @@ final class Following implements AutoCloseable {
         final int workCount = subscription.poll(tap, FRAGMENT_LIMIT);
         replica.rethrow();
         if (sequence() != before) {
-            replica.applied(nowNs);
+            replica.applied();
             progressNs = nowNs;
             appliedNs = nowNs;
             lagNs = ageNs();

@@ -5,6 +5,7 @@ import io.aeron.archive.Archive;
 import io.aeron.archive.client.AeronArchive;
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.service.ClusteredServiceContainer;
+import io.everbook.site.access.Doorkeeper;
 import io.everbook.site.courier.Peers;
 import io.everbook.site.generation.Generation;
 import io.everbook.site.generation.SyncedFile;
@@ -13,6 +14,7 @@ import org.agrona.IoUtil;
 import org.agrona.collections.MutableBoolean;
 
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
@@ -74,22 +76,26 @@ final class Membership implements AutoCloseable {
         contexts = new SiteContexts(ground, nomination, pauses);
     }
 
-    /** Starts what it can without the others. Who has just seen the generation begin has nothing to ask them. */
-    void start(final boolean isFounding) {
-        awaitTheLastOnesEnd();
-        archive = ArchiveTail.launch(directory.archive(), contexts::archive, this::onLastFragmentCut);
-        state.log(logExtent());
-        ground.watch(
-            new SiteWatch(config, state, ground.clock, directory::markComplete, moves, nomination, pauses, contexts));
-        ground.answer();
-        if (isFounding) {
-            cold.begin(false);
-            vote();
-        } else {
-            LogRehearsal.run(config);
-            survey = survey();
-            sayNs = System.nanoTime() + SAY_INTERVAL_NS;
-        }
+    /** Starts what it can without the others. */
+    void start() {
+        startArchive();
+        startWatch();
+        LogRehearsal.run(config);
+        survey = survey();
+        sayNs = System.nanoTime() + SAY_INTERVAL_NS;
+    }
+
+    /**
+     * Who has just seen the generation begin has nothing to ask the others, and clients wait: the watch comes last.
+     *
+     * @param secure returns once the records before the generation, which its log won't have, are on the disk.
+     */
+    void found(final Runnable secure) {
+        startArchive();
+        secure.run();
+        cold.begin(false);
+        vote();
+        startWatch();
     }
 
     /** Goes on with the start, or sees to it that no election comes too late; true once the site votes. */
@@ -130,9 +136,23 @@ final class Membership implements AutoCloseable {
     @Override
     public void close() {
         contexts.ending();
-        CloseHelper.quietCloseAll(survey, consensusModule, container, () -> ground.watch(null), archive);
+        final CompletableFuture<?> service = CompletableFuture.runAsync(
+            () -> CloseHelper.quietCloseAll(container, () -> ground.watch(null)), Doorkeeper.thread("closing"));
+        CloseHelper.quietCloseAll(survey, consensusModule, service::join, archive);
         ground.alarm.remove(Alarm.OF_MEMBERS);
         state.leftItsLog();
+    }
+
+    private void startArchive() {
+        awaitTheLastOnesEnd();
+        archive = ArchiveTail.launch(directory.archive(), contexts::archive, this::onLastFragmentCut);
+        state.log(logExtent());
+    }
+
+    private void startWatch() {
+        ground.watch(
+            new SiteWatch(config, state, ground.clock, directory::markComplete, moves, nomination, pauses, contexts));
+        ground.answer();
     }
 
     /** The driver frees the counters of closed parts a moment later, and new ones would take them for their own. */

@@ -2,9 +2,7 @@ package io.everbook.site;
 
 import io.everbook.api.EverbookException;
 import io.everbook.api.EverbookException.Category;
-import io.everbook.journal.JournalForce;
 import io.everbook.journal.JournalWriter;
-import io.everbook.site.access.Doorkeeper;
 import io.everbook.site.access.Keyring;
 import io.everbook.site.courier.Tap;
 import io.everbook.site.generation.SyncedFile;
@@ -14,26 +12,18 @@ import org.agrona.LangUtil;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
 
 /**
  * A standby's records: decides each command that is fed to it, holds the result to the source's checksum, and keeps
  * snapshots and keys as a member does. One thread.
  */
 final class Replica implements Tap.Sink {
-    private static final long FORCE_NS = TimeUnit.SECONDS.toNanos(1);
-
-    private final Executor disk = Doorkeeper.thread("standby-to-disk");
     private final SiteGround ground;
     private final SiteState state;
     private final LogSnapshots snapshots;
     private final long limit;
     private SiteRecords records;
     private Outlook outlook;
-    private CompletableFuture<?> forcing = CompletableFuture.completedFuture(null);
-    private long forcedNs = System.nanoTime();
     private Throwable failure;
     private boolean hasAgreed;
     private long logPosition;
@@ -89,14 +79,9 @@ final class Replica implements Tap.Sink {
         }
     }
 
-    /** After records that came together. The journal is forced as it grows, so that a promotion has little to force. */
-    void applied(final long nowNs) {
+    /** After records that came together. */
+    void applied() {
         outlook.tell(logPosition);
-        if (nowNs - forcedNs > FORCE_NS && forcing.isDone()) {
-            forcing.join();
-            forcedNs = nowNs;
-            forcing = CompletableFuture.runAsync(this::force, disk);
-        }
     }
 
     /** For when it holds what the others do: on the way there, revoked keys would come back. */
@@ -127,15 +112,6 @@ final class Replica implements Tap.Sink {
         if (!hasAgreed) {
             hasAgreed = true;
             Files.deleteIfExists(ground.directory.differs());
-        }
-    }
-
-    /** A disk that fails ends the standby; a file that retention has just deleted doesn't. */
-    private void force() {
-        try {
-            JournalForce.all(ground.directory.journal());
-        } catch (final EverbookException ex) {
-            System.err.println("WARN " + ex.getMessage());
         }
     }
 

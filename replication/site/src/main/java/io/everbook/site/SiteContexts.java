@@ -5,6 +5,7 @@ import io.aeron.AeronCounters;
 import io.aeron.CommonContext;
 import io.aeron.RethrowingErrorHandler;
 import io.aeron.archive.Archive;
+import io.aeron.archive.ArchiveCounters;
 import io.aeron.archive.ArchiveThreadingMode;
 import io.aeron.archive.client.AeronArchive;
 import io.aeron.cluster.ConsensusModule;
@@ -91,7 +92,13 @@ final class SiteContexts {
 
     Archive.Context archive() {
         final String host = config.self().archiveHost();
+        final Aeron aeron = drivenClient("archive");
         return audience.with(new Archive.Context())
+            .aeron(aeron)
+            .ownsAeronClient(true)
+            .errorCounter(ArchiveCounters.allocate(aeron, new ExpandableArrayBuffer(),
+                AeronCounters.ARCHIVE_ERROR_COUNT_TYPE_ID, "Archive Errors", aeron.clientId()))
+            .archiveId(aeron.clientId())
             .aeronDirectoryName(config.aeronDirectory())
             .archiveDir(directory.archive().toFile())
             .controlChannel("aeron:udp?term-length=64k|endpoint=" + config.self().archive())
@@ -124,9 +131,7 @@ final class SiteContexts {
     private ConsensusModule.Context consensusModule(final SiteState state) {
         final SiteTimers timers = config.timers();
         final ConsensusModule.Context context = audience.with(new ConsensusModule.Context());
-        final Aeron aeron = Aeron.connect(client("consensus module")
-            .useConductorAgentInvoker(true)
-            .clientLock(NoOpLock.INSTANCE));
+        final Aeron aeron = drivenClient("consensus module");
         return context
             .aeron(aeron)
             .ownsAeronClient(true)
@@ -145,6 +150,7 @@ final class SiteContexts {
             .archiveContext(localArchive(ARCHIVE_RESPONSE_STREAM))
             .clusterClock(electionClock(context))
             .random(nomination.random())
+            .acceptStandbySnapshots(false)
             .appVersion(APP_VERSION)
             .timerServiceSupplier(new PriorityHeapTimerServiceSupplier())
             .idleStrategySupplier(joins.ofConsensus(
@@ -194,6 +200,11 @@ final class SiteContexts {
     private Aeron serviceClient() {
         return Aeron.connect(client("service")
             .idleStrategy(alarm.add(new ParkingSleeper(alarm, Alarm.CLIENT, () -> Alarm.SERVICE))));
+    }
+
+    /** For one thread, whose duty cycle drives it. */
+    private Aeron drivenClient(final String name) {
+        return Aeron.connect(client(name).useConductorAgentInvoker(true).clientLock(NoOpLock.INSTANCE));
     }
 
     private Aeron.Context client(final String name) {

@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -24,6 +25,7 @@ final class Takeover {
     private static final long SILENCE_S = 2;
     private static final long COPY_S = 20;
     private static final long DRAIN_S = 3;
+    private static final long DISK_S = 10;
     private static final long LEADER_S = 20;
 
     private final OrderSteps steps = new OrderSteps();
@@ -74,17 +76,21 @@ final class Takeover {
         return untilLed();
     }
 
-    /** The members go on until those that take over hold what they had at the order. */
+    /** The members go on until those that take over hold what they had at the order, on their disks. */
     OrderSteps move() {
         final long drained = answering().mapToLong(Beacon::sequence).max().orElse(0);
         steps.then(() -> check(true))
-            .until(() -> state.read().sequence() >= drained && next.peers().stream().allMatch(site -> answering()
-                    .anyMatch(each -> each.site() == site.id() && each.sequence() >= drained)), DRAIN_S,
+            .then(() -> beacons.call(Roster.bits(next.members())))
+            .until(() -> state.read().sequence() >= drained && allPeers(each -> each.sequence() >= drained), DRAIN_S,
                 () -> "not all of " + Roster.names(next.members()) + " are level with the members: see status")
+            .until(() -> beacons.forced() >= drained && allPeers(each -> each.muster().forced() >= drained), DISK_S,
+                () -> "the disk of one of " + Roster.names(next.members()) + " doesn't take its journal: see doctor")
+            .then(() -> check(true))
             .then(() -> state.standing().decrees()
                 .add(Decree.of(DecreeKind.HAND_OVER, old.self(), Roster.bits(next.members()), 0, order.mandate())))
             .until(() -> state.standing().generation().number() == number, LEADER_S,
                 () -> "the members haven't been seen to hand over, though they may have: see status")
+            .then(() -> beacons.call(0))
             .then(() -> keep(state.standing().generation(), 0));
         return untilLed();
     }
@@ -160,6 +166,12 @@ final class Takeover {
 
     private Optional<Beacon> richer() {
         return answering().filter(each -> each.sequence() > ground.records().sequence()).findAny();
+    }
+
+    /** Of those that are to be members. */
+    private boolean allPeers(final Predicate<Beacon> test) {
+        return next.peers().stream()
+            .allMatch(site -> answering().filter(each -> each.site() == site.id()).anyMatch(test));
     }
 
     private Stream<Beacon> answering() {

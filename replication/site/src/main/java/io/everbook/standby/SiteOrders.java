@@ -44,7 +44,7 @@ final class SiteOrders implements AutoCloseable {
     private static final int INQUIRY_STREAM = 20;
     private static final int RESPONSE_STREAM = 28;
     private static final long REACH_NS = TimeUnit.SECONDS.toNanos(3);
-    private static final long ANSWER_NS = TimeUnit.SECONDS.toNanos(50);
+    private static final long ANSWER_NS = TimeUnit.SECONDS.toNanos(60);
     private static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(2);
 
     private final FragmentAssembler assembler = new FragmentAssembler(this::onFragment);

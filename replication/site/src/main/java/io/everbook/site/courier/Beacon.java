@@ -25,7 +25,8 @@ public record Beacon(
     int hops,
     int leader,
     long agreement,
-    Want want) {
+    Want want,
+    Muster muster) {
     /** In place of a site, or of hops. */
     public static final int NONE = -1;
     /** The role of a site that follows without a vote. */
@@ -37,6 +38,15 @@ public record Beacon(
     public record Want(int source, long id, long behind, long chain) {
         /** Of a site that is fed by nobody. */
         public static final Want NOTHING = new Want(NONE, 0, 0, 0);
+    }
+
+    /**
+     * How sites get ready for a planned move.
+     *
+     * @param called a bit for each that this one is about to begin a generation with.
+     * @param forced up to where its journal is known to be on the disk.
+     */
+    public record Muster(int called, long forced) {
     }
 
     /** Whether it leads. */
@@ -57,7 +67,7 @@ public record Beacon(
     /** Whether the others should hear it at once. */
     boolean isNewsAfter(final Beacon last) {
         return last == null || generation != last.generation || want != last.want || role != last.role
-            || hops != last.hops || leader != last.leader;
+            || hops != last.hops || leader != last.leader || muster.called != last.muster.called;
     }
 
     SiteBeaconEncoder encode(final SiteBeaconEncoder to, final int siteList) {
@@ -65,6 +75,7 @@ public record Beacon(
         return to.sequence(sequence).logPosition(logPosition).agreement(agreement)
             .wantId(want.id).wantBehind(want.behind).wantChain(want.chain).source(want.source)
             .site(site).role(role).hops(hops).leader(leader).siteList(siteList)
+            .forced(muster.forced).called(muster.called).pad1(0)
             .putGeneration(text, 0, text.length);
     }
 
@@ -73,6 +84,7 @@ public record Beacon(
         from.getGeneration(text, 0, text.length);
         return new Beacon(from.site(), Generation.parse("a beacon", new String(text, UTF_8)), from.sequence(),
             from.logPosition(), from.role(), from.hops(), from.leader(), from.agreement(),
-            new Want(from.source(), from.wantId(), from.wantBehind(), from.wantChain()));
+            new Want(from.source(), from.wantId(), from.wantBehind(), from.wantChain()),
+            new Muster(from.called(), from.forced()));
     }
 }

@@ -140,6 +140,7 @@ public final class Courier implements Agent {
         if (isDue) {
             if (told != null && told.generation() != now.generation()) {
                 peers.commands().clear();
+                marks.close();
             }
             told = now;
             toldNs = nowNs;

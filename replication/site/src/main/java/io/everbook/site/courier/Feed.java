@@ -10,7 +10,6 @@ import io.everbook.protocol.MessageHeaderEncoder;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.UnsafeBuffer;
 
-import java.nio.ByteOrder;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 
@@ -20,20 +19,15 @@ import java.util.concurrent.TimeUnit;
  */
 final class Feed implements AutoCloseable {
     static final int BLOCK_END = MessageHeaderEncoder.ENCODED_LENGTH + FedRecordsEncoder.BLOCK_LENGTH;
-    static final int TIME = 0;
-    static final int POSITION = 8;
-    static final int CONNECTION = 16;
-    static final int CHECKSUM = 24;
-    static final int LENGTH = 32;
-    static final int COMMAND = 34;
+    static final int PACKET = 1_376;
 
-    private static final int PACKET = 1_376;
     /** Records that may leave at once. */
     private static final int BURST = 2_048;
 
-    private final UnsafeBuffer message = new UnsafeBuffer(new byte[PACKET]);
+    private final UnsafeBuffer message = new UnsafeBuffer(new byte[PACKET + Packing.ROOM]);
     private final FedRecordsEncoder block =
         new FedRecordsEncoder().wrapAndApplyHeader(message, 0, new MessageHeaderEncoder());
+    private final Packing packing = new Packing();
     private final RecordView record = new RecordView();
     private final Aeron aeron;
     private final Path journal;
@@ -118,23 +112,20 @@ final class Feed implements AutoCloseable {
         if (isRecordLeft) {
             block.firstSequence(record.sequence());
             length = BLOCK_END;
+            packing.clear();
         }
-        while (isRecordLeft && length + COMMAND + record.commandLength() <= PACKET) {
-            put();
+        while (isRecordLeft && put()) {
             credit--;
             isRecordLeft = reader.next(record);
         }
         return length > 0;
     }
 
-    private void put() {
-        message.putLong(length + TIME, record.timeNs(), ByteOrder.LITTLE_ENDIAN);
-        message.putLong(length + POSITION, record.logPosition(), ByteOrder.LITTLE_ENDIAN);
-        message.putLong(length + CONNECTION, record.connection(), ByteOrder.LITTLE_ENDIAN);
-        message.putLong(length + CHECKSUM, record.checksum(), ByteOrder.LITTLE_ENDIAN);
-        message.putShort(length + LENGTH, (short) record.commandLength(), ByteOrder.LITTLE_ENDIAN);
-        message.putBytes(length + COMMAND, record.buffer(), record.commandOffset(), record.commandLength());
-        length += COMMAND + record.commandLength();
+    /** False if it has to wait for the next packet. */
+    private boolean put() {
+        final int end = packing.put(record, message, length);
+        length = end <= PACKET ? end : length;
+        return end <= PACKET;
     }
 
     /** What is still under way is dropped: it would be sent again and again, for nobody. */

@@ -98,7 +98,7 @@ final class SessionMarks implements AutoCloseable {
         }
     }
 
-    /** It may follow again. */
+    /** It may follow again, from where the journal ends then. */
     @Override
     public void close() {
         CloseHelper.quietClose(reader);

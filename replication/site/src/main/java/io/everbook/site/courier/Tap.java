@@ -2,13 +2,12 @@ package io.everbook.site.courier;
 
 import io.aeron.logbuffer.FragmentHandler;
 import io.aeron.logbuffer.Header;
-import io.everbook.journal.RecordLayout;
 import io.everbook.protocol.FedRecordsDecoder;
 import io.everbook.protocol.MessageHeaderDecoder;
 import io.everbook.site.guard.MessageShape;
 import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
 
-import java.nio.ByteOrder;
 import java.security.SecureRandom;
 
 /**
@@ -20,6 +19,8 @@ public final class Tap implements FragmentHandler {
 
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final FedRecordsDecoder block = new FedRecordsDecoder();
+    private final UnsafeBuffer records = new UnsafeBuffer(new byte[Feed.PACKET + Packing.ROOM]);
+    private final Packing packing = new Packing();
     private final SecureRandom random = new SecureRandom();
     private final Sink sink;
     private Beacon.Want want = Beacon.Want.NOTHING;
@@ -66,28 +67,23 @@ public final class Tap implements FragmentHandler {
         }
         if (block.refusal() > 0 && block.refusal() < Refusal.BROKEN.ordinal()) {
             refusal = Refusal.values()[block.refusal()];
-        } else if (block.firstSequence() != next || !take(buffer, offset + blockEnd, offset + length)) {
+        } else if (block.firstSequence() != next || !take(buffer, offset + blockEnd, length - blockEnd)) {
             refusal = Refusal.BROKEN;
         }
     }
 
-    private boolean take(final DirectBuffer buffer, final int from, final int end) {
-        int at = from;
-        while (at + Feed.COMMAND <= end) {
-            final int length = buffer.getShort(at + Feed.LENGTH, ByteOrder.LITTLE_ENDIAN);
-            if (length < 0 || length > Math.min(RecordLayout.MAX_COMMAND_LENGTH, end - at - Feed.COMMAND)
-                || !sink.onRecord(word(buffer, at + Feed.TIME), word(buffer, at + Feed.POSITION),
-                word(buffer, at + Feed.CONNECTION), word(buffer, at + Feed.CHECKSUM), buffer, at + Feed.COMMAND,
-                length)) {
+    private boolean take(final DirectBuffer buffer, final int offset, final int length) {
+        if (length > Feed.PACKET) {
+            return false;
+        }
+        records.putBytes(0, buffer, offset, length);
+        packing.clear();
+        for (int at = 0; at < length; next++) {
+            at = packing.take(records, at, length);
+            if (at == Packing.MALFORMED || !packing.give(sink)) {
                 return false;
             }
-            next++;
-            at += Feed.COMMAND + length;
         }
-        return at == end;
-    }
-
-    private static long word(final DirectBuffer buffer, final int at) {
-        return buffer.getLong(at, ByteOrder.LITTLE_ENDIAN);
+        return true;
     }
 }

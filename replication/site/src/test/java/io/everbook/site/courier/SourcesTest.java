@@ -8,6 +8,7 @@ import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 
 class SourcesTest {
+    private static final Beacon.Muster IDLE = new Beacon.Muster(0, 0);
     private static final int SELF = 9;
     private static final long MS = 1_000_000;
 
@@ -55,10 +56,11 @@ class SourcesTest {
     @Test
     void shouldNeverTakeASupersededSiteAnotherGenerationAnotherEngineOrItsOwnFollower() {
         final Beacon.Want none = Beacon.Want.NOTHING;
-        List.of(new Beacon(0, Generation.FIRST, 200, 0, Beacon.SUPERSEDED, 0, 0, 0, none),
-                new Beacon(1, Generation.planned(35, 8, 0, 0), 200, 0, 1, 0, 0, 0, none),
-                new Beacon(2, Generation.FIRST, 200, 0, 1, 0, 0, 1L << 32, none),
-                new Beacon(3, Generation.FIRST, 100, 0, Beacon.STANDBY, 2, 0, 0, new Beacon.Want(SELF, 1, 0, 0)))
+        List.of(new Beacon(0, Generation.FIRST, 200, 0, Beacon.SUPERSEDED, 0, 0, 0, none, IDLE),
+                new Beacon(1, Generation.planned(35, 8, 0, 0), 200, 0, 1, 0, 0, 0, none, IDLE),
+                new Beacon(2, Generation.FIRST, 200, 0, 1, 0, 0, 1L << 32, none, IDLE),
+                new Beacon(3, Generation.FIRST, 100, 0, Beacon.STANDBY, 2, 0, 0, new Beacon.Want(SELF, 1, 0, 0),
+                    IDLE))
             .forEach(beacon -> peers.put(beacon, 0, 0, nowNs));
 
         assertThat(choose(Beacon.NONE)).isEqualTo(Beacon.NONE);
@@ -66,8 +68,8 @@ class SourcesTest {
     }
 
     private void hear(final int site, final int hops, final long sequence, final long roundTripMs) {
-        peers.put(new Beacon(site, Generation.FIRST, sequence, 0, 1, hops, Beacon.NONE, 0, Beacon.Want.NOTHING), 0,
-            nowNs - roundTripMs * MS, nowNs);
+        peers.put(new Beacon(site, Generation.FIRST, sequence, 0, 1, hops, Beacon.NONE, 0, Beacon.Want.NOTHING, IDLE),
+            0, nowNs - roundTripMs * MS, nowNs);
     }
 
     private int choose(final int present) {

@@ -14,6 +14,9 @@ import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 
 class TapTest {
+    /** Of a record with up to 16 bytes of command, all zeros. */
+    private static final int PAIRS = 3;
+
     private final List<Integer> taken = new ArrayList<>();
     private final Tap tap = new Tap((time, position, connection, sum, command, offset, length) -> taken.add(length));
     private final long id = tap.open(1, 40, 0).id();
@@ -31,7 +34,7 @@ class TapTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {-1, 9, Short.MAX_VALUE})
+    @ValueSource(ints = {-1, 17, Short.MAX_VALUE})
     void shouldNotBelieveALengthThatThePacketDoesNotHold(final int claimed) {
         send(id, 41, claimed);
 
@@ -40,10 +43,10 @@ class TapTest {
     }
 
     private void send(final long feed, final long sequence, final int claimed) {
-        final UnsafeBuffer message = new UnsafeBuffer(new byte[Feed.BLOCK_END + Feed.COMMAND + 8]);
+        final UnsafeBuffer message = new UnsafeBuffer(new byte[Feed.BLOCK_END + Short.BYTES + PAIRS]);
         new FedRecordsEncoder().wrapAndApplyHeader(message, 0, new MessageHeaderEncoder())
             .wantId(feed).firstSequence(sequence);
-        message.putShort(Feed.BLOCK_END + Feed.LENGTH, (short) claimed, ByteOrder.LITTLE_ENDIAN);
+        message.putShort(Feed.BLOCK_END, (short) claimed, ByteOrder.LITTLE_ENDIAN);
         tap.onFragment(message, 0, message.capacity(), null);
     }
 }

@@ -1,0 +1,59 @@
+package io.everbook.site;
+
+import io.everbook.api.EverbookException;
+import io.everbook.journal.JournalForce;
+import io.everbook.site.access.Doorkeeper;
+
+import java.nio.file.Path;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+
+/**
+ * Forces the journal to the disk beside its writer. The log of a new generation lacks the records before it, so its
+ * members force them while clients wait: that should be few. The thread of {@link Duties}.
+ */
+final class Forcing {
+    /** A standby may be promoted at any moment. */
+    static final long OF_A_STANDBY_NS = TimeUnit.SECONDS.toNanos(1);
+    /** Members are spared it otherwise: their writer would have to fault in again the pages that were made ready. */
+    static final long BEFORE_A_MOVE_NS = TimeUnit.MILLISECONDS.toNanos(100);
+
+    private final Executor disk = Doorkeeper.thread("journal-to-disk");
+    private final Path journal;
+    private final LongSupplier written;
+    private CompletableFuture<?> running = CompletableFuture.completedFuture(null);
+    private long begunNs = System.nanoTime();
+    private volatile long forced;
+
+    Forcing(final Path journal, final LongSupplier written) {
+        this.journal = journal;
+        this.written = written;
+    }
+
+    /** Begins anew if there is something to force, and the last time is so long ago. Throws if the disk has failed. */
+    void poll(final long nowNs, final long intervalNs) {
+        if (nowNs - begunNs > intervalNs && running.isDone()) {
+            running.join();
+            begunNs = nowNs;
+            final long sequence = written.getAsLong();
+            running = sequence == forced ? running : CompletableFuture.runAsync(() -> force(sequence), disk);
+        }
+    }
+
+    /** Up to which sequence; any thread. */
+    long forced() {
+        return forced;
+    }
+
+    /** A file that retention has just deleted is no failure. */
+    private void force(final long sequence) {
+        try {
+            JournalForce.all(journal);
+            forced = sequence;
+        } catch (final EverbookException ex) {
+            System.err.println("WARN " + ex.getMessage());
+        }
+    }
+}
