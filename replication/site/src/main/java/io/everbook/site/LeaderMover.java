@@ -11,7 +11,8 @@ import java.util.concurrent.TimeUnit;
  * for a moment, so that nothing is in doubt, it says through the log that all elect now. Every site stops recording its
  * log when it has applied that, which puts its consensus module into an election with all members alive and their logs
  * equal: unanimous, without any waiting. The followers stop a moment after the leader, which would otherwise call them
- * back into its term. And the others leave the first word to the target, see {@link Nomination}.
+ * back into its term, and only once its log grows no more: nobody votes for a target that holds less. And the others
+ * leave the first word to the target, see {@link Nomination}.
  *
  * <p>If a step is lost, nothing happens, and the connections go on after a second. If the target fails in between,
  * one of the others is elected. Used by the watch's thread.
@@ -20,6 +21,7 @@ final class LeaderMover {
     private static final long QUIET_NS = TimeUnit.MILLISECONDS.toNanos(4);
     private static final long PATIENCE_NS = TimeUnit.MILLISECONDS.toNanos(60);
     private static final long AFTER_LEADER_NS = TimeUnit.MILLISECONDS.toNanos(30);
+    private static final long STILL_NS = TimeUnit.MILLISECONDS.toNanos(15);
     private static final long REFUSAL_NS = TimeUnit.SECONDS.toNanos(3);
     private static final long HOLD_NS = TimeUnit.SECONDS.toNanos(1);
 
@@ -36,7 +38,7 @@ final class LeaderMover {
     private long granted;
     private long begunNs;
     private long quietNs;
-    private long quietSequence;
+    private long quietAt;
     private long electing;
     private boolean stopping;
     private long stopNs;
@@ -76,7 +78,7 @@ final class LeaderMover {
             onStep(nowNs, leads, peers);
         }
         if (stopping) {
-            return stop(nowNs);
+            return stop(nowNs, leads);
         }
         if (leads && seen.step() == LeaderMoves.ASKED && granted != seen.id()) {
             return grant(nowNs, peers);
@@ -110,15 +112,11 @@ final class LeaderMover {
     private void onBegun(final long nowNs) {
         begunNs = nowNs;
         quietNs = nowNs;
-        quietSequence = seen.sequence();
+        quietAt = seen.sequence();
     }
 
     private int drain(final long nowNs) {
-        final long sequence = state.read().sequence();
-        if (sequence != quietSequence) {
-            quietSequence = sequence;
-            quietNs = nowNs;
-        }
+        note(state.read().sequence(), nowNs);
         if ((nowNs - quietNs >= QUIET_NS || nowNs - begunNs >= PATIENCE_NS)
             && session.move(seen.id(), seen.target(), LeaderMoves.ELECT)) {
             electing = seen.id();
@@ -127,14 +125,24 @@ final class LeaderMover {
         return 0;
     }
 
+    private void note(final long end, final long nowNs) {
+        if (end != quietAt) {
+            quietAt = end;
+            quietNs = nowNs;
+        }
+    }
+
     private void elect(final long atNs) {
         nomination.prefer(seen.target());
         stopNs = atNs;
         stopping = true;
     }
 
-    private int stop(final long nowNs) {
-        if (!stopping || nowNs - stopNs < 0) {
+    private int stop(final long nowNs, final boolean leads) {
+        if (!leads) {
+            note(recording.position(), nowNs);
+        }
+        if (nowNs - stopNs < 0 || !leads && nowNs - quietNs < STILL_NS && nowNs - stopNs < PATIENCE_NS) {
             return 0;
         }
         stopping = false;
