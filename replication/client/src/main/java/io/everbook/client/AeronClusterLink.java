@@ -79,11 +79,11 @@ final class AeronClusterLink implements ClusterLink, EgressListener {
         return all;
     }
 
-    /** New members are all alive, and busy: to ask each of them, or to ask anew, would only keep them longer. */
+    /** New members are all alive, and busy: to ask each of them, or to begin anew, would only keep them longer. */
     private LeaderSearch follow(final Aeron aeron, final List<SiteAddress> members) {
         final long timeoutNs = config.timeouts().connectTimeoutNs();
         final LeaderSearch moved = search(aeron, members, TIMEOUTS_A_MOVE * timeoutNs);
-        moved.alone((TIMEOUTS_A_MOVE - 1) * timeoutNs);
+        moved.alone((TIMEOUTS_A_MOVE - 1) * timeoutNs, timeoutNs / 2);
         return moved;
     }
 

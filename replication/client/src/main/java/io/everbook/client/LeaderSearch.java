@@ -29,6 +29,8 @@ final class LeaderSearch implements AutoCloseable {
     private final long startNs;
     private boolean spread;
     private long aloneNs = ALONE_NS;
+    private long repeatNs;
+    private long unreachedNs;
     private long patienceNs;
     private long limitNs;
     private long reached;
@@ -49,7 +51,7 @@ final class LeaderSearch implements AutoCloseable {
         this.attempt = attempt;
         this.clock = clock;
         startNs = clock.nanoTime();
-        attempts.add(attempt.apply(SiteAddress.ingressEndpoints(members)));
+        askAny();
     }
 
     /**
@@ -61,6 +63,9 @@ final class LeaderSearch implements AutoCloseable {
     AeronCluster poll() {
         if (!spread && clock.nanoTime() - startNs >= aloneNs) {
             spread();
+        }
+        if (repeatNs > 0 && !spread) {
+            repeatIfUnanswered();
         }
         RuntimeException failure = null;
         for (final Iterator<AeronCluster.AsyncConnect> each = attempts.iterator(); each.hasNext();) {
@@ -101,9 +106,30 @@ final class LeaderSearch implements AutoCloseable {
         limitNs = nanoseconds;
     }
 
-    /** Lets the first attempt go on for so long before every site is asked. */
-    void alone(final long nanoseconds) {
+    /**
+     * Waits longer before every site is asked, and asks any one again meanwhile: a member that is handing over may
+     * have taken the request along.
+     *
+     * @param nanoseconds before every site is asked.
+     * @param firstNs     for which a site that listens may be silent; twice that for the next.
+     */
+    void alone(final long nanoseconds, final long firstNs) {
         aloneNs = nanoseconds;
+        repeatNs = firstNs;
+    }
+
+    private void askAny() {
+        attempts.add(attempt.apply(SiteAddress.ingressEndpoints(members)));
+        unreachedNs = clock.nanoTime();
+    }
+
+    private void repeatIfUnanswered() {
+        if (!hasReached(attempts.get(attempts.size() - 1))) {
+            unreachedNs = clock.nanoTime();
+        } else if (clock.nanoTime() - unreachedNs > repeatNs) {
+            repeatNs *= 2;
+            askAny();
+        }
     }
 
     private void endIfLate() {

@@ -18,6 +18,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -135,6 +136,28 @@ class ClientOnThreeSitesTest {
             assertThat(mute.isClosed()).isFalse();
         } finally {
             holder.close();
+        }
+    }
+
+    @Test
+    void shouldAskAgainWhereAMemberThatHandsOverHasTakenTheRequestAlong() {
+        final ClientConfig config = three.config(15, new EventTape()).conclude();
+        final Iterator<String> first = List.of("9=" + MUTE).iterator();
+        final AeronCluster[] found = new AeronCluster[1];
+        final long startNs = System.nanoTime();
+        try (AeronHolder holder = new AeronHolder(config);
+            Subscription mute = holder.aeron().addSubscription("aeron:udp?endpoint=" + MUTE, 101);
+            LeaderSearch search = new LeaderSearch(config.members(), all -> AeronCluster.asyncConnect(
+                attempt(holder.aeron(), first.hasNext() ? first.next() : all)), System::nanoTime)) {
+            search.alone(LONGEST_GAP.toNanos(), TimeUnit.MILLISECONDS.toNanos(100));
+            three.await("the leader", () -> {
+                found[0] = search.poll();
+                return found[0] != null;
+            });
+            found[0].close();
+
+            assertThat(mute.isClosed()).isFalse();
+            assertThat(Duration.ofNanos(System.nanoTime() - startNs)).isLessThan(LONGEST_GAP);
         }
     }
 
