@@ -52,12 +52,21 @@ final class Onlooker implements AutoCloseable {
         return condition.getAsBoolean();
     }
 
-    void alsoAsk(final List<SiteMember> sites) {
-        survey.alsoAsk(sites);
+    void alsoAsk(final SiteSet sites) {
+        survey.alsoAsk(sites.all());
     }
 
     SiteList list() {
         return list;
+    }
+
+    SiteSet listed() {
+        return SiteSet.of(list);
+    }
+
+    /** Whether all these say that they go by that list. */
+    boolean have(final SiteSet sites, final SiteList wanted) {
+        return sites.stream().allMatch(site -> of(site).map(SiteList::toldBy).filter(wanted::equals).isPresent());
     }
 
     Optional<PeerStatus> of(final SiteMember site) {
@@ -73,12 +82,12 @@ final class Onlooker implements AutoCloseable {
     }
 
     /** Empty while nobody leads. */
-    List<SiteMember> members() {
-        return leader().map(leader -> leader.members(config)).orElse(List.of());
+    SiteSet members() {
+        return leader().map(leader -> new SiteSet(leader.members(config))).orElse(SiteSet.NONE);
     }
 
     /** Why there is no leader with all these sites ready; empty if there is. */
-    String trouble(final List<SiteMember> sites) {
+    String trouble(final SiteSet sites) {
         return leader().isEmpty() ? "no site leads" : sites.stream().filter(site -> !notReady(site).isEmpty())
             .map(site -> site.name() + " isn't ready: " + notReady(site)).collect(Collectors.joining("; "));
     }

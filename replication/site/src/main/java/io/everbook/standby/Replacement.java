@@ -4,7 +4,6 @@ import io.everbook.api.Epoch;
 import io.everbook.api.EverbookException;
 import io.everbook.client.Credentials;
 import io.everbook.protocol.StandbyAction;
-import io.everbook.site.PeerStatus;
 import io.everbook.site.SiteConfig;
 import io.everbook.site.SiteList;
 import io.everbook.site.SiteMember;
@@ -16,6 +15,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+
+import static io.everbook.standby.Plan.require;
 
 /**
  * Changes the sites of an exchange while it runs. New ones follow as standbys until they are level, the members hand
@@ -34,6 +35,7 @@ public final class Replacement {
     private Duration wait = Duration.ofMinutes(10);
     private Consumer<String> progress = line -> { };
     private Onlooker sites;
+    private Commentary told;
 
     /**
      * Prepares it.
@@ -99,139 +101,115 @@ public final class Replacement {
     public List<SiteMember> run(final SiteChange change) {
         try (Onlooker onlooker = new Onlooker(config, host)) {
             sites = onlooker;
+            told = new Commentary(progress, sites);
             final Plan plan = plan(change);
-            final List<SiteMember> unlisted =
-                plan.coming().stream().filter(site -> !sites.list().sites().contains(site)).toList();
-            if (unlisted.stream().anyMatch(site -> Plan.has(sites.members(), site))) {
-                handOver(plan, Plan.without(sites.members(), unlisted), change);
+            final SiteSet unlisted = plan.coming().only(site -> !sites.list().sites().contains(site));
+            if (unlisted.stream().anyMatch(sites.members()::has)) {
+                handOver(plan, sites.members().without(unlisted), change);
             }
             welcome(plan, unlisted);
             awaitLevel(plan);
             handOver(plan, plan.members(), change);
             dismiss(plan);
-            progress.accept("for clients and gateways: " + SiteMember.renderAll(sites.list().sites()));
-            return plan.members();
+            told.done();
+            return plan.members().all();
         }
     }
 
     private Plan plan(final SiteChange change) {
-        sites.sees(() -> sites.trouble(sites.list().sites()).isEmpty(), ANSWERS);
-        requireWell(List.of());
-        Plan.require(sites.leader().orElseThrow().logicVersion() >= SiteList.LOGIC_VERSION,
+        sites.sees(() -> sites.trouble(sites.listed()).isEmpty(), ANSWERS);
+        requireWell(SiteSet.NONE);
+        require(sites.leader().orElseThrow().logicVersion() >= SiteList.LOGIC_VERSION,
             "that needs logic version " + SiteList.LOGIC_VERSION + "; run 'everbook upgrade commit'");
         final Plan plan = change.plan(sites.list(), sites.members());
-        Plan.require(plan.members().stream().allMatch(site -> site.id() < Epoch.SITES),
+        require(plan.members().stream().allMatch(site -> site.id() < Epoch.SITES),
             "only sites with ids up to " + (Epoch.SITES - 1) + " can vote in a new generation");
         requireWell(plan.staying());
-        plan.staying().forEach(this::requireAlike);
-        progress.accept(Plan.names(sites.members()) + " vote, and " + Plan.names(plan.members()) + " are to");
+        plan.staying().stream().forEach(this::requireAlike);
+        told.planned(plan);
         return plan;
     }
 
     /** Nobody hears of a site before it runs: members that start wait for word from every one that is listed. */
-    private void welcome(final Plan plan, final List<SiteMember> unlisted) {
-        if (unlisted.isEmpty()) {
-            return;
+    private void welcome(final Plan plan, final SiteSet unlisted) {
+        if (!unlisted.isEmpty()) {
+            sites.alsoAsk(unlisted);
+            told.howToStart(unlisted);
+            unlisted.stream().forEach(this::awaitStart);
+            requireWell(plan.staying());
+            publish(sites.listed().with(unlisted), plan.staying().with(unlisted));
+            told.listed(unlisted);
         }
-        sites.alsoAsk(unlisted);
-        unlisted.forEach(site -> progress.accept(howToStart(site, unlisted)));
-        for (final SiteMember site : unlisted) {
-            Plan.require(sites.sees(() -> sites.of(site).isPresent(), wait), site.name() + " doesn't answer at "
-                + site.inquiry() + " as site " + site.id()
-                    + " with the sites' secret. Start it, and run the same again");
-            Plan.require(sites.of(site).orElseThrow().name().equals(site.name()),
-                "the site at " + site.inquiry() + " isn't called " + site.name());
-            requireAlike(site);
-        }
-        requireWell(plan.staying());
-        publish(Plan.with(sites.list().sites(), unlisted), Plan.with(plan.staying(), unlisted));
-        progress.accept(Plan.names(unlisted) + " listed, without a vote. The way back: --site " + Plan.names(unlisted));
     }
 
-    private String howToStart(final SiteMember site, final List<SiteMember> unlisted) {
-        final List<SiteMember> standbys = Plan.without(Plan.with(sites.list().sites(), unlisted), sites.members());
-        final String entry = SiteMember.renderAll(List.of(site));
-        return Plan.has(sites.list().sites(), site)
-            ? "end " + site.name() + ", write it as " + entry
-                + " in its own file, and start it there with its directory"
-            : "on the machine of " + site.name() + ", with a copy of a site's file: everbook init --site " + site.name()
-                + " --like FILE --members \"" + SiteMember.renderAll(sites.members()) + "\" --standbys \""
-                + SiteMember.renderAll(standbys) + "\", and start it";
+    private void awaitStart(final SiteMember site) {
+        require(sites.sees(() -> sites.of(site).isPresent(), wait), site.name() + " doesn't answer at " + site.inquiry()
+            + " as site " + site.id() + " with the sites' secret. Start it, and run the same again");
+        require(sites.of(site).orElseThrow().name().equals(site.name()),
+            "the site at " + site.inquiry() + " isn't called " + site.name());
+        requireAlike(site);
     }
 
     private void awaitLevel(final Plan plan) {
         final long startNs = System.nanoTime();
         while (!sites.sees(() -> sites.trouble(plan.coming()).isEmpty(), PROGRESS)) {
             requireWell(plan.staying());
-            Plan.require(System.nanoTime() - startNs < wait.toNanos(),
+            require(System.nanoTime() - startNs < wait.toNanos(),
                 sites.trouble(plan.coming()) + ". Run the same again to go on");
-            plan.coming().forEach(site -> progress.accept(site.name() + " holds "
-                + sites.of(site).map(PeerStatus::sequence).orElse(0L) + " of "
-                + sites.leader().map(PeerStatus::sequence).orElse(0L) + " records"));
+            told.catchingUp(plan.coming());
         }
     }
 
-    private void handOver(final Plan plan, final List<SiteMember> members, final SiteChange change) {
+    private void handOver(final Plan plan, final SiteSet members, final SiteChange change) {
         requireWell(members);
-        final List<SiteMember> before = sites.members();
-        if (Plan.bits(before) == Plan.bits(members)) {
-            return;
+        final SiteSet before = sites.members();
+        if (!before.isSameAs(members)) {
+            require(!members.isEmpty(), "an only member can't move: have another one come in its place");
+            publish(sites.listed(), members);
+            final PromotionReport report = ask(members.stream().filter(before::has).findFirst()
+                .orElse(members.all().get(0)), new Order(StandbyAction.MOVE, members.bits(), false, false,
+                change.mandate()));
+            told.handedOver(plan, before, members, report.lastSequence());
+            sites.sees(() -> sites.members().isSameAs(members), PATIENCE);
         }
-        Plan.require(!members.isEmpty(), "an only member can't move: have another one come in its place");
-        publish(sites.list().sites(), members);
-        final SiteMember asked =
-            members.stream().filter(site -> Plan.has(before, site)).findFirst().orElse(members.get(0));
-        try (SiteOrders orders = new SiteOrders(config, host, person)) {
-            final Order order = new Order(StandbyAction.MOVE, Plan.bits(members), false, false, change.mandate());
-            final CompletableFuture<Order.Answer> answer =
-                CompletableFuture.supplyAsync(() -> orders.ask(asked, order));
-            sites.sees(answer::isDone, Duration.ofDays(1));
-            Plan.require(answer.join().isDone(), PlainText.of(answer.join().text()));
-            final PromotionReport report = PromotionReport.parse(answer.join().text());
-            progress.accept(Plan.names(members) + " vote from sequence " + (report.lastSequence() + 1) + " on"
-                + (plan.keeps() ? wayBack(before, members) : ""));
-        }
-        sites.sees(() -> Plan.bits(sites.members()) == Plan.bits(members), PATIENCE);
     }
 
-    private static String wayBack(final List<SiteMember> before, final List<SiteMember> members) {
-        final String came = Plan.names(Plan.without(members, before));
-        final String left = Plan.names(Plan.without(before, members));
-        return ". The way back:" + (came.isEmpty() ? "" : " --site " + came)
-            + (left.isEmpty() ? "" : " --with " + left);
+    private PromotionReport ask(final SiteMember site, final Order order) {
+        try (SiteOrders orders = new SiteOrders(config, host, person)) {
+            final CompletableFuture<Order.Answer> answer = CompletableFuture.supplyAsync(() -> orders.ask(site, order));
+            sites.sees(answer::isDone, Duration.ofDays(1));
+            require(answer.join().isDone(), PlainText.of(answer.join().text()));
+            return PromotionReport.parse(answer.join().text());
+        }
     }
 
     /** Only once the new members are well: until then those that leave are the way back. */
     private void dismiss(final Plan plan) {
         requireWell(plan.members());
-        Plan.require(Plan.bits(sites.members()) == Plan.bits(plan.members()),
-            Plan.names(sites.members()) + " vote by now: somebody else changes the sites");
+        require(sites.members().isSameAs(plan.members()),
+            sites.members() + " vote by now: somebody else changes the sites");
         if (!plan.keeps() && !plan.leaving().isEmpty()) {
-            publish(Plan.without(sites.list().sites(), plan.leaving()), plan.members());
-            progress.accept(Plan.names(plan.leaving()) + " taken off the list: end there what still runs");
+            publish(sites.listed().without(plan.leaving()), plan.members());
+            told.dismissed(plan.leaving());
         }
     }
 
     /** Tells all sites, those that leave too. Who is silent learns it from the others, but for those that must hear. */
-    private void publish(final List<SiteMember> wanted, final List<SiteMember> mustHear) {
+    private void publish(final SiteSet wanted, final SiteSet mustHear) {
         final SiteList before = sites.list();
-        final boolean isKnown = before.number() > 0 && before.sites().equals(wanted) && have(mustHear, before);
+        final boolean isKnown = before.number() > 0 && sites.listed().equals(wanted) && sites.have(mustHear, before);
         if (!isKnown) {
-            final SiteList next = before.next(wanted);
+            final SiteList next = before.next(wanted.all());
             try (SiteOrders orders = new SiteOrders(config, host, person)) {
-                Plan.require(orders.tell(Plan.with(before.sites(), wanted), next, () -> sites.look(() ->
-                    have(mustHear, next))), "not all of " + Plan.names(mustHear) + " took the new list of sites: one"
-                    + " is gone, or somebody else changes it. Run the same again");
+                require(orders.tell(sites.listed().with(wanted).all(), next,
+                    () -> sites.look(() -> sites.have(mustHear, next))), "not all of " + mustHear + " took the new"
+                    + " list of sites: one is gone, or somebody else changes it. Run the same again");
             }
         }
     }
 
-    private boolean have(final List<SiteMember> some, final SiteList list) {
-        return some.stream().allMatch(site -> sites.of(site).map(SiteList::toldBy).filter(list::equals).isPresent());
-    }
-
-    private void requireWell(final List<SiteMember> some) {
-        Plan.require(sites.sees(() -> sites.trouble(some).isEmpty(), PATIENCE), sites.trouble(some));
+    private void requireWell(final SiteSet some) {
+        require(sites.sees(() -> sites.trouble(some).isEmpty(), PATIENCE), sites.trouble(some));
     }
 
     /** A new site's own file names other members than the first, and that is as it should be. */

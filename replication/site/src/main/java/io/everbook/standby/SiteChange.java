@@ -85,32 +85,31 @@ public final class SiteChange {
     }
 
     /** What is left to do, where the exchange has these sites and members. */
-    Plan plan(final SiteList list, final List<SiteMember> members) {
+    Plan plan(final SiteList list, final SiteSet members) {
         Plan.require(!leaving.isEmpty() || !coming.isEmpty(), "name a site that leaves, or one that comes");
-        final List<SiteMember> come = new ArrayList<>();
-        coming.forEach(site -> come.add(resolve(site, list, come)));
-        final List<SiteMember> leave = leaving.stream().map(name -> listed(list, name))
-            .filter(site -> !Plan.has(come, site)).toList();
-        final List<SiteMember> stay = Plan.without(Plan.without(members, leave), come);
-        final List<SiteMember> vote = areStandbys ? stay : Plan.with(stay, come);
-        Plan.require(vote.size() % 2 == 1 || Plan.bits(vote) == Plan.bits(members), vote.isEmpty()
-            ? "no member would be left" : vote.size() + " members survive no more losses than " + (vote.size() - 1)
+        final List<SiteMember> resolved = new ArrayList<>();
+        coming.forEach(site -> resolved.add(resolve(site, list, new SiteSet(resolved))));
+        final SiteSet come = new SiteSet(resolved);
+        final SiteSet leave = new SiteSet(leaving.stream().map(name -> listed(list, name)).toList()).without(come);
+        final SiteSet vote = members.without(leave).without(come).with(areStandbys ? SiteSet.NONE : come);
+        final int votes = vote.all().size();
+        Plan.require(votes % 2 == 1 || vote.isSameAs(members), votes == 0
+            ? "no member would be left" : votes + " members survive no more losses than " + (votes - 1)
             + ": name one more or one less, or have the new ones come as standbys");
-        final Plan plan = new Plan(come, leave, vote, keeps);
-        list.next(Plan.with(list.sites(), come));
-        return plan;
+        list.next(SiteSet.of(list).with(come).all());
+        return new Plan(come, leave, vote, keeps);
     }
 
-    private SiteMember resolve(final Matcher site, final SiteList list, final List<SiteMember> others) {
+    private SiteMember resolve(final Matcher site, final SiteList list, final SiteSet others) {
         final String name = site.group(1);
         if (site.group(3) == null) {
             return listed(list, name);
         }
         final SiteMember known = list.find(name).orElse(null);
         final int id = known != null ? known.id()
-            : site.group(2) != null ? Integer.parseInt(site.group(2)) : freeId(Plan.with(list.sites(), others));
+            : site.group(2) != null ? Integer.parseInt(site.group(2)) : freeId(SiteSet.of(list).with(others));
         Plan.require(id < Epoch.SITES, name + " needs an id up to " + (Epoch.SITES - 1));
-        Plan.require(known != null || list.sites().stream().noneMatch(each -> each.id() == id),
+        Plan.require(known != null || !SiteSet.of(list).has(id),
             name + " can't have the id " + id + ": another site has");
         final SiteMember wanted = parse(name, id, site.group(3));
         Plan.require(known == null || known.equals(wanted) || leaving.contains(name),
@@ -128,14 +127,14 @@ public final class SiteChange {
     }
 
     /** Above all others while there is room: clients may still know a lower one at its old address. */
-    private static int freeId(final List<SiteMember> sites) {
+    private static int freeId(final SiteSet sites) {
         final int above = sites.stream().mapToInt(SiteMember::id).filter(id -> id < Epoch.SITES).max().orElse(-1) + 1;
         return IntStream.range(above, above + Epoch.SITES).map(id -> id % Epoch.SITES)
-            .filter(id -> sites.stream().noneMatch(site -> site.id() == id)).findFirst().orElse(Epoch.SITES);
+            .filter(id -> !sites.has(id)).findFirst().orElse(Epoch.SITES);
     }
 
     private static SiteMember listed(final SiteList list, final String name) {
         return list.find(name).orElseThrow(() -> new EverbookException(
-            "there is no site " + name + "; there are " + Plan.names(list.sites())));
+            "there is no site " + name + "; there are " + SiteSet.of(list)));
     }
 }

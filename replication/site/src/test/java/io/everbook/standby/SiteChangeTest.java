@@ -28,8 +28,8 @@ class SiteChangeTest {
         final String leaving, final String coming, final boolean standbys, final String expected) {
         final Plan plan = plan(leaving, coming, standbys);
 
-        assertThat((Plan.names(plan.members()) + "; " + SiteMember.renderAll(plan.coming()) + "; "
-            + Plan.names(plan.leaving())).strip()).isEqualTo(expected);
+        assertThat((plan.members() + "; " + plan.coming().render() + "; " + plan.leaving()).strip())
+            .isEqualTo(expected);
     }
 
     @ParameterizedTest
@@ -57,6 +57,6 @@ class SiteChangeTest {
         final SiteChange change = new SiteChange("a test").asStandbys(standbys);
         Stream.ofNullable(leaving).flatMap(all -> Stream.of(all.split(" "))).forEach(change::without);
         Stream.ofNullable(coming).flatMap(all -> Stream.of(all.split(" "))).forEach(change::with);
-        return change.plan(LIST, LIST.sites().subList(0, 3));
+        return change.plan(LIST, new SiteSet(LIST.sites().subList(0, 3)));
     }
 }
