@@ -1,5 +1,7 @@
 package io.everbook.site;
 
+import io.everbook.site.generation.Generation;
+
 import java.util.List;
 
 /** What a site holds its machine and its peers to, for whoever wants to know before it starts. */
@@ -21,6 +23,15 @@ public final class SiteRules {
      */
     public static long maxRoundTripNs(final SiteConfig config) {
         return TimerProfile.maxRoundTripNs(config.timers());
+    }
+
+    /**
+     * {@return the sites that vote, as far as a site's directory knows: those of its file until they were changed}
+     *
+     * @param config of the site on this machine.
+     */
+    public static List<SiteMember> members(final SiteConfig config) {
+        return Roster.of(config, Generation.read(config.directory())).members();
     }
 
     /**

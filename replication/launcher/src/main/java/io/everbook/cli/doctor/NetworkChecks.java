@@ -36,12 +36,14 @@ final class NetworkChecks {
     private final Machine machine;
     private final Findings findings;
     private final List<SiteMember> peers;
+    private final List<Integer> members;
 
     NetworkChecks(final SiteConfig config, final Machine machine, final Findings findings) {
         this.config = config;
         this.machine = machine;
         this.findings = findings;
-        peers = config.sites().stream().filter(site -> !site.equals(config.self())).toList();
+        peers = config.sites().stream().filter(site -> site.id() != config.member()).toList();
+        members = SiteRules.members(config).stream().map(SiteMember::id).toList();
     }
 
     /** {@return whether this machine's site runs} */
@@ -190,6 +192,6 @@ final class NetworkChecks {
     }
 
     private boolean votesWith(final SiteMember peer) {
-        return config.members().contains(peer) && config.members().contains(config.self());
+        return members.contains(peer.id()) && members.contains(config.member());
     }
 }

@@ -2,6 +2,7 @@ package io.everbook.cli.doctor;
 
 import io.everbook.site.IpEndpoint;
 import io.everbook.site.SiteConfig;
+import io.everbook.site.SiteList;
 import io.everbook.site.SiteMember;
 import io.everbook.site.SiteRules;
 import org.agrona.CloseHelper;
@@ -13,6 +14,7 @@ import java.nio.ByteBuffer;
 import java.nio.channels.DatagramChannel;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
@@ -25,12 +27,15 @@ import java.util.stream.Stream;
 final class Probes implements AutoCloseable {
     private static final long INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(200);
 
+    private static final int OF_MEMBERS = 0xFFFF;
+
     private final List<DatagramChannel> channels = new ArrayList<>();
     private final List<Way> ways = new ArrayList<>();
     private final ByteBuffer packet = ByteBuffer.allocate(SiteRules.PACKET_LENGTH);
     private final Set<InetAddress> ofSites;
     private final Machine machine;
     private final int settings;
+    private final int compared;
     private long nextNs = System.nanoTime();
 
     /** To one port, with packets of one length; it keeps what the quickest answer said. */
@@ -56,10 +61,22 @@ final class Probes implements AutoCloseable {
     /** Throws where the machine doesn't have the site's address. */
     Probes(final SiteConfig config, final Machine machine) throws IOException {
         this.machine = machine;
-        settings = config.agreement().hashCode();
+        settings = hash(config.agreement());
+        compared = SiteList.newest(config, List.of()).number() == 0 ? -1 : ~OF_MEMBERS;
         ofSites = config.sites().stream().flatMap(Probes::endpoints).map(IpEndpoint::address)
             .map(InetSocketAddress::getAddress).collect(Collectors.toSet());
         open(new InetSocketAddress(IpEndpoint.address(config.self().consensus()).getAddress(), 0));
+    }
+
+    /** The members have their own bits: once sites were replaced, the files needn't name the same. */
+    static int hash(final String agreement) {
+        final Map<Boolean, String> parts = agreement.lines()
+            .collect(Collectors.partitioningBy(line -> line.startsWith("cluster.member."), Collectors.joining("\n")));
+        return fold(parts.get(false)) << Short.SIZE | fold(parts.get(true));
+    }
+
+    private static int fold(final String text) {
+        return (text.hashCode() ^ text.hashCode() >>> Short.SIZE) & OF_MEMBERS;
     }
 
     static Stream<String> endpoints(final SiteMember site) {
@@ -119,7 +136,7 @@ final class Probes implements AutoCloseable {
         if (tookNs < way.roundTripNs) {
             way.roundTripNs = tookNs;
             way.aheadNs = answer.wallNs() + tookNs / 2 - machine.wallNs();
-            way.isAgreed = answer.settings() == settings;
+            way.isAgreed = ((answer.settings() ^ settings) & compared) == 0;
         }
     }
 

@@ -1,6 +1,8 @@
 package io.everbook.cli.doctor;
 
 import io.everbook.site.SiteConfig;
+import io.everbook.site.generation.Generation;
+import org.agrona.IoUtil;
 import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
@@ -112,6 +114,8 @@ class DoctorTest {
         new Fault("round-trip", "timers.profile=WAN", it -> it.way = new FarDoctor.Way(6, 2_000, 30, 0)),
         new Fault("clock", "chrony", it -> it.way = new FarDoctor.Way(6, 2_000, 0, -300)),
         new Fault("settings", "make the files equal", it -> it.more = "cluster.secret=another"),
+        new Fault("settings", "make the files equal", it -> it.more = "cluster.members=alpha=0@127.0.0.1:"
+            + (it.port + 1) + ";beta=1@127.0.0.1:" + (it.port + 10)),
         new Fault("receive-buffer", "sysctl -w net.core.rmem_max=2097152",
             it -> it.kernel.put("sys/net/core/rmem_max", 212_992L)),
         new Fault("send-buffer", "sysctl -w net.core.wmem_max=2097152",
@@ -163,6 +167,25 @@ class DoctorTest {
             assertThat(findings.wrong()).isEmpty();
             assertThat(findings.all()).extracting(Findings.Finding::check).contains("firewall", "clock", "settings");
         });
+    }
+
+    @Test
+    void shouldGoByTheMembersThatReplacedThoseOfItsFile() throws IOException {
+        final Setup setup = new Setup();
+        final String beta = ";beta=1@127.0.0.1:" + (setup.port + 10);
+        final String alpha = "alpha=0@127.0.0.1:" + setup.port;
+        final Path site = Files.createDirectories(setup.home.resolve("site"));
+        Files.writeString(site.resolve("sites"), "2 " + alpha + beta);
+        Generation.planned(33, 0b11, 1, 1).write(site);
+        setup.more = "cluster.members=" + alpha + ";gone=2@127.0.0.1:" + (setup.port + 20);
+        try {
+            final Findings findings = setup.examine();
+
+            assertThat(findings.wrong()).isEmpty();
+            assertThat(findings.all()).extracting(Findings.Finding::found).contains("beta has the same settings");
+        } finally {
+            IoUtil.delete(site.toFile(), false);
+        }
     }
 
     @Test

@@ -25,7 +25,7 @@ final class FarDoctor implements AutoCloseable {
 
     FarDoctor(final SiteMember site, final SiteConfig config, final Way way) throws IOException {
         this.way = way;
-        settings = config.agreement().hashCode();
+        settings = Probes.hash(config.agreement());
         for (final String endpoint : Probes.endpoints(site).limit(way.ports()).toList()) {
             final DatagramSocket socket = new DatagramSocket(IpEndpoint.address(endpoint));
             sockets.add(socket);
