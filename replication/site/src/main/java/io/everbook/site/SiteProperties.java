@@ -148,7 +148,7 @@ final class SiteProperties {
             case "site.member" -> config.member(number(key, value));
             case "site.dir" -> config.directory(Path.of(value));
             case "site.aeronDir" -> config.aeronDirectory(value);
-            case "site.acceptLostTail" -> config.acceptsLostTail(Boolean.parseBoolean(value));
+            case "site.acceptLostTail" -> config.acceptsLostTail(flag(key, value));
             case "site.warmUp" -> config.warmUpMs(number(key, value));
             case "site.idleUs" -> config.idleUs(number(key, value));
             case "site.role", "cluster.standbys", "standby.sources", "standby.catchUp", "site.coldStart" ->
@@ -204,6 +204,14 @@ final class SiteProperties {
         } catch (final IllegalArgumentException ex) {
             throw new EverbookException("journal.cycle=" + value + " is none of DAILY, HOURLY and MINUTELY", ex);
         }
+    }
+
+    /** Files that say anything else have always been taken. */
+    private static boolean flag(final String key, final String value) {
+        if (!value.matches("(?i)true|false")) {
+            System.err.println("WARN " + key + "=" + value + " is neither true nor false, and counts as false");
+        }
+        return Boolean.parseBoolean(value);
     }
 
     static int number(final String key, final String value) {

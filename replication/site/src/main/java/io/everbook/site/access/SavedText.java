@@ -103,6 +103,9 @@ public final class SavedText {
         if (earlier != null && !earlier.equals(value)) {
             doubts.add(key + " is given twice, and the last counts");
         }
+        if (isSecret && !StandardCharsets.US_ASCII.newEncoder().canEncode(value)) {
+            doubts.add(key + " has characters outside ASCII, and each of them counts as '?'");
+        }
         if (!isSecret && COMMENTED.matcher(value).find()) {
             doubts.add(key + " has a comment behind it, which counts as part of its value");
         }

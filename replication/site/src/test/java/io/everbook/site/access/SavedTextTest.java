@@ -51,6 +51,13 @@ class SavedTextTest {
     }
 
     @Test
+    void shouldWarnOfASecretThatIsWeakerThanItLooks() throws IOException {
+        read("cluster.secret=hidden\u00E4", StandardCharsets.UTF_8);
+
+        assertThat(doubts).singleElement().asString().contains("cluster.secret", "ASCII").doesNotContain("hidden");
+    }
+
+    @Test
     void shouldLeaveSecretsAndPathsTheirSigns() throws IOException {
         assertThat(read("cluster.secret=\"a # b\"\ndir=/disk #2/ann's", StandardCharsets.UTF_8))
             .isEqualTo(Map.of("cluster.secret", "\"a # b\"", "dir", "/disk #2/ann's"));
