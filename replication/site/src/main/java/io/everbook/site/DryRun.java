@@ -25,7 +25,7 @@ import java.util.concurrent.locks.LockSupport;
 final class DryRun {
     /** A term, the site's own connection, and its report. */
     private static final long RECORDS = 3;
-    private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(5);
+    private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(30);
     private static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(10);
     private static final int ORDERS = 1 << 14;
     /** Its client shares its driver, and doesn't wake that. */

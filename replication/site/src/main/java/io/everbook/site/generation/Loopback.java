@@ -1,13 +1,13 @@
 package io.everbook.site.generation;
 
-import org.agrona.CloseHelper;
-
 import java.io.IOException;
+import java.net.BindException;
 import java.net.DatagramSocket;
 import java.net.InetSocketAddress;
-import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
 
 /**
  * Endpoints for a site that nobody else is to hear of.
@@ -15,20 +15,30 @@ import java.util.List;
 public final class Loopback {
     private static final String ADDRESS = "127.0.0.1";
     private static final int PORTS = 6;
+    /** Below those that the system hands out, which any socket might get before the site has bound them. */
+    private static final int LOWEST = 1_100;
+    private static final int RANGE = 7_800;
+    private static final AtomicLong TAKEN = new AtomicLong();
 
     private Loopback() {
     }
 
-    /** {@return six for each of so many sites, that nobody listens to now} */
+    /** {@return six for each of so many sites, that nobody listens to now; other processes look elsewhere first} */
     public static Iterator<String> endpoints(final int sites) throws IOException {
-        final List<DatagramSocket> sockets = new ArrayList<>();
-        try {
-            while (sockets.size() < PORTS * sites) {
-                sockets.add(new DatagramSocket(new InetSocketAddress(ADDRESS, 0)));
-            }
-            return sockets.stream().map(socket -> ADDRESS + ":" + socket.getLocalPort()).toList().iterator();
-        } finally {
-            CloseHelper.quietCloseAll(sockets);
+        final long first = ProcessHandle.current().pid() * PORTS + TAKEN.getAndAdd(PORTS * sites);
+        final List<String> free = IntStream.range(0, RANGE).map(i -> LOWEST + (int) ((first + i) % RANGE))
+            .filter(Loopback::isFree).limit(PORTS * sites).mapToObj(port -> ADDRESS + ":" + port).toList();
+        if (free.size() < PORTS * sites) {
+            throw new BindException("too few UDP ports of " + ADDRESS + " are free");
+        }
+        return free.iterator();
+    }
+
+    private static boolean isFree(final int port) {
+        try (DatagramSocket socket = new DatagramSocket(new InetSocketAddress(ADDRESS, port))) {
+            return socket.isBound();
+        } catch (final IOException taken) {
+            return false;
         }
     }
 }
