@@ -29,12 +29,22 @@ public final class ProcessorShares implements AutoCloseable {
     private static final String MEMBERS = "cgroup.procs";
     private static final String JOIN = "echo $$ > \"$0\" && exec \"$@\"";
     private final String prefix = "everbook-" + ProcessHandle.current().pid() + "-";
-    private final Path parent = parent();
+    private final Path parent;
 
     /**
      * Removes what dead processes left of theirs.
      */
     public ProcessorShares() {
+        this(true);
+    }
+
+    /**
+     * Does the same, or nothing at all.
+     *
+     * @param isWanted false: hosts share as processes do.
+     */
+    public ProcessorShares(final boolean isWanted) {
+        parent = isWanted ? parent() : null;
         if (parent != null) {
             remove(ProcessorShares::isLeftover);
         }

@@ -61,7 +61,7 @@ public final class SiteGroup implements AutoCloseable {
      */
     public void start() {
         atFirst().forEach(SiteProcess::start);
-        Waiting.until(this::isUp, START_MS, () -> {
+        Waiting.until(this::isUp, 3 * START_MS, () -> {
             sites.forEach(SiteProcess::printThreads);
             return "the sites to start; see " + workspace.logs();
         });

@@ -43,6 +43,14 @@ record VerifyConfig(
         return scenario != null && scenario.isOrderly();
     }
 
+    boolean isHeavy() {
+        return scenario != null && scenario.isHeavy(rate);
+    }
+
+    Map<String, String> settings() {
+        return isHeavy() ? Map.of() : SETTINGS;
+    }
+
     /** The members, then the others. */
     List<String> sites() {
         return Stream.concat(SITES.stream(), Stream.ofNullable(scenario).flatMap(it -> it.moreSites().stream()))

@@ -49,7 +49,7 @@ final class VerifyRun implements AutoCloseable {
     private final VerifyConfig config;
     private final Workspace workspace;
     private final Map<String, LoopDisk> disks = new LinkedHashMap<>();
-    private final ProcessorShares shares = new ProcessorShares();
+    private final ProcessorShares shares;
     private final Standstills standstills;
     private final VirtualNetwork network;
     private final SiteGroup sites;
@@ -80,6 +80,8 @@ final class VerifyRun implements AutoCloseable {
         final Market market = config.isOrderly() ? Market.distant(config.seed()) : Market.lively(config.seed());
         network = VirtualNetwork.create(
             Stream.concat(config.sites().stream(), Stream.of(ClientHost.NAME)).toList(), config.seed());
+        // Under a load that takes the whole machine, an equal share is less than a leader needs.
+        shares = new ProcessorShares(!config.isHeavy());
         final Hosts hosts = new NetworkHosts(network, shares);
         shares.join(ClientHost.NAME);
         standstills = new Standstills(shares, workspace.logs());
@@ -93,7 +95,7 @@ final class VerifyRun implements AutoCloseable {
             cleanup.alsoClose(disk);
         }
         sites = new SiteGroup(
-            config.sites(), workspace, market.secrets(), parts.with(VerifyConfig.SETTINGS), hosts);
+            config.sites(), workspace, market.secrets(), parts.with(config.settings()), hosts);
         cleanup.alsoKill(sites);
         host = new ClientHost(market, sites, hosts, workspace, parts.opener());
         clients = new Clients(host, new HistoryWriter(workspace.history()), config.seed(), config.rate());

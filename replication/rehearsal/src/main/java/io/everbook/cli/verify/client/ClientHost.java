@@ -12,6 +12,7 @@ import io.everbook.cli.trial.Workspace;
 import io.everbook.client.ClientConfig;
 import io.everbook.client.InDoubt;
 import org.agrona.CloseHelper;
+import org.agrona.concurrent.SleepingMillisIdleStrategy;
 
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
@@ -55,9 +56,11 @@ public final class ClientHost implements AutoCloseable {
         this.address = hosts.address(NAME);
         final String directory = workspace.shm().resolve(NAME).toString();
         this.driver = ChildProcess.start(NAME, hosts.inside(NAME, new JavaCommand().flag("-Xmx128m")
-            .flag("-XX:+UseSerialGC").of(DriverProcess.class.getName(), directory)), workspace.logs(), this::onLine);
+            .flag("-XX:+UseSerialGC").of(DriverProcess.class.getName(), directory, Long.toString(market.sleepNs()))),
+            workspace.logs(), this::onLine);
         Waiting.until(() -> ready, START_MS, () -> "the clients' media driver; see " + workspace.logs());
         this.aeron = Aeron.connect(new Aeron.Context().aeronDirectoryName(directory)
+            .idleStrategy(new SleepingMillisIdleStrategy(1))
             .driverTimeoutMs(TimeUnit.SECONDS.toMillis(30)).errorHandler(error -> { }));
     }
 

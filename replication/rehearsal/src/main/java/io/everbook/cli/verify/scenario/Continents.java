@@ -32,6 +32,8 @@ final class Continents {
     static final long DELAY_MS = 40;
 
     private static final int BURSTS_A_SITE = 20;
+    /** Records that an empty site is sent by default. */
+    private static final int FED_A_MS = 20;
     private static final int LOSS_PPM = 10_000;
 
     final List<SiteProcess> members;
@@ -53,18 +55,21 @@ final class Continents {
         stage.clients().flow(false);
         new KeyDesk(stage);
         stage.steady(1_000);
-        if (stage.clients().rate() >= HEAVY) {
-            warmUp();
-        }
+        warmUp(BURSTS_A_SITE * rig.sites().size());
         stage.clients().flow(true);
         stage.steady(2_000);
         stage.measured("answers a second at first", rate(2));
     }
 
+    /** Sites that have changed their roles compile other code. Gives the answers a second once that is over. */
+    long settle() {
+        warmUp(BURSTS_A_SITE);
+        return rate(2);
+    }
+
     /** In bursts that grow, and are answered before the next: compilers get the processors between them. */
-    private void warmUp() {
-        final int bursts = BURSTS_A_SITE * rig.sites().size();
-        for (int burst = 1; burst <= bursts; burst++) {
+    private void warmUp(final int bursts) {
+        for (int burst = 1; burst <= bursts && stage.clients().rate() >= HEAVY; burst++) {
             final long flowMs = 20 + 600L * burst * burst / bursts / bursts;
             stage.clients().flow(true);
             stage.steady(flowMs);
@@ -129,13 +134,17 @@ final class Continents {
         awaitCaughtUp();
     }
 
-    /** Where the flow takes all of a small machine, it pauses for them. */
     void awaitCaughtUp() {
-        final BooleanSupplier all = () -> rig.sites().stream().allMatch(site -> site.state().caughtUp());
-        if (!stage.watch(all, Stage.BOUND_MS)) {
+        await(() -> rig.sites().stream().allMatch(site -> site.state().caughtUp()), "not all sites came back");
+    }
+
+    /** Waits for sites that start. Where the flow takes all of a small machine, it pauses for them. */
+    void await(final BooleanSupplier condition, final String otherwise) {
+        if (!stage.watch(condition, Stage.BOUND_MS)) {
             stage.measured("the flow paused for sites to catch up", true);
             stage.clients().flow(false);
-            stage.require(stage.watch(all, 2 * Operator.PATIENCE_MS), "not all sites came back");
+            stage.require(stage.watch(condition, 2 * Operator.PATIENCE_MS + stage.clients().sent() / FED_A_MS),
+                otherwise);
             stage.clients().flow(true);
         }
     }

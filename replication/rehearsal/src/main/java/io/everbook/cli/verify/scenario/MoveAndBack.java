@@ -24,7 +24,9 @@ final class MoveAndBack implements Play {
         final Continents world = new Continents(stage);
         stage.passOn();
         move(stage, world, "away", world.standbys.subList(0, 1));
+        stage.measured("answers a second away", world.settle());
         move(stage, world, "growing to three", world.standbys);
+        stage.measured("answers a second of three there", world.settle());
         move(stage, world, "back", world.members);
         stage.check(Invariant.I1, stage.clients().losses().isEmpty(), () -> "lost: " + stage.clients().losses());
     }

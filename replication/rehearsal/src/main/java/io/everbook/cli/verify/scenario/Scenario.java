@@ -77,6 +77,8 @@ public enum Scenario {
     /** A thousand of them are decided: unruly sessions spend a part of theirs on repeats. */
     private static final int BUSY = 1_200;
     private static final int THOUSAND = 1_000;
+    /** Sites warm up as they do by default. On shared processors none is quicker than a leader that is slow. */
+    private static final Map<String, String> HEAVY = Map.of("site.warmUp", "", "gray.commitMs", "0");
 
     private final Supplier<Play> plays;
     private final String mistake;
@@ -102,8 +104,9 @@ public enum Scenario {
             return new TrialParts(ReleasedBuild.siteJava(), ControlledSite.class.getName(), ExchangeClient::new,
                 Map.of("site.warmUp", "", "site.idleUs", "1000"));
         }
-        if (standbys() > 0 && rate >= Continents.HEAVY) {
-            return new TrialParts(TrialParts.measuredSiteJava(), ControlledSite.class.getName(), ExchangeClient::new);
+        if (isHeavy(rate)) {
+            return new TrialParts(TrialParts.measuredSiteJava(), ControlledSite.class.getName(), ExchangeClient::new,
+                HEAVY);
         }
         return (mistake == null ? TrialParts.real() : TrialParts.mistaken(mistake)).with(settings);
     }
@@ -142,6 +145,15 @@ public enum Scenario {
     public List<String> moreSites() {
         return this == GROWING ? List.of("spare-a", "spare-b", "spare-c")
             : List.of("standby-a", "standby-b", "standby-c").subList(0, standbys());
+    }
+
+    /**
+     * {@return whether its sites take all of a small machine at a rate}
+     *
+     * @param rate commands a second.
+     */
+    public boolean isHeavy(final int rate) {
+        return standbys() > 0 && rate >= Continents.HEAVY;
     }
 
     private int standbys() {

@@ -80,26 +80,27 @@ final class Superseded implements Play {
     private void returnOfTheOld(final FaultInForce ocean) {
         try (ExchangeClient client = stage.clients().oldClient()) {
             world.members.forEach(rig::start);
-            noneLeads(client, () -> false);
+            stage.watch(noneLeads(client, () -> false), WATCH_MS);
             stage.require(world.operator.await(world.operator.type(world.members.get(0), "status --timeout=1000"))
                 .toString()
                 .contains("OUTAGE"), "the members don't say that they wait for the standbys");
             ocean.close();
-            stage.require(noneLeads(client, () -> world.members.stream().allMatch(Continents::isSuperseded)),
+            world.await(noneLeads(client, () -> world.members.stream().allMatch(Continents::isSuperseded)),
                 "the old members don't say that they are superseded");
             final FaultInForce again = world.cut(world.members, world.standbys);
             world.members.forEach(rig::kill);
             for (final SiteProcess member : world.members) {
                 rig.start(member);
-                stage.require(noneLeads(client, () -> Continents.isSuperseded(member)),
+                world.await(noneLeads(client, () -> Continents.isSuperseded(member)),
                     member.name() + " has forgotten that it is superseded");
             }
             again.close();
         }
     }
 
-    private boolean noneLeads(final ExchangeClient client, final BooleanSupplier until) {
-        return stage.watch(() -> {
+    /** The same condition, which looks for a second exchange each time it is asked. */
+    private BooleanSupplier noneLeads(final ExchangeClient client, final BooleanSupplier until) {
+        return () -> {
             client.poll();
             final boolean isOne = client.state() != ClientState.LOGGED_ON
                 && world.members.stream().noneMatch(site -> site.isAlive() && site.state().isLeader());
@@ -108,7 +109,7 @@ final class Superseded implements Play {
                 throw new EverbookException("there are two exchanges");
             }
             return until.getAsBoolean();
-        }, WATCH_MS);
+        };
     }
 
     private void requireEvidence(final SiteProcess site, final SiteProcess promoted, final JsonObject report) {
