@@ -58,8 +58,10 @@ class PackingTest {
         assertThat(unpacker.take(message, 0, length - 1)).isEqualTo(Packing.MALFORMED);
     }
 
+    /** Behind a record that the packet before had no room for. */
     private int pack(final List<RecordView> records) {
         int at = 0;
+        packer.put(any(new Random(records.size())), message, 0);
         packer.clear();
         for (final RecordView record : records) {
             at = packer.put(record, message, at);
