@@ -170,17 +170,19 @@ public final class MarketDataReceiver {
 
     private boolean onPart(final DirectBuffer buffer, final int offset, final int length, final long nowNs) {
         if (isOfThisGeneration(part.epoch(), part.generationPacket(), nowNs) && state == ReceiverState.JOINING) {
-            if (snapshot.begins(part.packetNumber(), part.index())) {
+            if (snapshot.begins(part.packetNumber())) {
                 books.reset();
             }
-            if (snapshot.isNext(part.packetNumber(), part.index())) {
-                applyPart(buffer, offset, length, nowNs);
+            snapshot.keep(part.packetNumber(), part.index(), buffer, offset, length);
+            while (state == ReceiverState.JOINING && snapshot.holdsNext()) {
+                applyPart(snapshot.bytes(), snapshot.nextOffset(), snapshot.nextLength(), nowNs);
             }
         }
         return true;
     }
 
     private void applyPart(final DirectBuffer buffer, final int offset, final int length, final long nowNs) {
+        part.wrapAndApplyHeader(buffer, offset, header);
         final int body = offset + MessageHeaderDecoder.ENCODED_LENGTH + header.blockLength();
         if (!books.applySnapshot(buffer, body, offset + length, part.timeNs())) {
             join("part " + part.index() + " of snapshot " + part.packetNumber() + " can't be read", 0, nowNs);

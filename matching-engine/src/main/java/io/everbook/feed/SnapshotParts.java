@@ -1,7 +1,10 @@
 package io.everbook.feed;
 
+import org.agrona.DirectBuffer;
+
 /**
- * Asks for a snapshot part by part, and tells which part is next.
+ * Asks for a snapshot part by part, tells which part is next, and keeps those that came before their turn: dropped,
+ * they would make each request bring little more than the one part that is next.
  */
 final class SnapshotParts {
     private static final int PARTS_AT_ONCE = FeedAnswers.MAX_PACKETS;
@@ -9,6 +12,7 @@ final class SnapshotParts {
 
     private final ReceiverTimes times;
     private final FeedRequests requests;
+    private final PacketWindow early = new PacketWindow(2 * PARTS_AT_ONCE);
     private final ReceiverCounts counts;
     private long packetNumber = NONE;
     private long notBefore;
@@ -41,19 +45,46 @@ final class SnapshotParts {
     }
 
     /**
-     * Whether a part begins another snapshot than the one being taken, a newer one.
+     * Whether a part is of another snapshot than the one being taken, a newer one, which is taken from now on.
      */
-    boolean begins(final long ofPacket, final int index) {
-        final boolean begins = index == 0 && ofPacket > packetNumber && ofPacket >= notBefore;
+    boolean begins(final long ofPacket) {
+        final boolean begins = ofPacket > packetNumber && ofPacket >= notBefore;
         if (begins) {
             packetNumber = ofPacket;
             nextPart = 0;
+            early.clear();
         }
         return begins;
     }
 
-    boolean isNext(final long ofPacket, final int index) {
-        return ofPacket == packetNumber && index == nextPart;
+    /**
+     * Keeps a part until it is next, unless it is of another snapshot or was applied.
+     */
+    void keep(final long ofPacket, final int index, final DirectBuffer buffer, final int offset, final int length) {
+        if (ofPacket == packetNumber && index >= nextPart) {
+            early.put(numberOf(nextPart), numberOf(index), buffer, offset, length);
+        }
+    }
+
+    boolean holdsNext() {
+        return packetNumber != NONE && early.holds(numberOf(nextPart));
+    }
+
+    DirectBuffer bytes() {
+        return early.bytes();
+    }
+
+    int nextOffset() {
+        return early.offset(numberOf(nextPart));
+    }
+
+    int nextLength() {
+        return early.length(numberOf(nextPart));
+    }
+
+    /** A window counts from 1. */
+    private static long numberOf(final int index) {
+        return index + 1L;
     }
 
     /**

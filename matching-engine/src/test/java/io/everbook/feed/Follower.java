@@ -75,6 +75,7 @@ final class Follower implements MarketDataListener {
     @Override
     public void onBooksReset() {
         resets++;
+        levelsOfEvent.clear();
     }
 
     @Override

@@ -37,7 +37,7 @@ class MarketDataTest {
     Path directory;
 
     private final List<Follower> followers = new ArrayList<>();
-    private final long seed = System.nanoTime();
+    private final long seed = Long.getLong("everbook.seed", System.nanoTime());
     private LossyNetwork network = LossyNetwork.perfect();
     private FeedMarket market;
     private MarketDataPublisher publisher;
@@ -84,7 +84,24 @@ class MarketDataTest {
             followAll();
             settle();
             assertThat(followers.get(0).receiver().instrument(402).facts().tickSize()).isEqualTo(402);
-            assertThat(followers.get(2).receiver().counts().snapshotRequests()).isGreaterThan(1);
+            assertThat(network.lost()).isPositive();
+            assertThat(followers).anyMatch(follower -> follower.receiver().counts().snapshotRequests() > 1);
+        });
+    }
+
+    @Test
+    void shouldAskOnceForPartsOfASnapshotThatOvertakeEachOther() {
+        network = new LossyNetwork(seed, 0, 50, 300_000);
+        open(MarketDataPublisher.RETRANSMISSION_BYTES_DEFAULT, () -> {
+            define(3, 200);
+            run(500);
+            followAll();
+            settle();
+            assertThat(followers).allSatisfy(follower -> {
+                assertThat(follower.receiver().instrument(202).facts().tickSize()).isEqualTo(202);
+                assertThat(follower.receiver().counts().snapshotRequests()).isEqualTo(1);
+                assertThat(follower.resets()).isEqualTo(1);
+            });
         });
     }
 
