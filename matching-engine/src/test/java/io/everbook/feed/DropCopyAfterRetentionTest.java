@@ -35,7 +35,7 @@ class DropCopyAfterRetentionTest {
     @TempDir
     Path directory;
 
-    private final long seed = System.nanoTime();
+    private final long seed = Long.getLong("everbook.seed", System.nanoTime());
     private MarketHours whole;
     private MarketHours kept;
     private long first;

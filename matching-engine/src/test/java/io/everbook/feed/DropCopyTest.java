@@ -39,7 +39,7 @@ class DropCopyTest {
     @TempDir
     Path directory;
 
-    private final long seed = System.nanoTime();
+    private final long seed = Long.getLong("everbook.seed", System.nanoTime());
     private final Random random = new Random(seed);
     private final List<String> lines = new ArrayList<>();
     private final List<JournalReader> readers = new ArrayList<>();

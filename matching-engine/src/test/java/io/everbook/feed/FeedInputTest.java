@@ -24,7 +24,7 @@ class FeedInputTest {
     @TempDir
     Path directory;
 
-    private final long seed = System.nanoTime();
+    private final long seed = Long.getLong("everbook.seed", System.nanoTime());
     private final Random random = new Random(seed);
     private final List<byte[]> messages = new ArrayList<>();
     private final MarketDataReceiver receiver = receiver();

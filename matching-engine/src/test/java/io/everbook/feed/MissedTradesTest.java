@@ -34,7 +34,7 @@ class MissedTradesTest {
     @TempDir
     Path directory;
 
-    private final long seed = System.nanoTime();
+    private final long seed = Long.getLong("everbook.seed", System.nanoTime());
     private final LossyNetwork network = new LossyNetwork(seed, 10, 10, 300_000);
     private final Tape tape = new Tape();
     private final Tape whole = new Tape();

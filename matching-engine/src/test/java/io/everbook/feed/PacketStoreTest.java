@@ -16,7 +16,7 @@ class PacketStoreTest {
     private static final int CAPACITY = 1 << 13;
     private static final int SHORTEST = 64;
 
-    private final long seed = System.nanoTime();
+    private final long seed = Long.getLong("everbook.seed", System.nanoTime());
     private final Random random = new Random(seed);
     private final PacketStore store = new PacketStore(CAPACITY);
     private final List<byte[]> packets = new ArrayList<>();

@@ -38,7 +38,7 @@ class ReportedOrdersTest {
     @TempDir
     Path directory;
 
-    private final long seed = System.nanoTime();
+    private final long seed = Long.getLong("everbook.seed", System.nanoTime());
     private final Map<Long, Standing> standings = new HashMap<>();
     private final Map<ExecType, Integer> met = new EnumMap<>(ExecType.class);
     private final ExecutionReportDecoder report = new ExecutionReportDecoder();

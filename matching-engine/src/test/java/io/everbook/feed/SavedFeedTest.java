@@ -27,7 +27,7 @@ class SavedFeedTest {
     Path directory;
 
     private final List<String> live = new ArrayList<>();
-    private final long seed = System.nanoTime();
+    private final long seed = Long.getLong("everbook.seed", System.nanoTime());
     private Path file;
     private FeedMarket market;
     private JournalReader reader;

@@ -32,7 +32,7 @@ class SpecialOrdersTest {
     @TempDir
     Path directory;
 
-    private final long seed = System.nanoTime();
+    private final long seed = Long.getLong("everbook.seed", System.nanoTime());
     private final Random random = new Random(seed);
     private final SpecialMarket market = new SpecialMarket(seed);
     private final MarketDataReceiver[] receivers = new MarketDataReceiver[3];

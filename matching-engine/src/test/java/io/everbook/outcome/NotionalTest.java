@@ -9,7 +9,7 @@ import java.util.Random;
 import static org.assertj.core.api.Assertions.assertThat;
 
 class NotionalTest {
-    private final long seed = System.nanoTime();
+    private final long seed = Long.getLong("everbook.seed", System.nanoTime());
     private final Random random = new Random(seed);
     private final OrderValue order = Values.newHeapInstance(OrderValue.class);
 

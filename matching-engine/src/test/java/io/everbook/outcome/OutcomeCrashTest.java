@@ -25,7 +25,7 @@ class OutcomeCrashTest {
     @TempDir
     Path directory;
 
-    private final long seed = System.nanoTime();
+    private final long seed = Long.getLong("everbook.seed", System.nanoTime());
     private final Random random = new Random(seed);
     private Process process;
 

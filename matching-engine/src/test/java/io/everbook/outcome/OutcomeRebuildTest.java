@@ -34,7 +34,7 @@ class OutcomeRebuildTest {
     @TempDir
     Path directory;
 
-    private final long seed = System.nanoTime();
+    private final long seed = Long.getLong("everbook.seed", System.nanoTime());
     private StoreRig rig;
 
     @BeforeEach

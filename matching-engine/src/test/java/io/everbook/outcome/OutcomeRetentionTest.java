@@ -32,7 +32,7 @@ class OutcomeRetentionTest {
     @TempDir
     Path directory;
 
-    private final long seed = System.nanoTime();
+    private final long seed = Long.getLong("everbook.seed", System.nanoTime());
     private final AtomicLong clock = new AtomicLong(10 * HOUR_NS);
     private StoreRig rig;
     private OutcomeConfig config;

@@ -23,7 +23,7 @@ class OutcomeStoreTest {
     @TempDir
     Path directory;
 
-    private final long seed = System.nanoTime();
+    private final long seed = Long.getLong("everbook.seed", System.nanoTime());
     private StoreRig rig;
 
     @BeforeEach

@@ -38,7 +38,7 @@ class DropCopyOverAeronTest {
     @TempDir
     Path directory;
 
-    private final long seed = System.nanoTime();
+    private final long seed = Long.getLong("everbook.seed", System.nanoTime());
     private PublishRig rig;
 
     @BeforeEach

@@ -30,7 +30,7 @@ class MarketDataOverAeronTest {
     @TempDir
     Path directory;
 
-    private final long seed = System.nanoTime();
+    private final long seed = Long.getLong("everbook.seed", System.nanoTime());
     private PublishRig rig;
 
     @BeforeEach

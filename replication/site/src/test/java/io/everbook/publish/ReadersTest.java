@@ -39,7 +39,7 @@ class ReadersTest {
     @TempDir
     Path directory;
 
-    private final long seed = System.nanoTime();
+    private final long seed = Long.getLong("everbook.seed", System.nanoTime());
     private final UnsafeBuffer query =
         new UnsafeBuffer(new byte[MessageHeaderEncoder.ENCODED_LENGTH + OutcomeQueryEncoder.BLOCK_LENGTH]);
     private final List<QueryResult> told = new ArrayList<>();
