@@ -26,10 +26,8 @@ final class Beacons implements AutoCloseable {
     private final SiteGround ground;
     private final SiteState state;
     private final long agreement;
-    private final Forcing forcing;
+    private final Muster muster;
     private AgentRunner runner;
-    private long lookedNs = System.nanoTime();
-    private volatile int called;
     private volatile Beacon.Want want = Beacon.Want.NOTHING;
     private volatile int hops = Beacon.NONE;
 
@@ -37,7 +35,8 @@ final class Beacons implements AutoCloseable {
         this.ground = ground;
         state = ground.state;
         agreement = Agreement.hash(ground.config.agreement());
-        forcing = new Forcing(ground.directory.journal(), () -> state.read().sequence());
+        muster = new Muster(ground.config.member(), () -> peers.answering(System.nanoTime()),
+            new Forcing(ground.directory.journal(), () -> state.read().sequence()));
     }
 
     void start() {
@@ -70,27 +69,8 @@ final class Beacons implements AutoCloseable {
         hops = hopsToAMember;
     }
 
-    /** Has those sites get ready for a move, a bit for each; 0: none. */
-    void call(final int sites) {
-        called = sites;
-    }
-
-    /** Keeps the journal as near to the disk as a generation that may begin here needs it. */
-    void muster(final long nowNs) {
-        if (nowNs - lookedNs > Forcing.BEFORE_A_MOVE_NS) {
-            lookedNs = nowNs;
-            final int all = peers.answering(nowNs).mapToInt(each -> each.muster().called())
-                .reduce(called, (a, b) -> a | b);
-            if ((all & Roster.bit(ground.config.member())) != 0) {
-                forcing.poll(nowNs, Forcing.BEFORE_A_MOVE_NS);
-            } else if (state.standing().duty() == Standing.Duty.FOLLOWS) {
-                forcing.poll(nowNs, Forcing.OF_A_STANDBY_NS);
-            }
-        }
-    }
-
-    long forced() {
-        return forcing.forced();
+    Muster muster() {
+        return muster;
     }
 
     @Override
@@ -118,7 +98,7 @@ final class Beacons implements AutoCloseable {
             .filter(each -> each.isOf(generation)).mapToInt(Beacon::site).findFirst().orElse(Beacon.NONE);
         return new Beacon(ground.config.member(), generation, Math.max(state.read().sequence(), state.journalEnd()),
             state.logPosition(), role, isLed && state.caughtUp() ? 0 : hops, leader, agreement, want,
-            new Beacon.Muster(called, forced()));
+            muster.told());
     }
 
     private IdleStrategy idling(final Courier courier) {

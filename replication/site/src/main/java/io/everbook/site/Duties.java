@@ -131,7 +131,7 @@ final class Duties implements AutoCloseable {
         if (desk != null) {
             decrees.poll(nowNs);
             desk.poll(nowNs);
-            beacons.muster(nowNs);
+            beacons.muster().poll(nowNs, standing.duty() == Standing.Duty.FOLLOWS);
         }
         return workCount;
     }

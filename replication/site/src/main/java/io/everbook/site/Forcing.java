@@ -7,7 +7,6 @@ import io.everbook.site.access.Doorkeeper;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
@@ -15,11 +14,6 @@ import java.util.function.LongSupplier;
  * members force them while clients wait: that should be few. The thread of {@link Duties}.
  */
 final class Forcing {
-    /** A standby may be promoted at any moment. */
-    static final long OF_A_STANDBY_NS = TimeUnit.SECONDS.toNanos(1);
-    /** Members are spared it otherwise: their writer would have to fault in again the pages that were made ready. */
-    static final long BEFORE_A_MOVE_NS = TimeUnit.MILLISECONDS.toNanos(100);
-
     private final Executor disk = Doorkeeper.thread("journal-to-disk");
     private final Path journal;
     private final LongSupplier written;

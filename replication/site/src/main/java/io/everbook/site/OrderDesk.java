@@ -67,7 +67,7 @@ final class OrderDesk {
     private void answer(final boolean isDone, final String text) {
         taken.answer().complete(new Order.Answer(isDone, text));
         taken = null;
-        beacons.call(0);
+        beacons.muster().call(0);
     }
 
     private OrderSteps stepsOf(final Order order) {

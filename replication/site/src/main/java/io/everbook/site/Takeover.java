@@ -80,17 +80,18 @@ final class Takeover {
     OrderSteps move() {
         final long drained = answering().mapToLong(Beacon::sequence).max().orElse(0);
         steps.then(() -> check(true))
-            .then(() -> beacons.call(Roster.bits(next.members())))
+            .then(() -> beacons.muster().call(Roster.bits(next.members())))
             .until(() -> state.read().sequence() >= drained && allPeers(each -> each.sequence() >= drained), DRAIN_S,
                 () -> "not all of " + Roster.names(next.members()) + " are level with the members: see status")
-            .until(() -> beacons.forced() >= drained && allPeers(each -> each.muster().forced() >= drained), DISK_S,
+            .until(() -> beacons.muster().told().forced() >= drained
+                && allPeers(each -> each.muster().forced() >= drained), DISK_S,
                 () -> "the disk of one of " + Roster.names(next.members()) + " doesn't take its journal: see doctor")
             .then(() -> check(true))
             .then(() -> state.standing().decrees()
                 .add(Decree.of(DecreeKind.HAND_OVER, old.self(), Roster.bits(next.members()), 0, order.mandate())))
             .until(() -> state.standing().generation().number() == number, LEADER_S,
                 () -> "the members haven't been seen to hand over, though they may have: see status")
-            .then(() -> beacons.call(0))
+            .then(() -> beacons.muster().call(0))
             .then(() -> keep(state.standing().generation(), 0));
         return untilLed();
     }

@@ -1,0 +1,56 @@
+package io.everbook.site;
+
+import io.everbook.site.courier.Beacon;
+
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * Keeps the journal as near to the disk as a generation that may begin here needs it: a standby's always, and that of
+ * every site which is called to a planned move. The thread of {@link Duties}, but for {@link #told}.
+ */
+final class Muster {
+    /** A standby may be promoted at any moment. */
+    static final long OF_A_STANDBY_NS = TimeUnit.SECONDS.toNanos(1);
+    /** Members are spared it otherwise: their writer would have to fault in again the pages that were made ready. */
+    static final long BEFORE_A_MOVE_NS = TimeUnit.MILLISECONDS.toNanos(100);
+
+    private final int self;
+    private final Supplier<Stream<Beacon>> peers;
+    private final Forcing forcing;
+    private long lookedNs = System.nanoTime();
+    private volatile int called;
+
+    Muster(final int self, final Supplier<Stream<Beacon>> peers, final Forcing forcing) {
+        this.self = self;
+        this.peers = peers;
+        this.forcing = forcing;
+    }
+
+    /** Has those sites get ready for a move, a bit for each; 0: none. */
+    void call(final int sites) {
+        called = sites;
+    }
+
+    void poll(final long nowNs, final boolean isStandby) {
+        if (nowNs - lookedNs > BEFORE_A_MOVE_NS) {
+            lookedNs = nowNs;
+            if (isCalled()) {
+                forcing.poll(nowNs, BEFORE_A_MOVE_NS);
+            } else if (isStandby) {
+                forcing.poll(nowNs, OF_A_STANDBY_NS);
+            }
+        }
+    }
+
+    /** What this site's beacon says of it. */
+    Beacon.Muster told() {
+        return new Beacon.Muster(called, forcing.forced());
+    }
+
+    private boolean isCalled() {
+        return (peers.get().mapToInt(each -> each.muster().called()).reduce(called, (a, b) -> a | b)
+            & Roster.bit(self)) != 0;
+    }
+}
