@@ -11,6 +11,7 @@ RUN useradd --uid 10001 --user-group --home-dir /var/lib/everbook --shell /usr/s
 COPY bin /opt/everbook/bin
 COPY lib /opt/everbook/lib
 COPY LICENSE /opt/everbook/LICENSE
+RUN everbook classes
 
 # So 'everbook init' writes to the two volumes.
 ENV XDG_CONFIG_HOME=/etc XDG_DATA_HOME=/var/lib

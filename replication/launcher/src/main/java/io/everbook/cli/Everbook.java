@@ -50,7 +50,8 @@ public final class Everbook implements Runnable {
         NetworkCommand.class, ParticipantsCommand.class, QuarantineCommand.class, ReadersCommand.class,
         SiteCommand.class, StatusCommand.class, SwitchoverCommand.class, UpgradeCommand.class,
         PromoteCommand.class, ReopenCommand.class, StandbyCommand.class, GatewayCommand.class, ConsoleCommand.class,
-        DoctorCommand.class, LimitsCommand.class, ReplaceCommand.class, ConfigCommand.class, InitCommand.class);
+        DoctorCommand.class, LimitsCommand.class, ReplaceCommand.class, ConfigCommand.class, InitCommand.class,
+        ClassesCommand.class);
 
     @Spec
     private CommandSpec spec;
@@ -67,19 +68,39 @@ public final class Everbook implements Runnable {
      * @param args as typed.
      */
     public static void main(final String[] args) {
-        System.exit(commandLine().execute(args));
+        System.exit(commandLineFor(args).execute(args));
     }
 
     /**
-     * The whole command line, for the launcher and for tests.
+     * The whole command line.
      *
      * @return a fresh command line.
      */
     public static CommandLine commandLine() {
+        return commandLine(commands());
+    }
+
+    /**
+     * As much of the command line as some arguments need. To read the options of every command takes longer than most
+     * commands do, and an operator may be in a hurry.
+     *
+     * @param args as typed.
+     * @return a fresh command line.
+     */
+    public static CommandLine commandLineFor(final String... args) {
+        return commandLine(commands()
+            .filter(command -> args.length > 0 && command.getAnnotation(Command.class).name().equals(args[0]))
+            .findFirst().map(Stream::<Class<?>>of).orElseGet(Everbook::commands));
+    }
+
+    private static Stream<Class<?>> commands() {
+        return Stream.concat(OPERATORS.stream(),
+            ServiceLoader.load(MoreCommands.class).stream().flatMap(more -> more.get().classes().stream()));
+    }
+
+    private static CommandLine commandLine(final Stream<Class<?>> commands) {
         final CommandLine everbook = new CommandLine(new Everbook());
-        Stream.concat(OPERATORS.stream(), ServiceLoader.load(MoreCommands.class).stream()
-                .flatMap(more -> more.get().classes().stream()))
-            .map(CommandLine::new)
+        commands.map(CommandLine::new)
             .sorted(Comparator.comparing(CommandLine::getCommandName))
             .forEach(command -> everbook.addSubcommand(command.getCommandName(), command));
         return everbook

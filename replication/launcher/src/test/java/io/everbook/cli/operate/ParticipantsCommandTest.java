@@ -241,8 +241,8 @@ class ParticipantsCommandTest {
 
     static String run(final String words) {
         final StringWriter text = new StringWriter();
-        final int exitCode = Everbook.commandLine().setOut(new PrintWriter(text)).setErr(new PrintWriter(text))
-            .execute(words.split(" "));
+        final int exitCode = Everbook.commandLineFor(words.split(" "))
+            .setOut(new PrintWriter(text)).setErr(new PrintWriter(text)).execute(words.split(" "));
         return text + "exit " + exitCode;
     }
 }

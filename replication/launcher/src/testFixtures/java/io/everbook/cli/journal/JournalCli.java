@@ -22,7 +22,8 @@ final class JournalCli {
             args.add(word.toString());
         }
         final PrintWriter writer = new PrintWriter(run.said, true);
-        run.exitCode = Everbook.commandLine().setOut(writer).setErr(writer).execute(args.toArray(String[]::new));
+        final String[] typed = args.toArray(String[]::new);
+        run.exitCode = Everbook.commandLineFor(typed).setOut(writer).setErr(writer).execute(typed);
         return run;
     }
 
