@@ -14,6 +14,7 @@ import io.everbook.client.Loss;
 import io.everbook.client.OutcomeListener;
 import io.everbook.protocol.OutcomeAnswerDecoder;
 import io.everbook.protocol.OutcomeStatus;
+import io.everbook.protocol.QueryResult;
 import io.everbook.protocol.Reason;
 import io.everbook.publish.Readers;
 import io.everbook.publish.ReadersConfig;
@@ -63,6 +64,7 @@ class StandbyCommandsTest {
     private ExchangeClient trader;
     private Reason outcome;
     private long orders;
+    private boolean isAsked;
 
     @AfterEach
     void close() {
@@ -200,7 +202,16 @@ class StandbyCommandsTest {
             .outcomeListener(new OutcomeListener() {
                 @Override
                 public void onOutcome(final OutcomeAnswerDecoder answer) {
-                    statuses.add(answer.status());
+                    if (answer.result() == QueryResult.LAGGING) {
+                        onUnanswered(answer.correlationId());
+                    } else {
+                        statuses.add(answer.status());
+                    }
+                }
+
+                @Override
+                public void onUnanswered(final long correlationId) {
+                    isAsked = false;
                 }
             }).listener(new EventListener() {
                 @Override
@@ -214,9 +225,13 @@ class StandbyCommandsTest {
         return some.stream().map(SiteMember::render).collect(Collectors.joining(";"));
     }
 
+    /** A store that is still being made lets the question's time pass. */
     private OutcomeStatus askOutcome(final long number) {
-        trader.askOutcome(number);
-        await("an outcome from a standby", () -> !statuses.isEmpty());
+        isAsked = false;
+        await("an outcome from a standby", () -> {
+            isAsked = isAsked || trader.askOutcome(number) > 0;
+            return !statuses.isEmpty();
+        });
         return statuses.remove(0);
     }
 
