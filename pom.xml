@@ -423,6 +423,7 @@
           <!-- The compiler has checked the comments. -->
           <doclint>none</doclint>
           <detectOfflineLinks>false</detectOfflineLinks>
+          <additionalJOption>-J-XX:TieredStopAtLevel=1</additionalJOption>
         </configuration>
         <executions>
           <execution>

@@ -101,11 +101,12 @@
           </execution>
         </executions>
       </plugin>
-      <!-- Many of the tests wait for processes and disks. -->
+      <!-- Many of the tests wait for processes and disks; those of the outcomes longest, so they begin. -->
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
           <forkCount>2</forkCount>
+          <runOrder>reversealphabetical</runOrder>
         </configuration>
       </plugin>
       <!-- mvn -pl matching-engine -am test-compile org.pitest:pitest-maven:mutationCoverage -DoutputFormats=XML

@@ -48,14 +48,22 @@ public final class SiteProcess {
      */
     public static SiteProcess start(
         final Class<?> main, final Path logs, final String name, final List<String> args) {
+        final List<String> words = new ArrayList<>(SharedClasses.flags());
+        words.add(main.getName());
+        words.addAll(args);
+        return java(logs, name, words);
+    }
+
+    static SiteProcess java(final Path logs, final String name, final List<String> words) {
         final List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        command.addAll(List.of("-Xmx256m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"));
+        // Most of these processes end before what is compiled early has paid for it.
+        command.addAll(
+            List.of("-Xmx256m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-XX:CompileThresholdScaling=3"));
         ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
             .filter(arg -> arg.startsWith("--") || arg.startsWith("-Dchronicle") || arg.startsWith("-Dagrona"))
             .forEach(command::add);
-        command.addAll(List.of("-cp", System.getProperty("java.class.path"), main.getName()));
-        command.addAll(args);
+        command.addAll(words);
         try {
             Files.createDirectories(logs);
             final Path out = logs.resolve(name + ".out");
