@@ -10,6 +10,8 @@ import io.aeron.logbuffer.Header;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 
 /**
@@ -74,23 +76,29 @@ final class AeronClusterLink implements ClusterLink, EgressListener {
 
     private LeaderSearch searchAll(final Aeron aeron) {
         final long timeoutNs = config.timeouts().connectTimeoutNs();
-        final LeaderSearch all = search(aeron, holder.sites().all(), timeoutNs * (config.hasStandbys() ? 2 : 1));
+        final List<SiteAddress> sites = holder.sites().all();
+        final LeaderSearch all = search(aeron, sites, sites, timeoutNs * (config.hasStandbys() ? 2 : 1));
         all.limit(config.hasStandbys() ? timeoutNs : 0);
         return all;
     }
 
-    /** New members are all alive, and busy: to ask each of them, or to begin anew, would only keep them longer. */
+    /**
+     * New members are all alive, and busy: to ask each of them, or to begin anew, would only keep them longer. The
+     * lowest has the first word in their election, and another would send the client there.
+     */
     private LeaderSearch follow(final Aeron aeron, final List<SiteAddress> members) {
         final long timeoutNs = config.timeouts().connectTimeoutNs();
-        final LeaderSearch moved = search(aeron, members, TIMEOUTS_A_MOVE * timeoutNs);
+        final SiteAddress lowest = Collections.min(members, Comparator.comparingInt(SiteAddress::id));
+        final LeaderSearch moved = search(aeron, members, List.of(lowest), TIMEOUTS_A_MOVE * timeoutNs);
         moved.alone((TIMEOUTS_A_MOVE - 1) * timeoutNs, timeoutNs / 2);
         return moved;
     }
 
-    private LeaderSearch search(final Aeron aeron, final List<SiteAddress> sites, final long timeoutNs) {
+    private LeaderSearch search(
+        final Aeron aeron, final List<SiteAddress> sites, final List<SiteAddress> first, final long timeoutNs) {
         return new LeaderSearch(sites,
             endpoints -> AeronCluster.asyncConnect(context(aeron, endpoints).messageTimeoutNs(timeoutNs)),
-            config.nanoClock());
+            config.nanoClock(), first);
     }
 
     private AeronCluster.Context context(final Aeron aeron, final String endpoints) {

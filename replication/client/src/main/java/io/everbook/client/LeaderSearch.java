@@ -21,12 +21,14 @@ final class LeaderSearch implements AutoCloseable {
     static final int NOBODY = -1;
 
     private static final long ALONE_NS = 100_000_000L;
+    private static final int NARROW_WAITS = 3;
 
     private final List<AeronCluster.AsyncConnect> attempts = new ArrayList<>();
     private final List<SiteAddress> members;
     private final Function<String, AeronCluster.AsyncConnect> attempt;
     private final NanoClock clock;
     private final long startNs;
+    private boolean isNarrow;
     private boolean spread;
     private long aloneNs = ALONE_NS;
     private long repeatNs;
@@ -42,16 +44,19 @@ final class LeaderSearch implements AutoCloseable {
      * @param members of the cluster.
      * @param attempt begins an attempt at some of them, given as ingress endpoints.
      * @param clock   of the client.
+     * @param first   those of the members that the first attempt is given.
      */
     LeaderSearch(
         final List<SiteAddress> members,
         final Function<String, AeronCluster.AsyncConnect> attempt,
-        final NanoClock clock) {
+        final NanoClock clock,
+        final List<SiteAddress> first) {
         this.members = members;
         this.attempt = attempt;
         this.clock = clock;
         startNs = clock.nanoTime();
-        askAny();
+        askAny(first);
+        isNarrow = first.size() < members.size();
     }
 
     /**
@@ -108,7 +113,7 @@ final class LeaderSearch implements AutoCloseable {
 
     /**
      * Waits longer before every site is asked, and asks any one again meanwhile: a member that is handing over may
-     * have taken the request along.
+     * have taken the request along, and the one that was asked first may never listen.
      *
      * @param nanoseconds before every site is asked.
      * @param firstNs     for which a site that listens may be silent; twice that for the next.
@@ -118,17 +123,19 @@ final class LeaderSearch implements AutoCloseable {
         repeatNs = firstNs;
     }
 
-    private void askAny() {
-        attempts.add(attempt.apply(SiteAddress.ingressEndpoints(members)));
+    private void askAny(final List<SiteAddress> among) {
+        attempts.add(attempt.apply(SiteAddress.ingressEndpoints(among)));
         unreachedNs = clock.nanoTime();
     }
 
     private void repeatIfUnanswered() {
-        if (!hasReached(attempts.get(attempts.size() - 1))) {
-            unreachedNs = clock.nanoTime();
-        } else if (clock.nanoTime() - unreachedNs > repeatNs) {
-            repeatNs *= 2;
-            askAny();
+        final long nowNs = clock.nanoTime();
+        final boolean isReached = hasReached(attempts.get(attempts.size() - 1));
+        unreachedNs = isReached ? unreachedNs : nowNs;
+        if (isReached ? nowNs - unreachedNs > repeatNs : isNarrow && nowNs - startNs > NARROW_WAITS * repeatNs) {
+            repeatNs *= isReached ? 2 : 1;
+            isNarrow = false;
+            askAny(members);
         }
     }
 

@@ -1,9 +1,5 @@
 package io.everbook.client;
 
-import static io.everbook.client.ClientsOfThreeSites.WINDOW;
-import static io.everbook.client.ScriptedClient.numbers;
-import static org.assertj.core.api.Assertions.assertThat;
-
 import com.sun.management.ThreadMXBean;
 import io.aeron.Aeron;
 import io.aeron.Subscription;
@@ -13,16 +9,6 @@ import io.everbook.protocol.EventHeaderDecoder;
 import io.everbook.protocol.MessageHeaderDecoder;
 import io.everbook.protocol.Side;
 import io.everbook.site.Journals;
-import java.lang.management.ManagementFactory;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
-import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Iterator;
-import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
-import java.util.stream.IntStream;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterAll;
@@ -34,6 +20,23 @@ import org.junit.jupiter.api.extension.AfterTestExecutionCallback;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+
+import java.lang.management.ManagementFactory;
+import java.net.DatagramSocket;
+import java.net.InetAddress;
+import java.net.SocketException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+
+import static io.everbook.client.ClientsOfThreeSites.WINDOW;
+import static io.everbook.client.ScriptedClient.numbers;
+import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * The client on three real sites, each a process of its own.
@@ -123,7 +126,8 @@ class ClientOnThreeSitesTest {
             for (int i = 0; i < 5; i++) {
                 final long startNs = System.nanoTime();
                 try (LeaderSearch search = new LeaderSearch(members,
-                    endpoints -> AeronCluster.asyncConnect(attempt(holder.aeron(), endpoints)), System::nanoTime)) {
+                    endpoints -> AeronCluster.asyncConnect(attempt(holder.aeron(), endpoints)), System::nanoTime,
+                    members)) {
                     final AeronCluster[] found = new AeronCluster[1];
                     three.await("the leader", () -> {
                         found[0] = search.poll();
@@ -141,14 +145,25 @@ class ClientOnThreeSitesTest {
 
     @Test
     void shouldAskAgainWhereAMemberThatHandsOverHasTakenTheRequestAlong() {
+        findTheLeaderAfterAskingFirst(MUTE);
+    }
+
+    @Test
+    void shouldAskTheOthersWhereTheMemberThatShouldLeadNeverListens() throws SocketException {
+        try (DatagramSocket deaf = new DatagramSocket(0, InetAddress.getLoopbackAddress())) {
+            findTheLeaderAfterAskingFirst("127.0.0.1:" + deaf.getLocalPort());
+        }
+    }
+
+    private void findTheLeaderAfterAskingFirst(final String endpoint) {
         final ClientConfig config = three.config(15, new EventTape()).conclude();
-        final Iterator<String> first = List.of("9=" + MUTE).iterator();
         final AeronCluster[] found = new AeronCluster[1];
         final long startNs = System.nanoTime();
         try (AeronHolder holder = new AeronHolder(config);
             Subscription mute = holder.aeron().addSubscription("aeron:udp?endpoint=" + MUTE, 101);
-            LeaderSearch search = new LeaderSearch(config.members(), all -> AeronCluster.asyncConnect(
-                attempt(holder.aeron(), first.hasNext() ? first.next() : all)), System::nanoTime)) {
+            LeaderSearch search = new LeaderSearch(config.members(),
+                some -> AeronCluster.asyncConnect(attempt(holder.aeron(), some)), System::nanoTime,
+                List.of(new SiteAddress(9, endpoint, endpoint)))) {
             search.alone(LONGEST_GAP.toNanos(), TimeUnit.MILLISECONDS.toNanos(100));
             three.await("the leader", () -> {
                 found[0] = search.poll();
