@@ -44,7 +44,7 @@ final class Audience {
 
     /** Followers answer nobody. */
     int ofService() {
-        if (!is(consensus.electionStateCounter(), ElectionState.CLOSED.code())) {
+        if (consensus == null || !is(consensus.electionStateCounter(), ElectionState.CLOSED.code())) {
             return Alarm.ALL;
         }
         return is(consensus.clusterNodeRoleCounter(), Cluster.Role.FOLLOWER.code()) ? 0 : Alarm.DRIVER;

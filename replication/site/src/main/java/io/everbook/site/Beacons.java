@@ -7,7 +7,6 @@ import io.everbook.site.courier.Beacon;
 import io.everbook.site.courier.Courier;
 import io.everbook.site.courier.Peers;
 import io.everbook.site.generation.Generation;
-import io.everbook.site.generation.Standing;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.AgentRunner;
 import org.agrona.concurrent.IdleStrategy;

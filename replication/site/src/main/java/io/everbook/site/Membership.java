@@ -5,7 +5,6 @@ import io.aeron.archive.Archive;
 import io.aeron.archive.client.AeronArchive;
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.service.ClusteredServiceContainer;
-import io.everbook.site.access.Doorkeeper;
 import io.everbook.site.courier.Peers;
 import io.everbook.site.generation.Generation;
 import io.everbook.site.generation.SyncedFile;
@@ -33,6 +32,8 @@ final class Membership implements AutoCloseable {
         AeronCounters.CLUSTER_COMMIT_POSITION_TYPE_ID, AeronCounters.CLUSTER_RECOVERY_STATE_TYPE_ID);
 
     private final Pauses pauses = new Pauses();
+    /** The election begins when the service has started, and needs what is taken from the launched module. */
+    private final CompletableFuture<Void> launched = new CompletableFuture<>();
     private final SiteGround ground;
     private final SiteConfig config;
     private final SiteState state;
@@ -78,7 +79,9 @@ final class Membership implements AutoCloseable {
 
     /** Starts what it can without the others. */
     void start() {
-        startArchive();
+        awaitTheLastOnesEnd();
+        launchArchive();
+        state.log(logExtent());
         startWatch();
         LogRehearsal.run(config);
         survey = survey();
@@ -91,10 +94,11 @@ final class Membership implements AutoCloseable {
      * @param secure returns once the records before the generation, which its log won't have, are on the disk.
      */
     void found(final Runnable secure) {
-        startArchive();
-        secure.run();
+        awaitTheLastOnesEnd();
+        state.log(LogExtent.NOTHING);
         cold.begin(false);
-        vote();
+        SideBySide.run(() -> voteAfter(secure), this::launchArchive);
+        allocateErrorLogs();
         startWatch();
     }
 
@@ -105,6 +109,7 @@ final class Membership implements AutoCloseable {
             if (isQuorum && (survey.hasLeader() || cold.isAllowed()) && !state.standing().isEnding()) {
                 endSurvey();
                 vote();
+                allocateErrorLogs();
             } else {
                 waitFor(isQuorum ? cold.waitingFor() : survey.waitingFor(), isQuorum);
             }
@@ -136,17 +141,14 @@ final class Membership implements AutoCloseable {
     @Override
     public void close() {
         contexts.ending();
-        final CompletableFuture<?> service = CompletableFuture.runAsync(
-            () -> CloseHelper.quietCloseAll(container, () -> ground.watch(null)), Doorkeeper.thread("closing"));
-        CloseHelper.quietCloseAll(survey, consensusModule, service::join, archive);
+        SideBySide.run(() -> CloseHelper.quietCloseAll(survey, consensusModule, () -> ground.watch(null), archive),
+            () -> CloseHelper.quietClose(container));
         ground.alarm.remove(Alarm.OF_MEMBERS);
         state.leftItsLog();
     }
 
-    private void startArchive() {
-        awaitTheLastOnesEnd();
+    private void launchArchive() {
         archive = ArchiveTail.launch(directory.archive(), contexts::archive, this::onLastFragmentCut);
-        state.log(logExtent());
     }
 
     private void startWatch() {
@@ -216,13 +218,29 @@ final class Membership implements AutoCloseable {
         survey = null;
     }
 
+    private void voteAfter(final Runnable secure) {
+        secure.run();
+        vote();
+    }
+
     private void vote() {
         directory.markRunning();
         IoUtil.deleteIfExists(directory.differs().toFile());
         directory.markSynced(config.durability() == SiteDurability.DISK_QUORUM);
-        consensusModule = contexts.launchConsensusModule(state);
-        container = ClusteredServiceContainer.launch(
-            contexts.container(ground.parts.services().apply(service())).isRespondingService(false));
+        IoUtil.ensureDirectoryExists(directory.cluster().toFile(), "cluster");
+        SideBySide.run(this::launchConsensusModule, () -> container = ClusteredServiceContainer.launch(
+            contexts.container(ground.parts.services().apply(service())).isRespondingService(false)));
+    }
+
+    private void launchConsensusModule() {
+        try {
+            consensusModule = contexts.launchConsensusModule(state);
+        } finally {
+            launched.complete(null);
+        }
+    }
+
+    private void allocateErrorLogs() {
         ErrorLogs.allocate(
             archive.context().archiveMarkFile().errorBuffer(),
             consensusModule.context().clusterMarkFile().errorBuffer(),
@@ -233,7 +251,10 @@ final class Membership implements AutoCloseable {
         final ServiceSnapshot beginning =
             generation.number() == 0 ? null : ServiceSnapshot.at(generation.sequence(), generation.chain());
         return new SiteService(
-            snapshot -> ground.records(snapshot == null ? beginning : snapshot),
+            snapshot -> {
+                launched.join();
+                return ground.records(snapshot == null ? beginning : snapshot);
+            },
             state,
             ground.parts.stopPoints(),
             new FailureLog(directory.failures(), System.err),
