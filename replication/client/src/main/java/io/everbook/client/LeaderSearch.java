@@ -21,14 +21,13 @@ final class LeaderSearch implements AutoCloseable {
     static final int NOBODY = -1;
 
     private static final long ALONE_NS = 100_000_000L;
-    private static final int NARROW_WAITS = 3;
 
     private final List<AeronCluster.AsyncConnect> attempts = new ArrayList<>();
     private final List<SiteAddress> members;
     private final Function<String, AeronCluster.AsyncConnect> attempt;
     private final NanoClock clock;
     private final long startNs;
-    private boolean isNarrow;
+    private List<SiteAddress> asked;
     private boolean spread;
     private long aloneNs = ALONE_NS;
     private long repeatNs;
@@ -56,7 +55,6 @@ final class LeaderSearch implements AutoCloseable {
         this.clock = clock;
         startNs = clock.nanoTime();
         askAny(first);
-        isNarrow = first.size() < members.size();
     }
 
     /**
@@ -112,8 +110,8 @@ final class LeaderSearch implements AutoCloseable {
     }
 
     /**
-     * Waits longer before every site is asked, and asks any one again meanwhile: a member that is handing over may
-     * have taken the request along, and the one that was asked first may never listen.
+     * Waits longer before every site is asked, and asks again meanwhile: a member that is handing over may have taken
+     * the request along. For half of that time it keeps to those that were asked first.
      *
      * @param nanoseconds before every site is asked.
      * @param firstNs     for which a site that listens may be silent; twice that for the next.
@@ -124,6 +122,7 @@ final class LeaderSearch implements AutoCloseable {
     }
 
     private void askAny(final List<SiteAddress> among) {
+        asked = among;
         attempts.add(attempt.apply(SiteAddress.ingressEndpoints(among)));
         unreachedNs = clock.nanoTime();
     }
@@ -132,10 +131,10 @@ final class LeaderSearch implements AutoCloseable {
         final long nowNs = clock.nanoTime();
         final boolean isReached = hasReached(attempts.get(attempts.size() - 1));
         unreachedNs = isReached ? unreachedNs : nowNs;
-        if (isReached ? nowNs - unreachedNs > repeatNs : isNarrow && nowNs - startNs > NARROW_WAITS * repeatNs) {
+        final boolean widens = asked.size() < members.size() && nowNs - startNs > aloneNs / 2;
+        if (isReached ? nowNs - unreachedNs > repeatNs : widens) {
             repeatNs *= isReached ? 2 : 1;
-            isNarrow = false;
-            askAny(members);
+            askAny(widens ? members : asked);
         }
     }
 

@@ -97,6 +97,7 @@ final class Membership implements AutoCloseable {
         awaitTheLastOnesEnd();
         state.log(LogExtent.NOTHING);
         cold.begin(false);
+        nomination.founds();
         SideBySide.run(() -> voteAfter(secure), this::launchArchive);
         allocateErrorLogs();
         startWatch();

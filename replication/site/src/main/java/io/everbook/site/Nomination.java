@@ -17,7 +17,7 @@ import java.util.function.IntSupplier;
  * somebody else is appointed, since once nominated it would hear nothing and end by calling a healthy leader into an
  * election. If rounds follow each other, chance decides.
  *
- * <p>Used by the consensus module's thread, but for {@link #prefer} and {@link #hold}.
+ * <p>Used by the consensus module's thread, but for {@link #prefer}, {@link #founds} and {@link #hold}.
  */
 final class Nomination {
     private static final long ONE_ELECTION_NS = TimeUnit.SECONDS.toNanos(2);
@@ -35,6 +35,7 @@ final class Nomination {
     private volatile boolean isHeld;
     private long canvassNs;
     private boolean canvassed;
+    private volatile boolean isFounding;
     private long nominatedNs;
 
     /**
@@ -62,6 +63,14 @@ final class Nomination {
     }
 
     /**
+     * Leaves a generation's first election to its lowest member, which clients ask first, for as long as Aeron waits
+     * for a late member. Else whoever has waited for that one asks at the moment that it comes, and it does too.
+     */
+    void founds() {
+        isFounding = true;
+    }
+
+    /**
      * An election is over. The log tells of it too, but later: two sites that count from different leaders would ask at
      * the same time, and split the votes.
      *
@@ -69,6 +78,7 @@ final class Nomination {
      */
     void elected(final int leader) {
         elected = leader;
+        isFounding = false;
     }
 
     /** Keeps this site from asking for votes, or lets it; any thread. */
@@ -96,6 +106,9 @@ final class Nomination {
         canvassed = quorumCanvasses;
         if (!quorumCanvasses || isHeld) {
             return NOBODY;
+        }
+        if (isFounding && nowNs - canvassNs < timers.canvassTimeoutNs()) {
+            return members.get(0).id();
         }
         final Preference first = preference;
         if (first != null && nowNs - first.sinceNs() < PREFERRED * timers.heartbeatTimeoutNs()) {

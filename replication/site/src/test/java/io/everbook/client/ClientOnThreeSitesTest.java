@@ -158,13 +158,14 @@ class ClientOnThreeSitesTest {
     private void findTheLeaderAfterAskingFirst(final String endpoint) {
         final ClientConfig config = three.config(15, new EventTape()).conclude();
         final AeronCluster[] found = new AeronCluster[1];
+        final Duration alone = Duration.ofSeconds(8);
         final long startNs = System.nanoTime();
         try (AeronHolder holder = new AeronHolder(config);
             Subscription mute = holder.aeron().addSubscription("aeron:udp?endpoint=" + MUTE, 101);
             LeaderSearch search = new LeaderSearch(config.members(),
                 some -> AeronCluster.asyncConnect(attempt(holder.aeron(), some)), System::nanoTime,
                 List.of(new SiteAddress(9, endpoint, endpoint)))) {
-            search.alone(LONGEST_GAP.toNanos(), TimeUnit.MILLISECONDS.toNanos(100));
+            search.alone(alone.toNanos(), TimeUnit.MILLISECONDS.toNanos(300));
             three.await("the leader", () -> {
                 found[0] = search.poll();
                 return found[0] != null;
@@ -172,7 +173,7 @@ class ClientOnThreeSitesTest {
             found[0].close();
 
             assertThat(mute.isClosed()).isFalse();
-            assertThat(Duration.ofNanos(System.nanoTime() - startNs)).isLessThan(LONGEST_GAP);
+            assertThat(Duration.ofNanos(System.nanoTime() - startNs)).isLessThan(alone);
         }
     }
 

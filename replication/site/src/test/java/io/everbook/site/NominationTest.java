@@ -64,6 +64,25 @@ class NominationTest {
     }
 
     @Test
+    void shouldLeaveTheFirstElectionOfAGenerationToItsLowestMemberAsLongAsThatMayBeLate() {
+        final Nomination second = nomination(1, -1);
+        second.founds();
+
+        assertThat(second.appointed(startNs, true, BALLOT)).isZero();
+        assertThat(second.appointed(startNs + 999 * MS, true, BALLOT)).isZero();
+        assertThat(second.appointed(startNs + 1_000 * MS, true, BALLOT)).isEqualTo(Aeron.NULL_VALUE);
+    }
+
+    @Test
+    void shouldWaitForNobodyOnceAGenerationHasElected() {
+        final Nomination second = nomination(1, -1);
+        second.founds();
+        second.elected(0);
+
+        assertThat(waitedMs(second, 1)).isZero();
+    }
+
+    @Test
     void shouldLeaveRoundsThatFollowEachOtherToChance() {
         final Nomination nomination = nomination(1, 0);
 
