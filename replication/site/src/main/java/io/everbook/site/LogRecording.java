@@ -4,6 +4,7 @@ import io.aeron.Aeron;
 import io.aeron.archive.client.AeronArchive;
 import io.aeron.archive.status.RecordingPos;
 import io.aeron.cluster.ConsensusModule;
+import io.aeron.exceptions.TimeoutException;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.status.CountersReader;
 
@@ -23,7 +24,8 @@ final class LogRecording implements AutoCloseable {
     private int counter = CountersReader.NULL_COUNTER_ID;
 
     /**
-     * Connects to the archive.
+     * Connects to the archive, so that a switchover needn't. Where a busy machine doesn't let that answer in time, the
+     * first question connects: it is no reason for a site not to start.
      *
      * @param aeron   the owner's client.
      * @param context for this use alone.
@@ -31,7 +33,11 @@ final class LogRecording implements AutoCloseable {
     LogRecording(final Aeron aeron, final AeronArchive.Context context) {
         this.aeron = aeron;
         this.context = context.aeron(aeron).ownsAeronClient(false);
-        archive = AeronArchive.connect(this.context.clone());
+        try {
+            connect();
+        } catch (final TimeoutException late) {
+            archive = null;
+        }
     }
 
     /** Stops it, if it runs; it may end at any moment by itself, and its counter with it. */
@@ -72,12 +78,16 @@ final class LogRecording implements AutoCloseable {
 
     private <T> T ask(final Function<AeronArchive, T> question) {
         try {
-            return question.apply(archive);
+            return question.apply(archive == null ? connect() : archive);
         } catch (final RuntimeException ex) {
-            CloseHelper.quietClose(archive);
-            archive = AeronArchive.connect(context.clone());
-            return question.apply(archive);
+            return question.apply(connect());
         }
+    }
+
+    private AeronArchive connect() {
+        CloseHelper.quietClose(archive);
+        archive = AeronArchive.connect(context.clone());
+        return archive;
     }
 
     @Override

@@ -142,10 +142,15 @@ final class Membership implements AutoCloseable {
     @Override
     public void close() {
         contexts.ending();
-        SideBySide.run(() -> CloseHelper.quietCloseAll(survey, consensusModule, () -> ground.watch(null), archive),
-            () -> CloseHelper.quietClose(container));
+        SideBySide.run(this::closeArchiveBehindItsUsers, () -> CloseHelper.quietClose(container));
         ground.alarm.remove(Alarm.OF_MEMBERS);
         state.leftItsLog();
+    }
+
+    private void closeArchiveBehindItsUsers() {
+        SideBySide.run(() -> CloseHelper.quietCloseAll(survey, consensusModule),
+            () -> CloseHelper.quietClose(() -> ground.watch(null)));
+        CloseHelper.quietClose(archive);
     }
 
     private void launchArchive() {
