@@ -3,16 +3,17 @@ package io.everbook.cli.bench;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.function.Supplier;
 
 /**
- * Processor time of some processes between two instants.
+ * Processor time of some processes, or of a site's threads, between two instants.
  */
 final class CpuMeter {
     private static final double NS_PER_US = 1_000;
     private static final double HUNDREDTHS = 100;
     /** In a second. */
     private static final double US_A_PERCENT = 10_000;
-    private final Map<String, Long> pids;
+    private final Supplier<Map<String, Long>> readings;
     private Map<String, Long> before;
 
     /**
@@ -21,8 +22,17 @@ final class CpuMeter {
      * @param pids by the process's name.
      */
     CpuMeter(final Map<String, Long> pids) {
-        this.pids = pids;
-        this.before = read();
+        this(() -> read(pids));
+    }
+
+    private CpuMeter(final Supplier<Map<String, Long>> readings) {
+        this.readings = readings;
+        before = readings.get();
+    }
+
+    /** Starts to measure a site by its stages. */
+    static CpuMeter ofStages(final long pid) {
+        return new CpuMeter(() -> ThreadTimes.of(pid));
     }
 
     /**
@@ -32,7 +42,7 @@ final class CpuMeter {
      * @return microseconds a command, by the process's name.
      */
     Map<String, Double> perCommand(final double commands) {
-        final Map<String, Long> now = read();
+        final Map<String, Long> now = readings.get();
         final Map<String, Double> used = new LinkedHashMap<>();
         now.forEach((name, ns) ->
             used.put(name, Math.round((ns - before.get(name)) / NS_PER_US / commands * HUNDREDTHS) / HUNDREDTHS));
@@ -50,7 +60,7 @@ final class CpuMeter {
         return perCommand(seconds * US_A_PERCENT);
     }
 
-    private Map<String, Long> read() {
+    private static Map<String, Long> read(final Map<String, Long> pids) {
         final Map<String, Long> read = new LinkedHashMap<>();
         pids.forEach((name, pid) -> read.put(name, ProcessHandle.of(pid)
             .flatMap(process -> process.info().totalCpuDuration()).orElse(Duration.ZERO).toNanos()));

@@ -105,6 +105,8 @@ final class ReplicationRounds {
         conclude("p999Ratio", (exchange, echo) -> exchange.p999Us() / echo.p999Us());
         conclude("throughputRatioOneByOne", (exchange, echo) -> exchange.oneByOne() / echo.throughput());
         conclude("throughputRatioWithReaders", (exchange, echo) -> exchange.withReaders() / echo.throughput());
+        report.line("%-28s %s", "leader, µs a command", exchanges.get(exchanges.size() - 1).stages());
+        report.line("%-28s %s", "the echo's leader", echoes.get(echoes.size() - 1).stages());
         report.field("elections", elections);
         report.line("%-28s %d (measured anew)", "elections without a fault", elections);
         final List<Object> rounds = new ArrayList<>();

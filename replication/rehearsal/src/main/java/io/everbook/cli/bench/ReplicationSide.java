@@ -173,13 +173,16 @@ abstract class ReplicationSide {
         try (LoadClient client = loaded(sites)) {
             client.together(sendsTogether());
             warmUp(client, 1);
-            final CpuMeter cpu = new CpuMeter(pids(sites));
+            final Map<String, Long> pids = pids(sites);
+            final CpuMeter cpu = new CpuMeter(pids);
+            final CpuMeter leader = CpuMeter.ofStages(pids.getOrDefault("leader", 0L));
             final double throughput = throughput(client);
             final Map<String, Double> used = cpu.perCommand(throughput * settings.seconds());
+            final Map<String, Double> stages = leader.perCommand(throughput * settings.seconds());
             client.paced(settings.warmUpSeconds() * ANEW, settings.rate());
             final Histogram latency = client.paced(LONGER * settings.seconds(), settings.rate());
             return new SideFigures(
-                throughput, oneByOne(client), withReaders(client, sites, workspace), latency, used);
+                throughput, oneByOne(client), withReaders(client, sites, workspace), latency, used, stages);
         }
     }
 

@@ -13,9 +13,15 @@ import org.HdrHistogram.Histogram;
  * @param withReaders the first with a reader of each journal; 0 of the echo.
  * @param latency     round trips at the steady rate, nanoseconds.
  * @param cpu         microseconds of processor time a command, by process.
+ * @param stages      the leader's share of that, by thread.
  */
 record SideFigures(
-    double throughput, double oneByOne, double withReaders, Histogram latency, Map<String, Double> cpu) {
+    double throughput,
+    double oneByOne,
+    double withReaders,
+    Histogram latency,
+    Map<String, Double> cpu,
+    Map<String, Double> stages) {
     double p50Us() {
         return us(50);
     }
@@ -46,6 +52,7 @@ record SideFigures(
         figures.put("maxUs", us(100));
         figures.put("timed", latency.getTotalCount());
         figures.put("cpuUsPerCommand", cpu);
+        figures.put("leaderUsPerCommand", stages);
         return figures;
     }
 

@@ -42,6 +42,9 @@ class ReplicationCommandTest {
         for (final String side : List.of("echo", "exchange")) {
             assertThat(round.getAsJsonObject(side).get("timed").getAsInt()).as(side).isEqualTo(4 * 1_000);
             assertThat(round.getAsJsonObject(side).get("throughput").getAsLong()).as(side).isPositive();
+            final JsonObject stages = round.getAsJsonObject(side).getAsJsonObject("leaderUsPerCommand");
+            assertThat(List.of("driver", "consensus", "archive", "service")).as("%s: %s", side, stages)
+                .allMatch(stage -> stages.get(stage).getAsDouble() > 0);
         }
     }
 }
