@@ -4,7 +4,6 @@ import io.everbook.api.JvmFlags;
 import org.agrona.concurrent.UnsafeBuffer;
 
 import java.io.File;
-import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,13 +15,9 @@ import java.util.List;
 public final class JavaCommand {
     private static final int NATIVE_ACCESS_FLAGS_SINCE = 24;
     private static final String BOUNDS_CHECKS_OFF = UnsafeBuffer.DISABLE_BOUNDS_CHECKS_PROP_NAME;
-    private static final String OWN_CLASS_PATH = System.getProperty("java.class.path");
-    /** Of {@code everbook classes}, and where the JVM says that they don't fit. */
-    private static final List<String> SHARED_CLASSES = ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
-        .filter(flag -> flag.matches("-XX:SharedArchiveFile=.*|-Xlog:(disable|all=warning:stderr)")).toList();
 
     private final List<String> flags = new ArrayList<>(JvmFlags.required());
-    private String classPath = OWN_CLASS_PATH;
+    private String classPath = System.getProperty("java.class.path");
 
     /**
      * Creates a command line with this process's class path and no flag but those needed.
@@ -77,9 +72,6 @@ public final class JavaCommand {
         final List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(flags);
-        if (classPath.equals(OWN_CLASS_PATH)) {
-            command.addAll(SHARED_CLASSES);
-        }
         command.add("-cp");
         command.add(classPath);
         command.add(mainClass);
