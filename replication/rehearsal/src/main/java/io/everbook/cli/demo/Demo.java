@@ -26,10 +26,10 @@ final class Demo {
      *
      * @param config of the run.
      * @param parts  to use.
+     * @param page   its port; null where none is wanted.
      * @param report to print on.
      * @param live   where the live view is drawn.
      */
-    /** The port of the page is null where none is wanted. */
     Demo(
         final DemoConfig config, final TrialParts parts, final Integer page, final Report report,
         final PrintWriter live) {
