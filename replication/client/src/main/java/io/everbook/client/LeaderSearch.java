@@ -129,11 +129,14 @@ final class LeaderSearch implements AutoCloseable {
 
     private void repeatIfUnanswered() {
         final long nowNs = clock.nanoTime();
-        final boolean isReached = hasReached(attempts.get(attempts.size() - 1));
-        unreachedNs = isReached ? unreachedNs : nowNs;
         final boolean widens = asked.size() < members.size() && nowNs - startNs > aloneNs / 2;
-        if (isReached ? nowNs - unreachedNs > repeatNs : widens) {
-            repeatNs *= isReached ? 2 : 1;
+        if (!hasReached(attempts.get(attempts.size() - 1))) {
+            unreachedNs = nowNs;
+            if (widens) {
+                askAny(members);
+            }
+        } else if (nowNs - unreachedNs > repeatNs) {
+            repeatNs *= 2;
             askAny(widens ? members : asked);
         }
     }
