@@ -57,8 +57,12 @@ public final class SiteSurvey implements AutoCloseable {
         aeron = Aeron.connect(new Aeron.Context().aeronDirectoryName(driver.aeronDirectoryName())
             .useConductorAgentInvoker(true).driverAgentInvoker(driver.sharedAgentInvoker())
             .errorHandler(closed -> { }));
-        inquiry = new StatusInquiry(aeron, ownHost, RESPONSE_STREAM, list.sites(),
-            status -> answers.put(status.member(), new Answer(status, System.nanoTime())));
+        inquiry = new StatusInquiry(aeron, ownHost, RESPONSE_STREAM, list.sites(), this::onAnswer);
+    }
+
+    private void onAnswer(final PeerStatus status) {
+        answers.put(status.member(), new Answer(status, System.nanoTime()));
+        list = SiteList.newest(list, List.of(status));
     }
 
     /**
@@ -74,7 +78,6 @@ public final class SiteSurvey implements AutoCloseable {
         final long nowNs = System.nanoTime();
         if (nowNs - nextNs >= 0) {
             nextNs = nowNs + ROUND_NS;
-            list = SiteList.newest(list, statuses().values());
             final List<SiteMember> sites = KnownSites.union(more, list.sites());
             inquiry.reach(sites);
             sites.forEach(site -> inquiry.ask(site.id()));
@@ -90,6 +93,11 @@ public final class SiteSurvey implements AutoCloseable {
     public void alsoAsk(final List<SiteMember> sites) {
         more = List.copyOf(sites);
         sites.forEach(site -> answers.remove(site.id()));
+    }
+
+    /** {@return the newest list of sites that the configuration or any answer had} */
+    public SiteList list() {
+        return list;
     }
 
     /** {@return the newest answer of each site that has answered in the last two seconds, by its id} */

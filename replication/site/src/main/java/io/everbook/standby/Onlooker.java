@@ -9,7 +9,6 @@ import io.everbook.site.SiteSurvey;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Comparator;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -24,12 +23,10 @@ final class Onlooker implements AutoCloseable {
 
     private final SiteConfig config;
     private final SiteSurvey survey;
-    private SiteList list;
 
     Onlooker(final SiteConfig config, final String host) {
         this.config = config;
         survey = new SiteSurvey(config, host);
-        list = SiteList.newest(config, List.of());
     }
 
     /** Asks until a condition holds; false if it doesn't in time. */
@@ -47,7 +44,7 @@ final class Onlooker implements AutoCloseable {
     /** Takes what has come, and tells whether a condition holds by now. */
     boolean look(final BooleanSupplier condition) {
         while (survey.poll() > 0) {
-            list = SiteList.newest(list, survey.statuses().values());
+            Thread.onSpinWait();
         }
         return condition.getAsBoolean();
     }
@@ -57,11 +54,11 @@ final class Onlooker implements AutoCloseable {
     }
 
     SiteList list() {
-        return list;
+        return survey.list();
     }
 
     SiteSet listed() {
-        return SiteSet.of(list);
+        return SiteSet.of(list());
     }
 
     /** Whether all these say that they go by that list. */
