@@ -5,15 +5,16 @@ import io.aeron.ExclusivePublication;
 import io.aeron.FragmentAssembler;
 import io.aeron.Subscription;
 import io.aeron.exceptions.RegistrationException;
-import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
-import java.util.List;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+
 /**
  * The inquiry endpoints over Aeron: a publication to each site, and one subscription on a free port for the answers.
- * They are made in the background, and made anew when the Aeron client was, or the sites change.
+ * They are made in the background, and made anew when the Aeron client was.
  */
 final class AeronInquiryLink implements InquiryLink {
     /** Status and replays. */
@@ -21,20 +22,60 @@ final class AeronInquiryLink implements InquiryLink {
     /** What became of commands, orders and trades. */
     static final int OUTCOMES = 22;
 
+    private static final String CHANNEL = "aeron:udp?term-length=64k|alias=everbook-inquiries|endpoint=";
     private static final int FRAGMENT_LIMIT = 64;
 
     private final AeronHolder holder;
     private final ClientConfig config;
     private final int requestStream;
     private final FragmentAssembler assembler = new FragmentAssembler((b, o, l, h) -> onFragment(b, o, l));
+    private final List<Way> ways = new ArrayList<>();
     private List<SiteAddress> sites;
-    private ExclusivePublication[] publications;
-    private long[] publicationIds;
     private long subscriptionId = Aeron.NULL_VALUE;
     private Subscription subscription;
     private byte[] responseChannel;
     private Aeron aeron;
     private Listener listener;
+
+    /** To one site. */
+    private final class Way implements AutoCloseable {
+        private final SiteAddress site;
+        private long registration = Aeron.NULL_VALUE;
+        private ExclusivePublication publication;
+
+        Way(final SiteAddress site) {
+            this.site = site;
+        }
+
+        boolean send(final DirectBuffer buffer, final int offset, final int length) {
+            open();
+            return null != publication && publication.offer(buffer, offset, length) > 0;
+        }
+
+        void open() {
+            if (Aeron.NULL_VALUE == registration && null != aeron && !aeron.isClosed()) {
+                registration = aeron.asyncAddExclusivePublication(CHANNEL + site.inquiry(), requestStream);
+            }
+        }
+
+        void poll() {
+            if (null == publication && Aeron.NULL_VALUE != registration) {
+                try {
+                    publication = aeron.getExclusivePublication(registration);
+                } catch (final RegistrationException ex) {
+                    registration = Aeron.NULL_VALUE;
+                    open();
+                }
+            }
+        }
+
+        @Override
+        public void close() {
+            CloseHelper.quietClose(publication);
+            publication = null;
+            registration = Aeron.NULL_VALUE;
+        }
+    }
 
     AeronInquiryLink(final AeronHolder holder, final ClientConfig config, final int requestStream) {
         this.holder = holder;
@@ -43,16 +84,21 @@ final class AeronInquiryLink implements InquiryLink {
         address();
     }
 
+    /** The exchange is silent while it moves: the way to a site that it names is opened when there is a question. */
     private void address() {
         sites = holder.sites().all();
-        publications = new ExclusivePublication[sites.size()];
-        publicationIds = new long[publications.length];
-        Arrays.fill(publicationIds, Aeron.NULL_VALUE);
+        for (int i = 0; i < sites.size(); i++) {
+            if (i == ways.size()) {
+                ways.add(new Way(sites.get(i)));
+            } else if (!ways.get(i).site.equals(sites.get(i))) {
+                ways.set(i, new Way(sites.get(i))).close();
+            }
+        }
     }
 
     @Override
     public int sites() {
-        return publications.length;
+        return ways.size();
     }
 
     @Override
@@ -62,7 +108,7 @@ final class AeronInquiryLink implements InquiryLink {
 
     @Override
     public boolean send(final int site, final DirectBuffer buffer, final int offset, final int length) {
-        return null != publications[site] && publications[site].offer(buffer, offset, length) > 0;
+        return ways.get(site).send(buffer, offset, length);
     }
 
     @Override
@@ -78,15 +124,18 @@ final class AeronInquiryLink implements InquiryLink {
     @Override
     public int poll(final Listener caller) {
         listener = caller;
-        if (null == aeron || aeron.isClosed() || sites != holder.sites().all()) {
+        if (null == aeron || aeron.isClosed()) {
             start();
             return 0;
+        }
+        if (sites != holder.sites().all()) {
+            address();
         }
         if (null == responseChannel) {
             awaitSubscription();
         }
-        for (int site = 0; site < publications.length; site++) {
-            awaitPublication(site);
+        for (int site = 0; site < ways.size(); site++) {
+            ways.get(site).poll();
         }
         return null == subscription ? 0 : subscription.poll(assembler, FRAGMENT_LIMIT);
     }
@@ -98,15 +147,8 @@ final class AeronInquiryLink implements InquiryLink {
         if (null != aeron) {
             subscriptionId = aeron.asyncAddSubscription(
                 "aeron:udp?endpoint=" + config.localAddress() + ":0|alias=everbook-answers", responseStream());
-            for (int site = 0; site < publications.length; site++) {
-                publicationIds[site] = aeron.asyncAddExclusivePublication(channel(site), requestStream);
-            }
+            ways.forEach(Way::open);
         }
-    }
-
-    private String channel(final int site) {
-        return "aeron:udp?endpoint=" + sites.get(site).inquiry() +
-            "|term-length=64k|alias=everbook-inquiries";
     }
 
     private void awaitSubscription() {
@@ -117,23 +159,9 @@ final class AeronInquiryLink implements InquiryLink {
         responseChannel = null == channel ? null : channel.getBytes(StandardCharsets.US_ASCII);
     }
 
-    private void awaitPublication(final int site) {
-        if (Aeron.NULL_VALUE == publicationIds[site]) {
-            return;
-        }
-        try {
-            publications[site] = aeron.getExclusivePublication(publicationIds[site]);
-            publicationIds[site] = null == publications[site] ? publicationIds[site] : Aeron.NULL_VALUE;
-        } catch (final RegistrationException ex) {
-            publicationIds[site] = aeron.asyncAddExclusivePublication(channel(site), requestStream);
-        }
-    }
-
     private void reset() {
-        CloseHelper.quietCloseAll(publications);
+        ways.forEach(Way::close);
         CloseHelper.quietClose(subscription);
-        Arrays.fill(publications, null);
-        Arrays.fill(publicationIds, Aeron.NULL_VALUE);
         subscription = null;
         responseChannel = null;
         assembler.clear();
