@@ -34,7 +34,8 @@ final class LeaderMover {
     private final SystemSession session;
     private final PrintStream errors;
     private LeaderMoves.Step seen;
-    private long askedNs;
+    /** A move may have been asked for before the watch began. */
+    private long askedNs = System.nanoTime();
     private long granted;
     private long begunNs;
     private long quietNs;

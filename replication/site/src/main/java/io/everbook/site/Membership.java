@@ -27,6 +27,8 @@ import java.util.concurrent.locks.LockSupport;
 final class Membership implements AutoCloseable {
     private static final long SAY_INTERVAL_NS = TimeUnit.SECONDS.toNanos(2);
     private static final long GONE_NS = TimeUnit.SECONDS.toNanos(5);
+    /** The watches open more streams than the election and the clients do, and the drivers open one after the other. */
+    private static final long CLIENTS_FIRST_NS = TimeUnit.SECONDS.toNanos(2);
     private static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(1);
     private static final Set<Integer> OWN_COUNTERS = Set.of(AeronCounters.ARCHIVE_CONTROL_SESSIONS_TYPE_ID,
         AeronCounters.CLUSTER_COMMIT_POSITION_TYPE_ID, AeronCounters.CLUSTER_RECOVERY_STATE_TYPE_ID);
@@ -48,6 +50,8 @@ final class Membership implements AutoCloseable {
     private Archive archive;
     private PeerSurvey survey;
     private long sayNs;
+    private boolean isFounding;
+    private long foundedNs;
     private ConsensusModule consensusModule;
     private ClusteredServiceContainer container;
 
@@ -89,7 +93,7 @@ final class Membership implements AutoCloseable {
     }
 
     /**
-     * Who has just seen the generation begin has nothing to ask the others, and clients wait: the watch comes last.
+     * Who has just seen the generation begin has nothing to ask the others, and clients wait: the watch comes later.
      *
      * @param secure returns once the records before the generation, which its log won't have, are on the disk.
      */
@@ -99,8 +103,9 @@ final class Membership implements AutoCloseable {
         cold.begin(false);
         nomination.founds();
         SideBySide.run(() -> voteAfter(secure), this::launchArchive);
-        allocateErrorLogs();
-        startWatch();
+        ground.answer();
+        isFounding = true;
+        foundedNs = System.nanoTime();
     }
 
     /** Goes on with the start, or sees to it that no election comes too late; true once the site votes. */
@@ -118,6 +123,9 @@ final class Membership implements AutoCloseable {
             final boolean mayElect = cold.mayElect(probe.isSettled(), System.nanoTime());
             nomination.hold(!mayElect);
             state.outage(mayElect ? "" : cold.waitingFor());
+        }
+        if (isFounding) {
+            standInForTheWatch();
         }
         return survey == null;
     }
@@ -155,6 +163,19 @@ final class Membership implements AutoCloseable {
 
     private void launchArchive() {
         archive = ArchiveTail.launch(directory.archive(), contexts::archive, this::onLastFragmentCut);
+    }
+
+    /** A founder lacks nothing that it has acknowledged, so it is ready as soon as it has a leader. */
+    private void standInForTheWatch() {
+        if (probe.isSettled()) {
+            state.caughtUp(true);
+        }
+        state.notReady(probe.isSettled() ? "" : "starting");
+        if (System.nanoTime() - foundedNs > CLIENTS_FIRST_NS) {
+            isFounding = false;
+            allocateErrorLogs();
+            startWatch();
+        }
     }
 
     private void startWatch() {

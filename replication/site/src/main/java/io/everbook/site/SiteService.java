@@ -16,6 +16,7 @@ import io.everbook.api.KeyRight;
 import io.everbook.embedded.StopPoint;
 import io.everbook.embedded.StopPoints;
 import io.everbook.engine.EventBuffer;
+import io.everbook.engine.Genesis;
 import io.everbook.engine.MatchingEngine;
 import io.everbook.protocol.ExchangeMovedEncoder;
 import io.everbook.protocol.LeaderMoveDecoder;
@@ -416,7 +417,7 @@ public final class SiteService implements ClusteredService {
         return moves.onApplied(cluster, streams, records.sequence(), timestamp, buffer, offset, takesTwo);
     }
 
-    /** Behind the events of all that was decided, connections are told where the next generation is. */
+    /** Behind the events of all that was decided, clients are told where the next generation is; sites know. */
     private void sendAway() {
         if (cluster.role() == Cluster.Role.LEADER) {
             flush();
@@ -424,7 +425,11 @@ public final class SiteService implements ClusteredService {
             final byte[] members = SiteMember.renderAll(records.nextMembers()).getBytes(StandardCharsets.UTF_8);
             final int length = new ExchangeMovedEncoder().wrapAndApplyHeader(moved, 0, new MessageHeaderEncoder())
                 .putMembers(members, 0, members.length).limit();
-            cluster.forEachClientSession(session -> streams.offer(session.id(), moved, 0, length));
+            for (final ClientSession session : cluster.clientSessions()) {
+                if (Principal.decode(session.encodedPrincipal()).participant() != Genesis.SITES) {
+                    streams.offer(session.id(), moved, 0, length);
+                }
+            }
         }
     }
 

@@ -108,6 +108,7 @@ class ReplaceCommandTest {
             "delta listed", "beta,gamma,delta vote from sequence", "alpha taken off the list", "exit 0");
         aCommandIsDecided();
         assertThat(at(0, "status")).contains("delta", "exit 0").doesNotContain("alpha");
+        sites.await(() -> "the members to watch delta", () -> at(1, "status --json").contains("roundTripUsTo" + DELTA));
     }
 
     private void theOldSiteStaysOut() {
