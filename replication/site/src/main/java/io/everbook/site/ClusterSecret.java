@@ -22,6 +22,8 @@ public final class ClusterSecret {
     private static final byte[] PRINCIPAL = "site".getBytes(StandardCharsets.US_ASCII);
     private static final byte[] NO_CHALLENGE_RESPONSE = new byte[0];
 
+    /** Every beacon is signed, and to make one takes longer than to use it. */
+    private final ThreadLocal<Mac> macs = ThreadLocal.withInitial(this::newMac);
     private final byte[] credentials;
     private final ClusterSecret also;
 
@@ -52,10 +54,14 @@ public final class ClusterSecret {
 
     /** What a request shows in place of the secret: good for the one channel that it is answered at. */
     byte[] forRequest(final byte[] responseChannel) {
+        return macs.get().doFinal(responseChannel);
+    }
+
+    private Mac newMac() {
         try {
             final Mac mac = Mac.getInstance("HmacSHA256");
             mac.init(new SecretKeySpec(credentials, mac.getAlgorithm()));
-            return mac.doFinal(responseChannel);
+            return mac;
         } catch (final GeneralSecurityException ex) {
             throw new EverbookException("this Java runtime lacks HMAC-SHA256; use one that has it", ex);
         }

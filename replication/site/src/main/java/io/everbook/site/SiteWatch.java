@@ -17,7 +17,7 @@ import java.util.concurrent.TimeUnit;
  * clock is near its peers' (rule 5). Not being ready changes nothing but what the site says.
  */
 final class SiteWatch implements Agent {
-    private static final int RESPONSE_STREAM = 22;
+    static final int RESPONSE_STREAM = 22;
     private static final long ASK_INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
     private static final long ASK_SOON_NS = TimeUnit.MILLISECONDS.toNanos(200);
     private static final long ASK_AT_ONCE_NS = TimeUnit.MILLISECONDS.toNanos(50);

@@ -12,6 +12,7 @@ import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.status.CountersManager;
 
 import java.net.InetSocketAddress;
+import java.util.Set;
 
 /**
  * Lets a client's stream outlive its silence for as long as its session does, and asks less of it.
@@ -27,7 +28,10 @@ import java.net.InetSocketAddress;
  */
 final class StreamLife implements CongestionControlSupplier {
     private static final long STATUS_NS = Configuration.STATUS_MESSAGE_TIMEOUT_DEFAULT_NS;
-    private static final long BEACONS_STATUS_NS = 4 * STATUS_NS;
+    /** These stay open between all sites, and from every client to every site, and carry little. */
+    private static final Set<Integer> SELDOM =
+        Set.of(Courier.BEACONS, InquiryAgent.STREAM_ID, SiteWatch.RESPONSE_STREAM);
+    private static final long SELDOM_STATUS_NS = 4 * STATUS_NS;
 
     private final CongestionControlSupplier controls = new DefaultCongestionControlSupplier();
     private final String ingress;
@@ -59,7 +63,7 @@ final class StreamLife implements CongestionControlSupplier {
             .initialWindowLength(streamId == Courier.RECORDS ? Courier.WINDOW : window)
             .imageLivenessTimeoutNs(isClient ? clientNs : siteNs)
             .statusMessageTimeoutNs(isClient ? HastenedClock.driverNs(STATUS_NS)
-                : streamId == Courier.BEACONS ? BEACONS_STATUS_NS : STATUS_NS);
+                : SELDOM.contains(streamId) ? SELDOM_STATUS_NS : STATUS_NS);
         try {
             return controls.newInstance(registrationId, channel, streamId, sessionId, termLength, mtuLength,
                 controlAddress, sourceAddress, clock, context, counters);

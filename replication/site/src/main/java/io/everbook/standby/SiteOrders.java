@@ -45,13 +45,14 @@ final class SiteOrders implements AutoCloseable {
     private static final int RESPONSE_STREAM = 28;
     private static final long REACH_NS = TimeUnit.SECONDS.toNanos(3);
     private static final long ANSWER_NS = TimeUnit.SECONDS.toNanos(60);
-    private static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(2);
+    /** It runs beside sites that need the processors just then. */
+    private static final long POLL_MS = 5;
 
     private final FragmentAssembler assembler = new FragmentAssembler(this::onFragment);
     private final MediaDriver driver = MediaDriver.launchEmbedded(new MediaDriver.Context()
-        .threadingMode(ThreadingMode.SHARED).sharedIdleStrategy(new SleepingMillisIdleStrategy(1))
+        .threadingMode(ThreadingMode.SHARED).sharedIdleStrategy(new SleepingMillisIdleStrategy(POLL_MS))
         .dirDeleteOnShutdown(true).termBufferSparseFile(true).publicationTermBufferLength(1 << 16)
-        .nameResolver(new IpOnlyResolver()));
+        .asyncExecutorEnabled(false).nameResolver(new IpOnlyResolver()));
     private final Aeron aeron = Aeron.connect(new Aeron.Context().aeronDirectoryName(driver.aeronDirectoryName()));
     private final SiteConfig config;
     private final String host;
@@ -140,7 +141,7 @@ final class SiteOrders implements AutoCloseable {
             if (condition.getAsBoolean()) {
                 return true;
             }
-            LockSupport.parkNanos(POLL_NS);
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(POLL_MS));
         }
         return false;
     }

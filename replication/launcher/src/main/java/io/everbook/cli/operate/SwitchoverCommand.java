@@ -115,6 +115,7 @@ public final class SwitchoverCommand implements Callable<Integer> {
             .dirDeleteOnShutdown(true)
             .threadingMode(ThreadingMode.SHARED)
             .sharedIdleStrategy(new SleepingMillisIdleStrategy(1))
+            .asyncExecutorEnabled(false)
             .termBufferSparseFile(true)
             .publicationTermBufferLength(1 << 16)
             .ipcTermBufferLength(1 << 16);

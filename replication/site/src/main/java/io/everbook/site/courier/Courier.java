@@ -68,6 +68,7 @@ public final class Courier implements Agent {
     private long fedNs = lookedNs - GONE_NS;
     private long round;
     private int listed;
+    private int feeds;
 
     /** The way to one other site. */
     private final class Way {
@@ -108,9 +109,9 @@ public final class Courier implements Agent {
         relist();
     }
 
-    /** Whether records have left lately, so that the next are worth looking for often. */
+    /** Whether records have left lately for a site that still wants them, so that the next are worth looking for often. */
     public boolean isFeeding() {
-        return lookedNs - fedNs < GONE_NS;
+        return lookedNs - fedNs < GONE_NS && feeds > 0;
     }
 
     @Override
@@ -120,8 +121,10 @@ public final class Courier implements Agent {
         try {
             workCount += subscription.poll(onFragment, FRAGMENT_LIMIT);
             workCount += nowNs - lookedNs >= LOOK_NS ? look(nowNs) : 0;
+            feeds = 0;
             for (int i = 0; i < ways.size(); i++) {
                 workCount += feed(ways.get(i), nowNs);
+                feeds += ways.get(i).feed == null ? 0 : 1;
             }
         } catch (final RuntimeException | InternalError ex) {
             marks.close();
