@@ -111,7 +111,7 @@ final class Operator {
             .filter(silence -> silence.toNs() > startNs).mapToLong(TimeSpan::lengthNs).max().orElse(0)), limitMs);
     }
 
-    private boolean leads(final SiteProcess site) {
+    boolean leads(final SiteProcess site) {
         return rig.leader().filter(site::equals).isPresent();
     }
 

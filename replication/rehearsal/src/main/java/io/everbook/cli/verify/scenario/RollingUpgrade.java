@@ -9,6 +9,7 @@ import io.everbook.cli.verify.client.Guest;
 import io.everbook.cli.verify.stage.Play;
 import io.everbook.cli.verify.stage.Stage;
 
+import java.util.Comparator;
 import java.util.List;
 
 /**
@@ -18,8 +19,8 @@ import java.util.List;
  * flag of the new one otherwise. It took 45 minutes and 460 million dollars.
  *
  * <p><b>What is injected.</b> Three sites of the released build are upgraded one after the other, taken back one after
- * the other, and upgraded again. Wherever builds are mixed every site leads in its turn, so that each follows each.
- * Only then are the rules switched.
+ * the other, and upgraded again, the first leader last. Wherever builds are mixed every site leads in its turn, so that
+ * each follows each. Only then are the rules switched.
  *
  * <p><b>What must hold.</b> Nothing is lost or done twice, the journals are equal, and no silence is longer than 0.4 s.
  */
@@ -34,7 +35,7 @@ final class RollingUpgrade implements Play {
     public void play(final Stage on) {
         stage = on;
         operator = new Operator(stage);
-        sites = stage.rig().sites();
+        sites = stage.rig().sites().stream().sorted(Comparator.comparing(operator::leads)).toList();
         stage.rig().links().bypassSoundLinks();
         stage.passOn();
         try (Guest guest = stage.clients().guest(ReleasedBuild.clientJava())) {
