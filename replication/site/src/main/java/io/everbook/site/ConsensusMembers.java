@@ -49,6 +49,7 @@ final class ConsensusMembers {
             final Object conductor = read(module, "conductor");
             attachTo(conductor);
             sessions.attachTo(conductor, module.context());
+            CutGuard.attachTo(conductor, this);
         } catch (final ReflectiveOperationException | ClassCastException ex) {
             throw new EverbookException(Category.FATAL,
                 "this release of Aeron Cluster is not the one that sites are made for; "

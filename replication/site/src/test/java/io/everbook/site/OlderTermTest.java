@@ -1,14 +1,12 @@
 package io.everbook.site;
 
 import io.aeron.Aeron;
-import io.aeron.ExclusivePublication;
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.codecs.CanvassPositionEncoder;
 import io.aeron.cluster.codecs.MessageHeaderEncoder;
-import io.aeron.driver.MediaDriver;
-import io.aeron.driver.ThreadingMode;
 import io.everbook.api.NewOrder;
-import org.agrona.ExpandableArrayBuffer;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 
 import java.util.concurrent.TimeUnit;
@@ -37,12 +35,11 @@ class OlderTermTest {
             final int leader = sites.awaitLeader();
             final int other = 3 - former - leader;
             try (BareClient trader = new BareClient(sites, "trader-2", "2:trader");
-                Canvasser canvasser = new Canvasser(sites, former, leader)) {
+                Impostor canvasser = new Impostor(sites, leader)) {
                 trader.logon(TestFlow.TRADER);
                 trader.awaitSignals(1);
-                canvasser.awaitConnected();
                 sites.process(other).signal("STOP");
-                canvasser.canvass();
+                canvasser.say(canvass(former));
                 LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(100));
                 trader.send(new NewOrder().instrument(TestFlow.INSTRUMENT).clientOrderId(1, NUMBER)
                     .limit(100 + NUMBER).quantity(10), TestFlow.TRADER, NUMBER);
@@ -59,61 +56,16 @@ class OlderTermTest {
         }
     }
 
-    private static final class Canvasser implements AutoCloseable {
-        private final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer();
-        private final Thread thread = new Thread(this::run, "canvasser");
-        private final MediaDriver driver;
-        private final Aeron aeron;
-        private final ExclusivePublication publication;
-        private final int length;
-        private volatile boolean closed;
-
-        Canvasser(final TestCluster sites, final int member, final int leader) {
-            driver = MediaDriver.launch(new MediaDriver.Context()
-                .aeronDirectoryName(sites.aeronDirectory("canvasser"))
-                .dirDeleteOnStart(true)
-                .dirDeleteOnShutdown(true)
-                .threadingMode(ThreadingMode.SHARED));
-            aeron = Aeron.connect(new Aeron.Context().aeronDirectoryName(driver.aeronDirectoryName()));
-            final String endpoint = SiteConfig.load(sites.writeConfig(leader)).self().consensus();
-            publication = aeron.addExclusivePublication(
-                "aeron:udp?endpoint=" + endpoint, ConsensusModule.Configuration.consensusStreamId());
-            final CanvassPositionEncoder canvass = new CanvassPositionEncoder();
-            length = MessageHeaderEncoder.ENCODED_LENGTH + canvass.wrapAndApplyHeader(
-                buffer, 0, new MessageHeaderEncoder())
-                .logLeadershipTermId(0)
-                .logPosition(FAR_AHEAD)
-                .leadershipTermId(0)
-                .followerMemberId(member)
-                .protocolVersion(ConsensusModule.Configuration.PROTOCOL_SEMANTIC_VERSION)
-                .encodedLength();
-        }
-
-        void awaitConnected() {
-            Deadline.await(10, () -> "the leader's consensus endpoint", publication::isConnected);
-        }
-
-        void canvass() {
-            thread.start();
-        }
-
-        @Override
-        public void close() {
-            closed = true;
-            try {
-                thread.join();
-            } catch (final InterruptedException ex) {
-                Thread.currentThread().interrupt();
-            }
-            aeron.close();
-            driver.close();
-        }
-
-        private void run() {
-            while (!closed) {
-                publication.offer(buffer, 0, length);
-                LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(5));
-            }
-        }
+    /** What a member says that holds a long log of the first term. */
+    private static DirectBuffer canvass(final int member) {
+        final UnsafeBuffer buffer =
+            new UnsafeBuffer(new byte[MessageHeaderEncoder.ENCODED_LENGTH + CanvassPositionEncoder.BLOCK_LENGTH]);
+        new CanvassPositionEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder())
+            .logLeadershipTermId(0)
+            .logPosition(FAR_AHEAD)
+            .leadershipTermId(0)
+            .followerMemberId(member)
+            .protocolVersion(ConsensusModule.Configuration.PROTOCOL_SEMANTIC_VERSION);
+        return buffer;
     }
 }
