@@ -207,6 +207,7 @@ final class Duties implements AutoCloseable {
         prepare(roster, next);
         isFounding = !ground.directory.isIncomplete() && (isSettled || next.founder() == config.member());
         standing.adopt(next);
+        beacons.muster().rest(System.nanoTime());
         ground.reporter.say("generation=" + next.number() + " members=" + Roster.names(roster.members()));
     }
 

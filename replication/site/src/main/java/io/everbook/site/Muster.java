@@ -15,11 +15,14 @@ final class Muster {
     static final long OF_A_STANDBY_NS = TimeUnit.SECONDS.toNanos(1);
     /** Members are spared it otherwise: their writer would have to fault in again the pages that were made ready. */
     static final long BEFORE_A_MOVE_NS = TimeUnit.MILLISECONDS.toNanos(100);
+    /** A former member has much to force, and the new ones may need the same disks and processors first. */
+    static final long AFTER_A_MOVE_NS = TimeUnit.SECONDS.toNanos(5);
 
     private final int self;
     private final Supplier<Stream<Beacon>> peers;
     private final Forcing forcing;
     private long lookedNs = System.nanoTime();
+    private long restsUntilNs = lookedNs;
     private volatile int called;
 
     Muster(final int self, final Supplier<Stream<Beacon>> peers, final Forcing forcing) {
@@ -33,12 +36,17 @@ final class Muster {
         called = sites;
     }
 
+    /** A generation has begun. */
+    void rest(final long nowNs) {
+        restsUntilNs = nowNs + AFTER_A_MOVE_NS;
+    }
+
     void poll(final long nowNs, final boolean isStandby) {
         if (nowNs - lookedNs > BEFORE_A_MOVE_NS) {
             lookedNs = nowNs;
             if (isCalled()) {
                 forcing.poll(nowNs, BEFORE_A_MOVE_NS);
-            } else if (isStandby) {
+            } else if (isStandby && nowNs - restsUntilNs >= 0) {
                 forcing.poll(nowNs, OF_A_STANDBY_NS);
             }
         }

@@ -76,9 +76,12 @@ final class Takeover {
         return untilLed();
     }
 
-    /** The members go on until those that take over hold what they had at the order, on their disks. */
+    /**
+     * The members go on until those that take over hold what they had at the order, on their disks. Forcing holds a
+     * writer up, and clients would wait for what this site lacks at the end: it gets a moment to draw level again.
+     */
     OrderSteps move() {
-        final long drained = answering().mapToLong(Beacon::sequence).max().orElse(0);
+        final long drained = most();
         steps.then(() -> check(true))
             .then(() -> beacons.muster().call(Roster.bits(next.members())))
             .until(() -> state.read().sequence() >= drained && allPeers(each -> each.sequence() >= drained), DRAIN_S,
@@ -86,6 +89,7 @@ final class Takeover {
             .until(() -> beacons.muster().told().forced() >= drained
                 && allPeers(each -> each.muster().forced() >= drained), DISK_S,
                 () -> "the disk of one of " + Roster.names(next.members()) + " doesn't take its journal: see doctor")
+            .await(() -> state.read().sequence() >= most(), DRAIN_S, () -> { })
             .then(() -> check(true))
             .then(() -> state.standing().decrees()
                 .add(Decree.of(DecreeKind.HAND_OVER, old.self(), Roster.bits(next.members()), 0, order.mandate())))
@@ -163,6 +167,10 @@ final class Takeover {
 
     private Path file() {
         return ground.config.directory().resolve("promotion-" + number + ".txt");
+    }
+
+    private long most() {
+        return answering().mapToLong(Beacon::sequence).max().orElse(0);
     }
 
     private Optional<Beacon> richer() {

@@ -57,6 +57,15 @@ class MusterTest {
         assertThat(forces).isEqualTo(1);
     }
 
+    @Test
+    void shouldLeaveTheDiskToANewGenerationAtFirst() {
+        muster.rest(nowNs);
+        pass(2 * Muster.OF_A_STANDBY_NS, true);
+        assertThat(forces).isZero();
+        pass(Muster.AFTER_A_MOVE_NS, true);
+        assertThat(forces).isEqualTo(1);
+    }
+
     private void pass(final long ns, final boolean isStandby) {
         nowNs += ns;
         muster.poll(nowNs, isStandby);
