@@ -16,7 +16,7 @@ import java.util.concurrent.TimeUnit;
  * <p>For as long as processes are starting, it learns nothing of the machine.
  */
 final class ElectionClock implements ClusterClock {
-    private static final long WARMING_UP_NS = TimeUnit.SECONDS.toNanos(10);
+    static final long WARMING_UP_NS = TimeUnit.SECONDS.toNanos(10);
 
     private final SiteClock clock;
     private final Nomination nomination;

@@ -21,7 +21,8 @@ final class Patience {
     private static final int JOINING = 3;
     private static final long LONGEST_JOINING_NS = TimeUnit.SECONDS.toNanos(1);
     private static final int STARTING = 10;
-    private static final long SETTLING_NS = TimeUnit.SECONDS.toNanos(3);
+    /** Until then nothing is learned of the machine either. */
+    private static final long SETTLING_NS = ElectionClock.WARMING_UP_NS;
     private static final int MOST_DOUBLINGS = 5;
     private static final int LATE_VOTES = 3;
 
