@@ -123,7 +123,7 @@ final class Duties implements AutoCloseable {
         if (standing.duty() != Standing.Duty.SUPERSEDED && config.known().isRetired()) {
             retire();
         }
-        if (standing.isEnding()) {
+        if (standing.isEnding() && !isAboutToFound()) {
             adopt(standing.next());
         }
         final long nowNs = System.nanoTime();
@@ -134,6 +134,11 @@ final class Duties implements AutoCloseable {
             beacons.muster().poll(nowNs, standing.duty() == Standing.Duty.FOLLOWS);
         }
         return workCount;
+    }
+
+    private boolean isAboutToFound() {
+        return following != null && !isToVote && (standing.next().members() & Roster.bit(config.member())) != 0
+            && following.isFinishing(System.nanoTime());
     }
 
     private int act(final long nowNs) {

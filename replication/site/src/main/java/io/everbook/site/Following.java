@@ -71,11 +71,16 @@ final class Following implements AutoCloseable {
             lagNs = ageNs();
             trouble = "";
         }
-        if (nowNs - lookedNs >= LOOK_NS) {
+        if (nowNs - lookedNs >= LOOK_NS && !state.standing().isEnding()) {
             lookedNs = nowNs;
             tell(keepSource(nowNs), nowNs);
         }
         return workCount;
+    }
+
+    /** Whether its feed is still bringing the last records before a move: clients would wait for a new one. */
+    boolean isFinishing(final long nowNs) {
+        return nowNs - appliedNs < PATIENCE_NS && state.standing().goesOnBehind(sequence());
     }
 
     /** Whether a source has shown that this site's last records are of a generation that ended before them. */

@@ -54,7 +54,7 @@ final class Replica implements Tap.Sink {
         final DirectBuffer command,
         final int offset,
         final int length) {
-        if (records.sequence() >= limit || state.standing().isEnding() || failure != null) {
+        if (records.sequence() >= limit || !state.standing().goesOnBehind(records.sequence()) || failure != null) {
             return false;
         }
         try {

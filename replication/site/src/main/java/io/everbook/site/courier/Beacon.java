@@ -59,6 +59,11 @@ public record Beacon(
         return generation.number() == other.number() && role != SUPERSEDED;
     }
 
+    /** Whether its journal is for a standby in that generation, which may lack the last records before a move. */
+    boolean feeds(final Generation other) {
+        return isOf(other) || role != SUPERSEDED && generation.isMoveFrom(other);
+    }
+
     /** Whether both would make the same record of a command. */
     boolean decidesAs(final long otherAgreement) {
         return (agreement ^ otherAgreement) >>> Integer.SIZE == 0;

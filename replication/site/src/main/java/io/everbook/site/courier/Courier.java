@@ -191,7 +191,7 @@ public final class Courier implements Agent {
     private int feed(final Way way, final long nowNs) {
         final Peers.Heard heard = peers.of(way.site);
         final boolean isWanted = heard != null && nowNs - heard.atNs() < GONE_NS
-            && heard.beacon().want().source() == now.site() && now.isOf(heard.beacon().generation());
+            && heard.beacon().want().source() == now.site() && now.feeds(heard.beacon().generation());
         if (way.feed != null && (!isWanted || way.feed.id() != heard.beacon().want().id())) {
             way.feed.close();
             way.feed = null;

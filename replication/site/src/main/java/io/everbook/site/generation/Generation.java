@@ -85,6 +85,11 @@ public record Generation(
         return number % Epoch.SITES;
     }
 
+    /** Whether the members of that generation handed over to this one. */
+    public boolean isMoveFrom(final Generation before) {
+        return isPlanned && number / Epoch.SITES == before.number / Epoch.SITES + 1;
+    }
+
     /** Whether a journal whose last record is this one holds what the generation has left behind. */
     public boolean supersedes(final long lastEpoch, final long lastSequence, final long lastChain) {
         return Epoch.generation(lastEpoch) < number

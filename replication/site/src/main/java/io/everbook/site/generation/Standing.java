@@ -38,6 +38,12 @@ public final class Standing {
         return next != null;
     }
 
+    /** Whether a standby may take the record behind a sequence: word of a planned move may overtake the last ones. */
+    public boolean goesOnBehind(final long sequence) {
+        final Generation later = next;
+        return later == null || later.isMoveFrom(generation) && sequence < later.sequence();
+    }
+
     /** Takes word of a generation, which counts if it is later than all that are known. */
     public synchronized void hear(final Generation heard) {
         if (heard.number() > (next == null ? generation : next).number()) {
