@@ -24,6 +24,8 @@ import java.nio.ByteBuffer;
  * one's route is gone. The driver's thread.
  */
 final class SiteSender extends WakingSender {
+    private static final int FAR_COPIES = 3;
+
     private final SendFailures failures;
     private final ReceiverSigns signs;
     private final String endpoint;
@@ -69,8 +71,8 @@ final class SiteSender extends WakingSender {
     }
 
     /**
-     * What is for standbys leaves twice. Aeron asks for one lost packet a round trip, so that a long way which loses
-     * one in a hundred would carry a thousand packets a second at most, and each loss would hold up all behind it.
+     * What is for standbys leaves three times. Aeron asks for one lost packet a round trip, and each holds up all behind
+     * it: on a long way that loses one in a hundred that would be all the time, and with two copies every ten seconds.
      */
     private static boolean goesFar(final ByteBuffer packet) {
         return packet.remaining() > DataHeaderFlyweight.HEADER_LENGTH && Heartbeats.stream(packet) == Courier.RECORDS;
@@ -91,7 +93,7 @@ final class SiteSender extends WakingSender {
         final int length = buffer.remaining();
         final long before = failures.count();
         connect();
-        if (goesFar(buffer)) {
+        for (int copies = goesFar(buffer) ? FAR_COPIES : 1; copies > 1; copies--) {
             final int position = buffer.position();
             super.send(buffer);
             buffer.position(position);

@@ -6,15 +6,20 @@ import io.aeron.ExclusivePublication;
 import io.aeron.Subscription;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
+import io.aeron.driver.status.SystemCounterDescriptor;
+import io.everbook.site.courier.Courier;
 import org.agrona.concurrent.SystemNanoClock;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.util.Map;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
 
 /**
  * One stream to two places, as a leader sends the log, where the machine refuses to send to one of them: the broadcast
@@ -64,6 +69,24 @@ class SiteSenderTest {
 
             assertThat(sender.isConnected()).isFalse();
             assertThat(log.toString().lines()).singleElement().asString().contains("to /" + REFUSED);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({STREAM + ", 1", Courier.RECORDS + ", 3"})
+    void shouldSendWhatIsForStandbysThreeTimes(final int stream, final int copies) {
+        try (MediaDriver driver = MediaDriver.launch(context());
+            Aeron aeron = Aeron.connect(new Aeron.Context().aeronDirectoryName(driver.aeronDirectoryName()));
+            Subscription standby = aeron.addSubscription("aeron:udp?endpoint=" + LIVE, stream);
+            ExclusivePublication sender = aeron.addExclusivePublication("aeron:udp?endpoint=" + LIVE, stream)) {
+            final UnsafeBuffer message = new UnsafeBuffer(new byte[1_300]);
+            for (int sent = 0; sent < 100; sent++) {
+                Deadline.await(5, () -> "a place", () -> sender.offer(message) > 0);
+                Deadline.await(5, () -> "the message", () -> receive(standby) > 0);
+            }
+
+            assertThat((double) aeron.countersReader().getCounterValue(SystemCounterDescriptor.BYTES_RECEIVED.id())
+                / sender.position()).isCloseTo(copies, within(0.4));
         }
     }
 
