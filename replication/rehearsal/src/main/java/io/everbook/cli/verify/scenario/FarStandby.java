@@ -67,6 +67,8 @@ final class FarStandby implements Play {
         measure("flooded");
         stranger.destroyForcibly();
         rig.kill(standby);
+        // What the flood has left unanswered would count for the members' rate.
+        stage.steady(1_000);
         measure("without");
         Workspace.remove(rig.workspace().site(standby.name()));
         rig.start(standby);
