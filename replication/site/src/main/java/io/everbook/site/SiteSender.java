@@ -71,8 +71,8 @@ final class SiteSender extends WakingSender {
     }
 
     /**
-     * What is for standbys leaves three times. Aeron asks for one lost packet a round trip, and each holds up all behind
-     * it: on a long way that loses one in a hundred that would be all the time, and with two copies every ten seconds.
+     * What is for standbys leaves three times. Aeron asks for one lost packet a round trip, and each holds up all
+     * behind it: on a long way that loses one in a hundred all the time, and with two copies every ten seconds.
      */
     private static boolean goesFar(final ByteBuffer packet) {
         return packet.remaining() > DataHeaderFlyweight.HEADER_LENGTH && Heartbeats.stream(packet) == Courier.RECORDS;

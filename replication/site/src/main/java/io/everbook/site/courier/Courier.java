@@ -109,7 +109,7 @@ public final class Courier implements Agent {
         relist();
     }
 
-    /** Whether records have left lately for a site that still wants them, so that the next are worth looking for often. */
+    /** Whether records have left lately and are still wanted, so that the next are worth looking for often. */
     public boolean isFeeding() {
         return lookedNs - fedNs < GONE_NS && feeds > 0;
     }
