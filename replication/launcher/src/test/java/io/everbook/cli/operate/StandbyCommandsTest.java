@@ -185,7 +185,7 @@ class StandbyCommandsTest {
 
     private void soDoesAQuorumThatWasAway() {
         Stream.of(0, 1).forEach(site -> sites.process(site).signal("STOP"));
-        awaitStatus("OUTAGE");
+        awaitStatus("OUTAGE: waiting");
         Stream.of(0, 1).forEach(site -> sites.process(site).signal("CONT"));
         await("three that wait", () -> at(0, "status --timeout 700").split("OUTAGE: waiting").length > 3);
         assertThat(at(0, "status --timeout 700")).doesNotContain("LEADER");
