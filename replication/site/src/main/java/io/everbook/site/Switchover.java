@@ -30,8 +30,6 @@ public final class Switchover implements AutoCloseable {
     private static final long ANSWER_NS = TimeUnit.SECONDS.toNanos(3);
     private static final long MOVE_NS = TimeUnit.SECONDS.toNanos(10);
     private static final long ASK_NS = TimeUnit.MILLISECONDS.toNanos(50);
-    /** While clients wait, the sites have better to do than to tell their status. */
-    private static final long QUIET_NS = TimeUnit.MILLISECONDS.toNanos(500);
     private static final long MAX_LAG = 1_000;
 
     private final Map<Integer, PeerStatus> answers = new HashMap<>();
@@ -120,7 +118,6 @@ public final class Switchover implements AutoCloseable {
         holdNs = 0;
         newLeaderNs = 0;
         asker.accept(next.member());
-        nextAskNs = System.nanoTime() + QUIET_NS;
         return await(leader, next);
     }
 

@@ -115,7 +115,6 @@ public final class SwitchoverCommand implements Callable<Integer> {
             .dirDeleteOnShutdown(true)
             .threadingMode(ThreadingMode.SHARED)
             .sharedIdleStrategy(new SleepingMillisIdleStrategy(1))
-            .asyncExecutorEnabled(false)
             .termBufferSparseFile(true)
             .publicationTermBufferLength(1 << 16)
             .ipcTermBufferLength(1 << 16);
