@@ -14,7 +14,7 @@ import org.agrona.concurrent.IdleStrategy;
  */
 public final class DutyLoop implements AutoCloseable {
     private static final long JOIN_MS = 10_000;
-    private final IdleStrategy idle = new BackoffIdleStrategy(20, 20, 1_000, 200_000);
+    private final IdleStrategy idle = new BackoffIdleStrategy(0, 0, 100_000, 400_000);
     private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
     private final IntSupplier duty;
     private final Runnable atEnd;

@@ -55,8 +55,8 @@ public final class ClientHost implements AutoCloseable {
         this.logs = workspace.logs();
         this.address = hosts.address(NAME);
         final String directory = workspace.shm().resolve(NAME).toString();
-        this.driver = ChildProcess.start(NAME, hosts.inside(NAME, new JavaCommand().flag("-Xmx128m")
-            .flag("-XX:+UseSerialGC").of(DriverProcess.class.getName(), directory, Long.toString(market.sleepNs()))),
+        this.driver = ChildProcess.start(NAME, hosts.inside(NAME, new JavaCommand().flag("-Xmx128m").flag("-Xmn8m")
+            .flag("-XX:+UseSerialGC").of(DriverProcess.class.getName(), directory)),
             workspace.logs(), this::onLine);
         Waiting.until(() -> ready, START_MS, () -> "the clients' media driver; see " + workspace.logs());
         this.aeron = Aeron.connect(new Aeron.Context().aeronDirectoryName(directory)

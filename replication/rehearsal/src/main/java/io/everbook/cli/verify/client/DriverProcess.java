@@ -20,11 +20,11 @@ public final class DriverProcess {
     /**
      * Runs it.
      *
-     * @param args the driver's directory, and the nanoseconds that it sleeps at most.
+     * @param args the driver's directory.
      * @throws IOException if its standard input can't be read.
      */
     public static void main(final String[] args) throws IOException {
-        final MediaDriver driver = MediaDriver.launch(context(args[0], Long.parseLong(args[1])));
+        final MediaDriver driver = MediaDriver.launch(context(args[0]));
         try {
             System.out.println(READY);
             System.in.transferTo(OutputStream.nullOutputStream());
@@ -33,13 +33,15 @@ public final class DriverProcess {
         }
     }
 
-    private static MediaDriver.Context context(final String directory, final long sleepNs) {
+    /** It doesn't spin: each look goes through the streams of all sessions, on processors that the sites need. */
+    private static MediaDriver.Context context(final String directory) {
         return new MediaDriver.Context()
             .aeronDirectoryName(directory)
             .dirDeleteOnStart(true)
             .dirDeleteOnShutdown(true)
             .threadingMode(ThreadingMode.SHARED)
-            .sharedIdleStrategy(new BackoffIdleStrategy(10, 5, 1_000, sleepNs))
+            .sharedIdleStrategy(new BackoffIdleStrategy(0, 0, 125_000, 500_000))
+            .asyncExecutorEnabled(false)
             .publicationTermBufferLength(1 << 20)
             .ipcTermBufferLength(1 << 20)
             .termBufferSparseFile(true)

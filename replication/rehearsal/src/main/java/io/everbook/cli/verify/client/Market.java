@@ -120,11 +120,6 @@ public final class Market {
         return allBatch ? nowNs - Math.floorMod(nowNs, TICK_NS) : nowNs;
     }
 
-    /** Of the clients' media driver when it is idle: looking 20,000 times a second takes a sixth of a processor. */
-    long sleepNs() {
-        return allBatch ? 1_000_000 : 50_000;
-    }
-
     String secret(final int participant) {
         return "rehearsal-" + participant + "-" + Long.toHexString(seed);
     }
