@@ -207,7 +207,8 @@ public final class Rig implements AutoCloseable {
     }
 
     /**
-     * Has a stranger on the clients' host send malformed messages to all ports of a site.
+     * Has a stranger on the clients' host send malformed messages to all ports of a site. He makes them with what the
+     * sites leave of the processors, as if he had a machine of his own.
      *
      * @param site      to which.
      * @param seconds   for how long.
@@ -215,9 +216,11 @@ public final class Rig implements AutoCloseable {
      * @return his process, which ends by itself.
      */
     public Process flood(final SiteProcess site, final int seconds, final int perSecond) {
-        return run(ClientHost.NAME, TrialParts.siteJava().of(MalformedMessages.class.getName(),
+        final List<String> command = new ArrayList<>(List.of("chrt", "--idle", "0"));
+        command.addAll(TrialParts.siteJava().of(MalformedMessages.class.getName(),
             members() + ";" + sites.standbys(), Integer.toString(site.member()), strangerAddress(ClientHost.NAME), "1",
             Integer.toString(seconds * perSecond), Integer.toString(perSecond)));
+        return run(ClientHost.NAME, command);
     }
 
     LoopDisk disk(final SiteProcess site) {

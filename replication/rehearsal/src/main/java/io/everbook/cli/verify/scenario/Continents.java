@@ -73,14 +73,19 @@ final class Continents {
             final long flowMs = 20 + 600L * burst * burst / bursts / bursts;
             stage.clients().flow(true);
             stage.steady(flowMs);
-            stage.clients().flow(false);
-            stage.watch(() -> stage.clients().open() == 0, Operator.PATIENCE_MS);
+            drain();
             stage.steady(1_000 - flowMs);
         }
     }
 
-    /** Answers a second over so many seconds; what was left unsent before doesn't count. */
+    private void drain() {
+        stage.clients().flow(false);
+        stage.watch(() -> stage.clients().open() == 0, Operator.PATIENCE_MS);
+    }
+
+    /** Answers a second over so many seconds; what was left unsent or unanswered before doesn't count. */
     long rate(final int seconds) {
+        drain();
         stage.clients().flow(true);
         final long startNs = System.nanoTime();
         final long before = stage.clients().answered();

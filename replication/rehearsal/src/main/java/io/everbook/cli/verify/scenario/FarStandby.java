@@ -5,6 +5,7 @@ import io.everbook.cli.network.Link;
 import io.everbook.cli.network.LinkFault;
 import io.everbook.cli.trial.SiteProcess;
 import io.everbook.cli.trial.Workspace;
+import io.everbook.cli.verify.client.ClientHost;
 import io.everbook.cli.verify.fault.Rig;
 import io.everbook.cli.verify.stage.Play;
 import io.everbook.cli.verify.stage.Stage;
@@ -28,6 +29,8 @@ import java.util.Map;
  */
 final class FarStandby implements Play {
     private static final int PHASE_S = 6;
+    /** Datagrams a second to each port. */
+    private static final int FLOOD = 1_000;
 
     private final Map<String, Long> rates = new LinkedHashMap<>();
     private Stage stage;
@@ -63,17 +66,34 @@ final class FarStandby implements Play {
             LinkFault.lossy(330_000), Link.between(List.of(standby.name()), Continents.names(world.members)));
         measure("behind a lossy link");
         loss.close();
-        final Process stranger = rig.flood(standby, PHASE_S, 1_000);
-        measure("flooded");
-        stranger.destroyForcibly();
+        flood();
         rig.kill(standby);
-        // What the flood has left unanswered would count for the members' rate.
-        stage.steady(1_000);
         measure("without");
         Workspace.remove(rig.workspace().site(standby.name()));
         rig.start(standby);
         measure("catching up");
         world.awaitCaughtUp();
+    }
+
+    /** The stranger yields to the sites, so the flood counts only if enough of it has arrived. */
+    private void flood() {
+        stage.clients().flow(false);
+        final long before = arrived();
+        final Process stranger = rig.flood(standby, 10 * PHASE_S, FLOOD);
+        try {
+            stage.require(stage.watch(() -> arrived() - before > 10 * FLOOD, Operator.PATIENCE_MS), "no flood came");
+            final long begun = arrived();
+            measure("flooded");
+            final long perSecond = (arrived() - begun) / PHASE_S;
+            stage.measured("datagrams a second of the flood", perSecond);
+            stage.require(perSecond >= 3 * FLOOD, "the flood was one of " + perSecond + " datagrams a second");
+        } finally {
+            stranger.destroyForcibly();
+        }
+    }
+
+    private long arrived() {
+        return rig.links().counts().get(new Link(ClientHost.NAME, standby.name())).forwarded();
     }
 
     private void loseTheSource() {
