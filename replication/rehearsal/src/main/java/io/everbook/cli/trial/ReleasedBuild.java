@@ -1,5 +1,6 @@
 package io.everbook.cli.trial;
 
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
@@ -16,6 +17,19 @@ public final class ReleasedBuild {
     public static Path jar() {
         return Path.of(System.getenv().getOrDefault(VARIABLE, "../shared/released/47fd193/everbook.jar"))
             .toAbsolutePath().normalize();
+    }
+
+    /**
+     * {@return whether a file is its jar, by whatever links it is reached}
+     *
+     * @param file any.
+     */
+    public static boolean is(final Path file) {
+        try {
+            return Files.isSameFile(jar(), file);
+        } catch (final IOException e) {
+            return false;
+        }
     }
 
     /** {@return why it can't be run, and what to do about it; null if it can} */

@@ -46,7 +46,7 @@ final class RollingUpgrade implements Play {
             final Guest.Result result = guest.end();
             stage.measured("orders of a released client", result.accepted());
             stage.check(Invariant.I1, result.isSound(), () -> "the released client: " + result);
-            stage.require(ReleasedBuild.jar().equals(result.library()), "the guest ran on " + result.library());
+            stage.require(ReleasedBuild.is(result.library()), "the guest ran on " + result.library());
         }
     }
 
