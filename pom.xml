@@ -89,6 +89,8 @@
     <!-- The launchers' alone. Trials keep the histories of their clients. Collected often, they are copied a little at a
          time, and a heap that begins large is never collected whole: either paused the clients for longer than sites wait. -->
     <jvm.heap>-Xmn32m -XX:InitialRAMPercentage=12</jvm.heap>
+    <!-- For the command site. A collection stops a site for as long as it copies, and a small nursery holds little. -->
+    <jvm.site>-Xmn8m</jvm.site>
     <argLine/>
   </properties>
 

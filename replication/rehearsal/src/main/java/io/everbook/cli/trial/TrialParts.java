@@ -74,6 +74,7 @@ public record TrialParts(JavaCommand java, String siteMain, SessionOpener opener
      * @return the command line.
      */
     public static JavaCommand measuredSiteJava() {
-        return new JavaCommand().flag("-Xmx256m").flag("-XX:+UseSerialGC").flag("-XX:MetaspaceSize=128m");
+        return new JavaCommand().flag("-Xmx256m").flag("-Xmn8m").flag("-XX:+UseSerialGC")
+            .flag("-XX:MetaspaceSize=128m");
     }
 }
