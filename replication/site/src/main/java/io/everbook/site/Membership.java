@@ -20,15 +20,12 @@ import java.util.concurrent.locks.LockSupport;
 /**
  * A site as a member of one generation: archive, watch, consensus module, and the exchange as the clustered service.
  *
- * <p>Start: archive and watch start, the other members are asked for their configurations, and only then does the
- * consensus module start and the site vote. End: the consensus module closes first, while the driver lives on, so that
- * the others learn at once that their leader left, and elect without waiting for it.
+ * <p>Start: archive and watch start, and only behind the {@link Admission} does the consensus module start and the site
+ * vote. End: the consensus module closes first, while the driver lives on, so that the others learn at once that their
+ * leader left, and elect without waiting for it.
  */
 final class Membership implements AutoCloseable {
-    private static final long SAY_INTERVAL_NS = TimeUnit.SECONDS.toNanos(2);
     private static final long GONE_NS = TimeUnit.SECONDS.toNanos(5);
-    /** The watches open more streams than the election and the clients do, and the drivers open one after the other. */
-    private static final long CLIENTS_FIRST_NS = TimeUnit.SECONDS.toNanos(2);
     private static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(1);
     private static final Set<Integer> OWN_COUNTERS = Set.of(AeronCounters.ARCHIVE_CONTROL_SESSIONS_TYPE_ID,
         AeronCounters.CLUSTER_COMMIT_POSITION_TYPE_ID, AeronCounters.CLUSTER_RECOVERY_STATE_TYPE_ID);
@@ -48,10 +45,8 @@ final class Membership implements AutoCloseable {
     private final Nomination nomination;
     private final SiteContexts contexts;
     private Archive archive;
-    private PeerSurvey survey;
-    private long sayNs;
-    private boolean isFounding;
-    private long foundedNs;
+    private Admission admission;
+    private WatchStandIn standIn;
     private ConsensusModule consensusModule;
     private ClusteredServiceContainer container;
 
@@ -88,8 +83,7 @@ final class Membership implements AutoCloseable {
         state.log(logExtent());
         startWatch();
         LogRehearsal.run(config);
-        survey = survey();
-        sayNs = System.nanoTime() + SAY_INTERVAL_NS;
+        admission = new Admission(ground, generation, cold);
     }
 
     /**
@@ -104,30 +98,25 @@ final class Membership implements AutoCloseable {
         nomination.founds();
         SideBySide.run(() -> voteAfter(secure), this::launchArchive);
         ground.answer();
-        isFounding = true;
-        foundedNs = System.nanoTime();
+        standIn = new WatchStandIn(state);
     }
 
     /** Goes on with the start, or sees to it that no election comes too late; true once the site votes. */
     boolean poll() {
-        if (survey != null) {
-            final boolean isQuorum = survey.poll();
-            if (isQuorum && (survey.hasLeader() || cold.isAllowed()) && !state.standing().isEnding()) {
-                endSurvey();
-                vote();
-                allocateErrorLogs();
-            } else {
-                waitFor(isQuorum ? cold.waitingFor() : survey.waitingFor(), isQuorum);
-            }
-        } else {
-            final boolean mayElect = cold.mayElect(probe.isSettled(), System.nanoTime());
-            nomination.hold(!mayElect);
-            state.outage(mayElect ? "" : cold.waitingFor());
+        if (admission == null) {
+            holdElections();
+        } else if (admission.poll()) {
+            admission.close();
+            admission = null;
+            vote();
+            allocateErrorLogs();
         }
-        if (isFounding) {
-            standInForTheWatch();
+        if (standIn != null && standIn.poll(probe.isSettled())) {
+            standIn = null;
+            allocateErrorLogs();
+            startWatch();
         }
-        return survey == null;
+        return admission == null;
     }
 
     /** Null while the site has a leader. */
@@ -156,7 +145,7 @@ final class Membership implements AutoCloseable {
     }
 
     private void closeArchiveBehindItsUsers() {
-        SideBySide.run(() -> CloseHelper.quietCloseAll(survey, consensusModule),
+        SideBySide.run(() -> CloseHelper.quietCloseAll(admission, consensusModule),
             () -> CloseHelper.quietClose(() -> ground.watch(null)));
         CloseHelper.quietClose(archive);
     }
@@ -165,17 +154,10 @@ final class Membership implements AutoCloseable {
         archive = ArchiveTail.launch(directory.archive(), contexts::archive, this::onLastFragmentCut);
     }
 
-    /** A founder lacks nothing that it has acknowledged, so it is ready as soon as it has a leader. */
-    private void standInForTheWatch() {
-        if (probe.isSettled()) {
-            state.caughtUp(true);
-        }
-        state.notReady(probe.isSettled() ? "" : "starting");
-        if (System.nanoTime() - foundedNs > CLIENTS_FIRST_NS) {
-            isFounding = false;
-            allocateErrorLogs();
-            startWatch();
-        }
+    private void holdElections() {
+        final boolean mayElect = cold.mayElect(probe.isSettled(), System.nanoTime());
+        nomination.hold(!mayElect);
+        state.outage(mayElect ? "" : cold.waitingFor());
     }
 
     private void startWatch() {
@@ -214,35 +196,6 @@ final class Membership implements AutoCloseable {
         try (AeronArchive session = AeronArchive.connect(contexts.startArchive())) {
             return LogExtent.of(session);
         }
-    }
-
-    /** A later generation's log begins empty on all; a site that came to it with nothing is marked incomplete. */
-    private PeerSurvey survey() {
-        final boolean lostTail = directory.isIncomplete()
-            || (config.durability() == SiteDurability.MEMORY_QUORUM || directory.ranUnsynced())
-            && directory.rebootedWithoutStop();
-        final boolean asks = !config.acceptsLostTail();
-        return new PeerSurvey(
-            config, generation, asks && lostTail, asks && directory.isFresh() && generation.number() == 0);
-    }
-
-    private void waitFor(final String what, final boolean isOutage) {
-        state.outage(isOutage ? what : "");
-        if (System.nanoTime() - sayNs > 0) {
-            ground.reporter.say("role=STARTING waiting for " + what);
-            sayNs += SAY_INTERVAL_NS;
-        }
-    }
-
-    private void endSurvey() {
-        survey.requireReachable(state.logEndAtStart());
-        if (survey.needsLeader()) {
-            directory.markIncomplete();
-        }
-        cold.begin(!survey.hasLeader() && survey.areAllStarting() && !directory.isFresh());
-        state.outage("");
-        survey.close();
-        survey = null;
     }
 
     private void voteAfter(final Runnable secure) {
