@@ -4,6 +4,7 @@ import org.agrona.concurrent.NanoClock;
 
 import java.lang.invoke.VarHandle;
 import java.util.Arrays;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Lets the threads of a site sleep while they find nothing to do, and wakes them when another has work for them. So a
@@ -30,10 +31,13 @@ final class Alarm {
     /** Those that send heartbeats; to the others time matters less. */
     private static final int IN_TIME = DRIVER | CONSENSUS;
     private static final int PATIENCE = 3;
+    private static final long HASTE_NS = TimeUnit.MILLISECONDS.toNanos(100);
+    private static final long HASTY_SLEEP_NS = TimeUnit.MILLISECONDS.toNanos(2);
 
     private final NanoClock clock;
     private final long longestNs;
     private volatile Sleeper[] sleepers = {};
+    private volatile long hasteEndNs;
 
     /**
      * Creates the alarm of a site.
@@ -45,6 +49,7 @@ final class Alarm {
     Alarm(final NanoClock clock, final long longestNs) {
         this.clock = clock;
         this.longestNs = longestNs;
+        hasteEndNs = clock.nanoTime();
     }
 
     synchronized <T extends Sleeper> T add(final T sleeper) {
@@ -69,12 +74,21 @@ final class Alarm {
         }
     }
 
+    /** Wakes the watch, and keeps its sleeps short for a moment: it has something to time by milliseconds. */
+    void hastenWatch() {
+        hasteEndNs = clock.nanoTime() + HASTE_NS;
+        ring(null, WATCH);
+    }
+
     long nanoTime() {
         return clock.nanoTime();
     }
 
     /** How long that part sleeps at most. */
     long longestNs(final int part) {
+        if (part == WATCH && clock.nanoTime() - hasteEndNs < 0) {
+            return Math.min(longestNs, HASTY_SLEEP_NS);
+        }
         return (part & IN_TIME) != 0 ? longestNs : PATIENCE * longestNs;
     }
 }

@@ -18,7 +18,7 @@ import java.util.concurrent.TimeUnit;
  * one of the others is elected. Used by the watch's thread.
  */
 final class LeaderMover {
-    private static final long QUIET_NS = TimeUnit.MILLISECONDS.toNanos(4);
+    private static final long QUIET_NS = TimeUnit.MILLISECONDS.toNanos(10);
     private static final long PATIENCE_NS = TimeUnit.MILLISECONDS.toNanos(60);
     private static final long AFTER_LEADER_NS = TimeUnit.MILLISECONDS.toNanos(30);
     private static final long STILL_NS = TimeUnit.MILLISECONDS.toNanos(15);

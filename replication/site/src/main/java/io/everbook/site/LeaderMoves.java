@@ -35,10 +35,13 @@ final class LeaderMoves {
     private final LeaderMoveDecoder move = new LeaderMoveDecoder();
     private final UnsafeBuffer moving = new UnsafeBuffer(new byte[MOVING_LENGTH]);
     private final SiteClock clock;
+    private final Runnable onStep;
     private volatile Step newest = new Step(0, 0, -1, 0);
 
-    LeaderMoves(final SiteClock clock) {
+    /** The hook wakes whoever reads the steps: connections hold for as long as it sleeps. */
+    LeaderMoves(final SiteClock clock, final Runnable onStep) {
         this.clock = clock;
+        this.onStep = onStep;
     }
 
     /**
@@ -79,7 +82,7 @@ final class LeaderMoves {
             if (move.step() == BEGUN && cluster.role() == Cluster.Role.LEADER) {
                 cluster.forEachClientSession(session -> tellToHold(egress, session.id()));
             }
-            newest = new Step(move.moveId(), move.step(), move.target(), sequence);
+            hand(new Step(move.moveId(), move.step(), move.target(), sequence));
         }
         return true;
     }
@@ -92,9 +95,14 @@ final class LeaderMoves {
         while (events.next()) {
             if (events.templateId() == CommandAcceptedDecoder.TEMPLATE_ID && isInTime(timestamp)) {
                 final int target = new MoveLeaderDecoder().wrapAndApplyHeader(buffer, offset, messageHeader).target();
-                newest = new Step(sequence, ASKED, target, sequence);
+                hand(new Step(sequence, ASKED, target, sequence));
             }
         }
+    }
+
+    private void hand(final Step step) {
+        newest = step;
+        onStep.run();
     }
 
     private boolean isInTime(final long timestamp) {

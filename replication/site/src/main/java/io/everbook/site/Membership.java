@@ -71,7 +71,7 @@ final class Membership implements AutoCloseable {
         roster = ground.roster();
         cold = new ColdStart(ground::roster, peers, state.standing(), config.standbys().coldOutage());
         probe = new RoleProbe(ground.counters());
-        moves = new LeaderMoves(ground.clock);
+        moves = new LeaderMoves(ground.clock, ground.alarm::hastenWatch);
         nomination = new Nomination(roster, config.timers(), state::leader);
         contexts = new SiteContexts(ground, nomination, pauses);
     }

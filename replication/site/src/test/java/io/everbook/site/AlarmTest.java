@@ -1,16 +1,20 @@
 package io.everbook.site;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
+import io.everbook.protocol.LeaderMoveEncoder;
+import io.everbook.protocol.MessageHeaderEncoder;
 import org.agrona.concurrent.IdleStrategy;
+import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
+
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
+import static org.assertj.core.api.Assertions.assertThat;
 
 class AlarmTest {
     private static final long LONGEST_NS = 7;
 
     private long nowNs;
     private final Alarm alarm = new Alarm(() -> nowNs, LONGEST_NS);
-    private final Watched sleeper = alarm.add(new Watched());
+    private final Watched sleeper = alarm.add(new Watched(Alarm.DRIVER));
     private int concerned = Alarm.DRIVER;
     private final IdleStrategy other = alarm.add(new ParkingSleeper(alarm, Alarm.CONSENSUS, () -> concerned));
 
@@ -96,6 +100,34 @@ class AlarmTest {
         assertThat(alarm.longestNs(Alarm.ARCHIVE)).isEqualTo(3 * LONGEST_NS);
     }
 
+    @Test
+    void shouldKeepTheSleepsOfAHastenedWatchShortForAMoment() {
+        final Alarm slow = new Alarm(() -> nowNs, MILLISECONDS.toNanos(6));
+
+        slow.hastenWatch();
+        nowNs += MILLISECONDS.toNanos(99);
+        assertThat(slow.longestNs(Alarm.WATCH)).isEqualTo(MILLISECONDS.toNanos(2));
+        assertThat(slow.longestNs(Alarm.ARCHIVE)).isEqualTo(MILLISECONDS.toNanos(18));
+
+        nowNs += MILLISECONDS.toNanos(1);
+        assertThat(slow.longestNs(Alarm.WATCH)).isEqualTo(MILLISECONDS.toNanos(18));
+    }
+
+    @Test
+    void shouldWakeTheWatchAloneAtAStepOfAMove() {
+        final Watched watch = alarm.add(new Watched(Alarm.WATCH));
+        watch.idle(0);
+        look(2);
+        final UnsafeBuffer step = new UnsafeBuffer(new byte[128]);
+        new LeaderMoveEncoder().wrapAndApplyHeader(step, 0, new MessageHeaderEncoder()).step(LeaderMoves.ELECT);
+        final SiteClock clock = new SiteClock();
+
+        new LeaderMoves(clock, alarm::hastenWatch).onApplied(null, null, 1, clock.readNs(), step, 0, false);
+
+        assertThat(watch.wakes).isEqualTo(1);
+        assertThat(sleeper.wakes).isZero();
+    }
+
     private void look(final int times) {
         for (int i = 0; i < times; i++) {
             sleeper.idle(0);
@@ -106,8 +138,8 @@ class AlarmTest {
         private int sleeps;
         private int wakes;
 
-        private Watched() {
-            super(alarm, Alarm.DRIVER);
+        private Watched(final int part) {
+            super(alarm, part);
         }
 
         @Override

@@ -44,7 +44,7 @@ final class LoneLeader implements AutoCloseable {
             new FailureLog(directory, System.err),
             new DivergenceWatch(config, Roster.of(config), what -> { }, SiteSeed.Promise.NONE),
             new LogSnapshots(new SnapshotRule(0, 2), files.cluster(), files.journal()),
-            new LeaderMoves(new SiteClock()),
+            new LeaderMoves(new SiteClock(), () -> { }),
             new SiteService.ClusterSide(cluster -> () -> position, cluster -> this::sent), halts::add);
         client = client(participant);
         service.onStart(cluster(), null);

@@ -44,7 +44,8 @@ class SiteServiceTest {
             new SiteState(), StopPoints.NONE, new FailureLog(failures, new PrintStream(errors)),
             new DivergenceWatch(new SiteConfig(), Roster.of(new SiteConfig()), what -> { }, SiteSeed.Promise.NONE),
             new LogSnapshots(SnapshotRule.DEFAULT, failures, failures),
-            new LeaderMoves(new SiteClock()), new SiteService.ClusterSide(cluster -> () -> 0, EgressStreams::new),
+            new LeaderMoves(new SiteClock(), () -> { }),
+            new SiteService.ClusterSide(cluster -> () -> 0, EgressStreams::new),
             halts::add);
         service.onStart(cluster, null);
     }
