@@ -324,6 +324,15 @@ public final class Rig implements AutoCloseable {
     }
 
     /**
+     * Has a site run only when nothing else would, until it ends.
+     *
+     * @param site whose work is not to count against the others.
+     */
+    public void giveWay(final SiteProcess site) {
+        SystemCommand.run("chrt", "--all-tasks", "--idle", "--pid", "0", Long.toString(site.pid()));
+    }
+
+    /**
      * Sites that ended and were not meant to.
      *
      * @return their names.

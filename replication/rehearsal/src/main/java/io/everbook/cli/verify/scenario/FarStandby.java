@@ -26,6 +26,9 @@ import java.util.Map;
  * <p><b>What must hold.</b> In each of these the members answer at least 0.98 of what they do without the standby, at
  * the rate that is offered. From when a record is in the leader's journal until a reader finds it in the standby's
  * journal, half take the link's delay and 3 ms, 99 % the delay and 50 ms. It has another source within a second.
+ *
+ * <p>A standby and a stranger have machines of their own. So from its stall to its end it gets what the members leave
+ * of the processors, as he does.
  */
 final class FarStandby implements Play {
     private static final int PHASE_S = 6;
@@ -47,11 +50,12 @@ final class FarStandby implements Play {
         // The instrument is warmed with the sites.
         lag(rig.leader().orElseThrow(),
             () -> stage.steady(stage.clients().rate() >= Continents.HEAVY ? 15_000 : 5_000));
-        final JournalLag lag = lag(rig.leader().orElseThrow(), () -> measure("following"));
+        final JournalLag lag = lag(rig.leader().orElseThrow(), () -> stage.steady(PHASE_S * 1_000));
         final Histogram lagUs = lag.behindMemberUs;
         stage.measured("from the leader's stamp ms, p50", lag.behindStampUs.getValueAtPercentile(50) / 1e3);
         world.operator.atMost("lag ms, p50", lagUs.getValueAtPercentile(50) / 1e3, Continents.DELAY_MS + 3);
         world.operator.atMost("lag ms, p99", lagUs.getValueAtPercentile(99) / 1e3, Continents.DELAY_MS + 50);
+        measure("following");
         harm();
         rates.forEach((when, rate) -> stage.require(rate >= 0.98 * rates.get("without"),
             "the members answer " + rate + " a second with a standby that is " + when));
@@ -59,6 +63,7 @@ final class FarStandby implements Play {
     }
 
     private void harm() {
+        rig.giveWay(standby);
         rig.signal(standby, "STOP");
         measure("stalled");
         rig.signal(standby, "CONT");
