@@ -33,7 +33,7 @@ import picocli.CommandLine.Spec;
     description = "Compares the journaled exchange with a bare Chronicle Queue, and itself beside a paused reader; "
         + "times seeks, syncs, the outcome store and the pause for a snapshot.")
 public final class JournalBenchCommand implements Callable<Integer> {
-    private static final List<String> SIDES = List.of("bareQueue", "exchange");
+    private static final List<String> SIDES = List.of("bareQueue", "exchange", "engine", "checksum");
 
     @Spec
     private CommandSpec spec;
@@ -106,6 +106,7 @@ public final class JournalBenchCommand implements Callable<Integer> {
             }
         }
         conclude("ratio", "exchange", "bareQueue");
+        tell("stagesNs", stages());
         sides.besidePausedReader(rounds, (beside, after) -> {
             report.line("beside a paused reader %.0f/s, after one %.0f/s", beside, after);
             note("exchangeBesidePausedReader", beside);
@@ -124,7 +125,8 @@ public final class JournalBenchCommand implements Callable<Integer> {
      * that is not counted: what a host took back of the memory that the one before gave free costs the next its speed.
      */
     private void play(final int round, final JournalSides sides) {
-        final List<DoubleSupplier> measurements = List.of(sides::bareQueue, sides::exchange);
+        final List<DoubleSupplier> measurements =
+            List.of(sides::bareQueue, sides::exchange, sides::engine, sides::checksum);
         final StringBuilder line = new StringBuilder(round == 0 ? "warm-up" : "round " + round);
         for (int i = 0; i < SIDES.size(); i++) {
             final int side = (round + i) % SIDES.size();
@@ -136,6 +138,18 @@ public final class JournalBenchCommand implements Callable<Integer> {
             }
         }
         report.line("%s", line);
+    }
+
+    /** Each stage by itself, and what the exchange takes beyond their sum. */
+    private Map<String, Object> stages() {
+        final Map<String, Object> stages = new LinkedHashMap<>();
+        SIDES.forEach(side -> stages.put(side, ns(side)));
+        stages.put("between", ns("exchange") - ns("engine") - ns("checksum") - ns("bareQueue"));
+        return stages;
+    }
+
+    private long ns(final String side) {
+        return Math.round(1e9 / FailoverTrial.median(rates.get(side).stream().mapToDouble(rate -> rate).toArray()));
     }
 
     private void note(final String side, final double rate) {

@@ -1,10 +1,18 @@
 package io.everbook.cli.bench;
 
 import io.everbook.api.EverbookException;
+import io.everbook.api.Xxh64;
+import io.everbook.engine.EngineConfig;
+import io.everbook.engine.EventBuffer;
+import io.everbook.engine.MatchingEngine;
 import io.everbook.journal.BareQueue;
 import io.everbook.journal.JournalReader;
 import io.everbook.journal.RecordLayout;
 import io.everbook.journal.RecordView;
+import org.HdrHistogram.Histogram;
+import org.agrona.IoUtil;
+import org.agrona.concurrent.UnsafeBuffer;
+
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -13,9 +21,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.BiConsumer;
-import org.HdrHistogram.Histogram;
-import org.agrona.IoUtil;
-import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * What is measured of a journal, each in a directory of its own that is removed behind it.
@@ -58,8 +63,7 @@ final class JournalSides {
     /** Messages a second that a bare queue takes, as long as the exchange's records. */
     double bareQueue() {
         final Path directory = make("bare");
-        final int longest = Arrays.stream(lengths).max().orElseThrow();
-        final UnsafeBuffer message = new UnsafeBuffer(ByteBuffer.allocateDirect(longest));
+        final UnsafeBuffer message = longestRecord();
         try (BareQueue queue = BareQueue.open(JournaledScript.config(directory))) {
             final long startNs = System.nanoTime();
             for (long i = 0; i < records; i++) {
@@ -81,10 +85,43 @@ final class JournalSides {
         }
     }
 
+    /** Commands a second that the engine takes without a journal. */
+    double engine() {
+        final MatchingEngine engine = new MatchingEngine(EngineConfig.defaults());
+        final EventBuffer events = new EventBuffer();
+        final RepeatedBlock block = new RepeatedBlock();
+        Script.begin((connection, command) -> apply(engine, connection, RepeatedBlock.offHeap(command), events));
+        final long startNs = System.nanoTime();
+        for (long i = 0; i < records; i++) {
+            apply(engine, Script.TRADER_CONNECTION, block.next(), events);
+        }
+        return Timed.perSecond(records, System.nanoTime() - startNs);
+    }
+
+    private static void apply(
+        final MatchingEngine engine, final long connection, final UnsafeBuffer command, final EventBuffer events) {
+        engine.apply(engine.sequence() + 1, engine.sequence(), connection, command, 0, command.capacity(), events);
+    }
+
+    /** Records a second that are hashed, each with the checksum of the one before. */
+    double checksum() {
+        final UnsafeBuffer record = longestRecord();
+        final long startNs = System.nanoTime();
+        for (long i = 0; i < records; i++) {
+            final int length = lengths[(int) (i % lengths.length)] - CHECKSUM;
+            record.putLong(0, Xxh64.hash(record, 0, length, record.getLong(0)));
+        }
+        return Timed.perSecond(records, System.nanoTime() - startNs);
+    }
+
+    private UnsafeBuffer longestRecord() {
+        return new UnsafeBuffer(ByteBuffer.allocateDirect(Arrays.stream(lengths).max().orElseThrow()));
+    }
+
     /**
-     * The same beside a reader in another process that stands still, and after one that has ended, by turns and in one
-     * journal: a process that starts, and files that are deleted, change a machine's speed for a while, by more than
-     * any reader does.
+     * Commands a second of the exchange beside a reader in another process that stands still, and after one that has
+     * ended, by turns and in one journal: a process that starts, and files that are deleted, change a machine's speed
+     * for a while, by more than any reader does.
      *
      * @param rounds of both.
      * @param rates  is given each round's two, the one beside the reader first.

@@ -44,6 +44,10 @@ class JournalBenchCommandTest {
             : List.of("bareQueue", "exchange", "exchangeAfterReader", "exchangeBesidePausedReader")) {
             assertThat(report.getAsJsonObject("rates").getAsJsonArray(side)).as(side).hasSize(2);
         }
+        final JsonObject stages = report.getAsJsonObject("stagesNs");
+        assertThat(stages.get("engine").getAsLong()).isPositive();
+        assertThat(Stream.of("engine", "checksum", "bareQueue", "between").mapToLong(key -> stages.get(key).getAsLong())
+            .sum()).isEqualTo(stages.get("exchange").getAsLong());
         assertThat(report.getAsJsonObject("seek").get("count").getAsInt()).isEqualTo(1_000);
         assertThat(report.getAsJsonObject("syncAfter1").get("count").getAsInt()).isEqualTo(10);
         assertThat(report.getAsJsonObject("syncAfter10000").get("p99Us").getAsDouble()).isPositive();
