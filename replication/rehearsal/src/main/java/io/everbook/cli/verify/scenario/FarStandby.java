@@ -27,13 +27,15 @@ import java.util.Map;
  * the rate that is offered. From when a record is in the leader's journal until a reader finds it in the standby's
  * journal, half take the link's delay and 3 ms, 99 % the delay and 50 ms. It has another source within a second.
  *
- * <p>A standby and a stranger have machines of their own. So from its stall to its end it gets what the members leave
- * of the processors, as he does.
+ * <p>In real use the standby and whoever floods it have machines of their own. So both run at idle priority here, the
+ * standby from its stall until it is killed. It copies everything anew at normal priority.
  */
 final class FarStandby implements Play {
     private static final int PHASE_S = 6;
     /** Datagrams a second to each port. */
     private static final int FLOOD = 1_000;
+    /** Datagrams a second that must arrive: half of what is meant for its six ports. */
+    private static final int LEAST_FLOOD = 3 * FLOOD;
 
     private final Map<String, Long> rates = new LinkedHashMap<>();
     private Stage stage;
@@ -91,7 +93,7 @@ final class FarStandby implements Play {
             measure("flooded");
             final long perSecond = (arrived() - begun) / PHASE_S;
             stage.measured("datagrams a second of the flood", perSecond);
-            stage.require(perSecond >= 3 * FLOOD, "the flood was one of " + perSecond + " datagrams a second");
+            stage.require(perSecond >= LEAST_FLOOD, "the flood was one of " + perSecond + " datagrams a second");
         } finally {
             stranger.destroyForcibly();
         }
