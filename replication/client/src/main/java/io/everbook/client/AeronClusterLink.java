@@ -4,9 +4,6 @@ import io.aeron.Aeron;
 import io.aeron.Publication;
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.client.AeronCluster;
-import io.aeron.cluster.client.EgressListener;
-import io.aeron.cluster.codecs.EventCode;
-import io.aeron.logbuffer.Header;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 
@@ -15,11 +12,9 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * The link as Aeron Cluster's client gives it. That client closes itself when no new leader speaks up in time, when the
- * cluster closes its session and when its position is used up; each is told as a loss here.
+ * The link to an Aeron Cluster: a {@link LeaderSearch}, then the {@link ClusterConnection} that it has found.
  */
-final class AeronClusterLink implements ClusterLink, EgressListener {
-    private static final String INGRESS_CHANNEL = "aeron:udp?term-length=256k|alias=everbook-ingress";
+final class AeronClusterLink implements ClusterLink {
     /** Aeron asks again for a lost packet after a hundred times this: by default 800 times in a round trip of 80 ms. */
     private static final String FAR = "|nak-delay=300us";
     private static final int TIMEOUTS_A_MOVE = 4;
@@ -30,9 +25,8 @@ final class AeronClusterLink implements ClusterLink, EgressListener {
     private boolean wanted;
     private int shunned = LeaderSearch.NOBODY;
     private LeaderSearch search;
-    private AeronCluster cluster;
+    private ClusterConnection connection;
     private Listener listener;
-    private String closeDetail;
 
     AeronClusterLink(final AeronHolder holder, final ClientConfig config) {
         this.holder = holder;
@@ -49,8 +43,8 @@ final class AeronClusterLink implements ClusterLink, EgressListener {
     @Override
     public int poll(final Listener caller) {
         listener = caller;
-        if (null != cluster) {
-            return pollCluster();
+        if (null != connection) {
+            return pollConnection();
         }
         return null != search ? pollSearch() : begin();
     }
@@ -105,15 +99,15 @@ final class AeronClusterLink implements ClusterLink, EgressListener {
         return new AeronCluster.Context()
             .aeron(aeron)
             .newLeaderTimeoutNs(config.timeouts().newLeaderTimeoutNs())
-            .ingressChannel(INGRESS_CHANNEL)
+            .ingressChannel(IngressStream.CHANNEL)
             .ingressEndpoints(endpoints)
             .egressChannel("aeron:udp?endpoint=" + config.localAddress() + ":0|alias=everbook-egress"
                 + (config.hasStandbys() ? FAR : ""))
-            .egressListener(this)
             .credentialsSupplier(credentials);
     }
 
     private int pollSearch() {
+        final AeronCluster cluster;
         try {
             cluster = search.poll();
         } catch (final RuntimeException ex) {
@@ -122,7 +116,7 @@ final class AeronClusterLink implements ClusterLink, EgressListener {
         if (null != cluster) {
             search.close();
             search = null;
-            closeDetail = "no leader in time";
+            connection = new ClusterConnection(cluster, holder.sites());
             listener.onConnected(cluster.clusterSessionId(), cluster.leaderMemberId(), cluster.leadershipTermId());
             return 1;
         }
@@ -140,10 +134,10 @@ final class AeronClusterLink implements ClusterLink, EgressListener {
         return 1;
     }
 
-    private int pollCluster() {
+    private int pollConnection() {
         try {
-            final int work = cluster.pollEgress();
-            return cluster.isClosed() || cluster.context().aeron().isClosed() ? lost(closeDetail) : work;
+            final int work = connection.poll(listener);
+            return null == connection.end() ? work : lost(connection.end());
         } catch (final RuntimeException ex) {
             return lost(ex.toString());
         }
@@ -157,31 +151,19 @@ final class AeronClusterLink implements ClusterLink, EgressListener {
 
     @Override
     public long offer(final DirectBuffer buffer, final int offset, final int length) {
-        if (!isHeard()) {
-            return Publication.NOT_CONNECTED;
-        }
-        final long result = cluster.offer(buffer, offset, length);
-        return Publication.ADMIN_ACTION == result ? cluster.offer(buffer, offset, length) : result;
+        return null != connection ? connection.ingress().offer(buffer, offset, length) : Publication.NOT_CONNECTED;
     }
 
     @Override
     public void keepAlive() {
-        if (isHeard()) {
-            cluster.sendKeepAlive();
+        if (null != connection) {
+            connection.ingress().keepAlive();
         }
-    }
-
-    /**
-     * Aeron's client gives up a connection, and with it the session's orders, when it sends where nobody listens. So it
-     * may seem for a moment after this process stood still; whether it is so, silence tells.
-     */
-    private boolean isHeard() {
-        return hasLeader() && cluster.ingressPublication().isConnected();
     }
 
     @Override
     public boolean hasLeader() {
-        return null != cluster && !cluster.isClosed() && !cluster.ingressPublication().isClosed();
+        return null != connection && connection.ingress().isOpen();
     }
 
     @Override
@@ -192,44 +174,13 @@ final class AeronClusterLink implements ClusterLink, EgressListener {
     @Override
     public void disconnect() {
         wanted = false;
-        CloseHelper.quietCloseAll(search, cluster);
+        CloseHelper.quietCloseAll(search, connection);
         search = null;
-        cluster = null;
+        connection = null;
     }
 
     @Override
     public void close() {
         disconnect();
-    }
-
-    @Override
-    public void onMessage(
-        final long clusterSessionId,
-        final long timestamp,
-        final DirectBuffer buffer,
-        final int offset,
-        final int length,
-        final Header header) {
-        listener.onMessage(buffer, offset, holder.sites().hear(buffer, offset, length));
-    }
-
-    @Override
-    public void onSessionEvent(
-        final long correlationId,
-        final long clusterSessionId,
-        final long leadershipTermId,
-        final int leaderMemberId,
-        final EventCode code,
-        final String detail) {
-        closeDetail = EventCode.CLOSED == code ? "closed by the cluster: " + detail : closeDetail;
-    }
-
-    @Override
-    public void onNewLeader(
-        final long clusterSessionId,
-        final long leadershipTermId,
-        final int leaderMemberId,
-        final String ingressEndpoints) {
-        listener.onNewLeader(leaderMemberId, leadershipTermId);
     }
 }

@@ -31,6 +31,17 @@ record SiteAddress(int id, String ingress, String inquiry) {
         return sites.stream().map(site -> site.id + "=" + site.ingress).collect(Collectors.joining(","));
     }
 
+    /** Finds a member in what {@link #ingressEndpoints} gives. */
+    static String ingressOf(final int member, final String endpoints) {
+        for (final String entry : endpoints.split(",")) {
+            final int mark = entry.indexOf('=');
+            if (Integer.parseInt(entry, 0, mark, 10) == member) {
+                return entry.substring(mark + 1);
+            }
+        }
+        throw new IllegalArgumentException("member " + member + " is not among " + endpoints);
+    }
+
     private static SiteAddress parse(final String key, final String entry) {
         final Matcher brief = BRIEF.matcher(entry.trim());
         if (brief.matches()) {

@@ -1,0 +1,136 @@
+package io.everbook.client;
+
+import io.aeron.FragmentAssembler;
+import io.aeron.Image;
+import io.aeron.cluster.client.AeronCluster;
+import io.aeron.cluster.client.EgressListener;
+import io.aeron.cluster.codecs.EventCode;
+import io.aeron.logbuffer.FragmentHandler;
+import io.aeron.logbuffer.Header;
+import org.agrona.CloseHelper;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.NanoClock;
+
+/**
+ * One connection to the cluster, from leader to leader. It ends when no new leader speaks up or listens in time, when
+ * the cluster closes it, and when its position is used up.
+ *
+ * <p>Aeron Cluster's client makes the connection, but isn't polled. Told of a new leader, it waits for the media
+ * driver inside its poll, and a gateway's thread would wait once for each of its sessions.
+ */
+final class ClusterConnection implements EgressListener, AutoCloseable {
+    private static final int FRAGMENT_LIMIT = 10;
+
+    private final FragmentAssembler assembler = new FragmentAssembler(this::onFragment);
+    private final AeronCluster cluster;
+    private final KnownAddresses sites;
+    private final NanoClock clock;
+    private final Ingress ingress;
+    private final FragmentHandler decoder;
+    private ClusterLink.Listener listener;
+    private Image speaker;
+    /** Null until the first leader has spoken. */
+    private Image leader;
+    private boolean isWaiting;
+    private long deadlineNs;
+    private String end;
+
+    ClusterConnection(final AeronCluster cluster, final KnownAddresses sites) {
+        this.cluster = cluster;
+        this.sites = sites;
+        clock = cluster.context().aeron().context().nanoClock();
+        ingress = new Ingress(cluster);
+        decoder = new io.aeron.cluster.client.EgressAdapter(
+            this, cluster.clusterSessionId(), cluster.egressSubscription(), FRAGMENT_LIMIT);
+    }
+
+    Ingress ingress() {
+        return ingress;
+    }
+
+    /** Why the connection is over, null while it lasts. */
+    String end() {
+        return end;
+    }
+
+    int poll(final ClusterLink.Listener caller) {
+        listener = caller;
+        final int work = cluster.egressSubscription().poll(assembler, FRAGMENT_LIMIT);
+        ingress.poll();
+        if (null != leader && leader.isClosed() && ingress.isOpen()) {
+            ingress.drop();
+            await(cluster.context().newLeaderTimeoutNs());
+        }
+        isWaiting = isWaiting && !ingress.isConnected();
+        end = null != end ? end : whyItEnds();
+        return work;
+    }
+
+    private void await(final long timeoutNs) {
+        isWaiting = true;
+        deadlineNs = clock.nanoTime() + timeoutNs;
+    }
+
+    private String whyItEnds() {
+        if (cluster.context().aeron().isClosed()) {
+            return "no media driver";
+        }
+        if (ingress.isUsedUp()) {
+            return "its position is used up";
+        }
+        return isWaiting && clock.nanoTime() - deadlineNs >= 0 ? "no leader in time" : null;
+    }
+
+    private void onFragment(final DirectBuffer buffer, final int offset, final int length, final Header header) {
+        speaker = (Image) header.context();
+        decoder.onFragment(buffer, offset, length, header);
+    }
+
+    @Override
+    public void onMessage(
+        final long clusterSessionId,
+        final long timestamp,
+        final DirectBuffer buffer,
+        final int offset,
+        final int length,
+        final Header header) {
+        leader = null != leader ? leader : speaker;
+        listener.onMessage(buffer, offset, sites.hear(buffer, offset, length));
+    }
+
+    @Override
+    public void onSessionEvent(
+        final long correlationId,
+        final long clusterSessionId,
+        final long leadershipTermId,
+        final int leaderMemberId,
+        final EventCode code,
+        final String detail) {
+        if (EventCode.CLOSED == code) {
+            end = "closed by the cluster: " + detail;
+        } else if (EventCode.REDIRECT == code) {
+            ingress.onInvited(SiteAddress.ingressOf(leaderMemberId, detail));
+        }
+    }
+
+    @Override
+    public void onNewLeader(
+        final long clusterSessionId,
+        final long leadershipTermId,
+        final int leaderMemberId,
+        final String ingressEndpoints) {
+        leader = speaker;
+        assembler.clear();
+        ingress.turnTo(SiteAddress.ingressOf(leaderMemberId, ingressEndpoints), leadershipTermId);
+        await(cluster.context().messageTimeoutNs());
+        listener.onNewLeader(leaderMemberId, leadershipTermId);
+    }
+
+    @Override
+    public void close() {
+        if (null == end) {
+            ingress.sayGoodbye();
+        }
+        CloseHelper.closeAll(ingress, cluster);
+    }
+}

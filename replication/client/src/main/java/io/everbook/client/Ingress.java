@@ -1,0 +1,153 @@
+package io.everbook.client;
+
+import io.aeron.Aeron;
+import io.aeron.Publication;
+import io.aeron.cluster.client.AeronCluster;
+import io.aeron.cluster.codecs.MessageHeaderEncoder;
+import io.aeron.cluster.codecs.SessionCloseRequestEncoder;
+import io.aeron.cluster.codecs.SessionKeepAliveEncoder;
+import io.aeron.cluster.codecs.SessionMessageHeaderEncoder;
+import org.agrona.CloseHelper;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+
+import java.util.concurrent.TimeUnit;
+
+/**
+ * What one connection says to its leader, in Aeron Cluster's protocol. It never waits for the media driver.
+ */
+final class Ingress implements AutoCloseable {
+    /** A site keeps listening for longer than this after it has invited. */
+    private static final long INVITED_NS = TimeUnit.SECONDS.toNanos(2);
+
+    private final MessageHeaderEncoder header = new MessageHeaderEncoder();
+    private final UnsafeBuffer message = headerOf(SessionMessageHeaderEncoder.BLOCK_LENGTH);
+    private final UnsafeBuffer keepAlive = headerOf(SessionKeepAliveEncoder.BLOCK_LENGTH);
+    private final UnsafeBuffer goodbye = headerOf(SessionCloseRequestEncoder.BLOCK_LENGTH);
+    private final Aeron aeron;
+    private final long connection;
+    private final int stream;
+    private IngressStream current;
+    private Invitation invitation;
+    private boolean isUsedUp;
+
+    /** The stream to a site that expects to lead. */
+    private record Invitation(String endpoint, IngressStream stream, long sinceNs) {
+    }
+
+    /** Takes over the publication to the first leader. */
+    Ingress(final AeronCluster cluster) {
+        aeron = cluster.context().aeron();
+        connection = cluster.clusterSessionId();
+        stream = cluster.context().ingressStreamId();
+        current = new IngressStream(aeron, cluster.ingressPublication());
+        speakIn(cluster.leadershipTermId());
+    }
+
+    private static UnsafeBuffer headerOf(final int blockLength) {
+        return new UnsafeBuffer(new byte[MessageHeaderEncoder.ENCODED_LENGTH + blockLength]);
+    }
+
+    /** Lays the stream to a site ahead of a planned move, see {@code Reception} of the sites. */
+    void onInvited(final String endpoint) {
+        forgetInvitation();
+        invitation = new Invitation(endpoint, new IngressStream(aeron, endpoint, stream), nowNs());
+    }
+
+    void turnTo(final String endpoint, final long term) {
+        forgetStaleInvitation();
+        drop();
+        speakIn(term);
+        if (null != invitation && invitation.endpoint().equals(endpoint)) {
+            current = invitation.stream();
+            invitation = null;
+        } else {
+            current = new IngressStream(aeron, endpoint, stream);
+        }
+    }
+
+    private void speakIn(final long term) {
+        new SessionMessageHeaderEncoder().wrapAndApplyHeader(message, 0, header)
+            .leadershipTermId(term).clusterSessionId(connection);
+        new SessionKeepAliveEncoder().wrapAndApplyHeader(keepAlive, 0, header)
+            .leadershipTermId(term).clusterSessionId(connection);
+        new SessionCloseRequestEncoder().wrapAndApplyHeader(goodbye, 0, header)
+            .leadershipTermId(term).clusterSessionId(connection);
+    }
+
+    void poll() {
+        forgetStaleInvitation();
+        if (null != current) {
+            current.poll();
+        }
+    }
+
+    private void forgetStaleInvitation() {
+        if (null != invitation && nowNs() - invitation.sinceNs() >= INVITED_NS) {
+            forgetInvitation();
+        }
+    }
+
+    private void forgetInvitation() {
+        if (null != invitation) {
+            invitation.stream().close();
+            invitation = null;
+        }
+    }
+
+    private long nowNs() {
+        return aeron.context().nanoClock().nanoTime();
+    }
+
+    /** Whether there is a way to a leader, or one is being made. */
+    boolean isOpen() {
+        return null != current;
+    }
+
+    boolean isConnected() {
+        return null != current && null != current.connected();
+    }
+
+    /** Whether the publication has reached its last position. */
+    boolean isUsedUp() {
+        return isUsedUp;
+    }
+
+    long offer(final DirectBuffer buffer, final int offset, final int length) {
+        return offer(message, buffer, offset, length);
+    }
+
+    void keepAlive() {
+        offer(keepAlive, keepAlive, 0, 0);
+    }
+
+    /** Has the leader close the connection, which else times out. */
+    void sayGoodbye() {
+        offer(goodbye, goodbye, 0, 0);
+    }
+
+    private long offer(final DirectBuffer head, final DirectBuffer body, final int offset, final int length) {
+        final Publication publication = null != current ? current.connected() : null;
+        if (null == publication) {
+            return Publication.NOT_CONNECTED;
+        }
+        long result = publication.offer(head, 0, head.capacity(), body, offset, length);
+        if (Publication.ADMIN_ACTION == result) {
+            result = publication.offer(head, 0, head.capacity(), body, offset, length);
+        }
+        isUsedUp |= Publication.MAX_POSITION_EXCEEDED == result;
+        return result;
+    }
+
+    /** The leader is gone. */
+    void drop() {
+        CloseHelper.close(current);
+        current = null;
+    }
+
+    @Override
+    public void close() {
+        drop();
+        forgetInvitation();
+    }
+}

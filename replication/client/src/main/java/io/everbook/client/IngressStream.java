@@ -1,0 +1,45 @@
+package io.everbook.client;
+
+import io.aeron.Aeron;
+import io.aeron.Publication;
+
+/**
+ * A publication to one site's ingress, which the media driver may still be making.
+ */
+final class IngressStream implements AutoCloseable {
+    static final String CHANNEL = "aeron:udp?term-length=256k|alias=everbook-ingress";
+
+    private final Aeron aeron;
+    private final long registration;
+    private Publication publication;
+
+    IngressStream(final Aeron aeron, final Publication publication) {
+        this.aeron = aeron;
+        this.publication = publication;
+        registration = publication.registrationId();
+    }
+
+    IngressStream(final Aeron aeron, final String endpoint, final int stream) {
+        this.aeron = aeron;
+        registration = aeron.asyncAddExclusivePublication(CHANNEL + "|endpoint=" + endpoint, stream);
+    }
+
+    /** Takes the publication once it is made; throws if the driver refuses it. */
+    void poll() {
+        if (null == publication) {
+            publication = aeron.getExclusivePublication(registration);
+        }
+    }
+
+    /** The publication if the site listens to it, else null. */
+    Publication connected() {
+        return null != publication && publication.isConnected() ? publication : null;
+    }
+
+    @Override
+    public void close() {
+        if (!aeron.isClosed()) {
+            aeron.asyncRemovePublication(registration);
+        }
+    }
+}
