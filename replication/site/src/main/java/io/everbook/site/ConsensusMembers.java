@@ -27,6 +27,7 @@ final class ConsensusMembers {
     private long leaderHeard;
     private long leaderTold;
     private long silenceLimit;
+    private long slowTick;
     private MethodHandle catchupCheck;
 
     ConsensusMembers(final int self) {
@@ -62,6 +63,7 @@ final class ConsensusMembers {
         leaderHeard = UnsafeApi.objectFieldOffset(field(agent, "timeOfLastLogUpdateNs"));
         leaderTold = UnsafeApi.objectFieldOffset(field(agent, "timeOfLastLeaderUpdateNs"));
         silenceLimit = UnsafeApi.objectFieldOffset(field(agent, "leaderHeartbeatTimeoutNs"));
+        slowTick = UnsafeApi.objectFieldOffset(field(agent, "slowTickDeadlineNs"));
         final Method check = agent.getClass().getDeclaredMethod(
             "trackCatchupCompletion", ClusterMember.class, long.class, short.class);
         check.setAccessible(true);
@@ -129,6 +131,13 @@ final class ConsensusMembers {
     void heard(final long atNs) {
         for (final ClusterMember member : all) {
             member.timeOfLastAppendPositionNs(atNs);
+        }
+    }
+
+    /** Has the module hear of new streams and tell clients of their leader now, which it else does every 10 ms. */
+    void hurry() {
+        if (all.length > 0) {
+            UnsafeApi.putLong(agent, slowTick, 0);
         }
     }
 

@@ -17,6 +17,8 @@ import java.util.concurrent.TimeUnit;
  */
 final class ElectionClock implements ClusterClock {
     static final long WARMING_UP_NS = TimeUnit.SECONDS.toNanos(10);
+    /** After an election. */
+    private static final long CLIENTS_COME_NS = TimeUnit.MILLISECONDS.toNanos(300);
 
     private final SiteClock clock;
     private final Nomination nomination;
@@ -35,6 +37,7 @@ final class ElectionClock implements ClusterClock {
     private final ConsensusModule.Context context;
     private final Thread launcher = Thread.currentThread();
     private long state = -1;
+    private long electingNs = System.nanoTime();
     private boolean returned;
 
     ElectionClock(
@@ -99,6 +102,10 @@ final class ElectionClock implements ClusterClock {
             enter(now);
         }
         patience.apply(now, quorum, clock.timeNanos());
+        electingNs = isSettled ? electingNs : nowNs;
+        if (nowNs - electingNs < CLIENTS_COME_NS) {
+            members.hurry();
+        }
         if (isSettled && leads()) {
             terms.apply();
             level.apply(clock.timeNanos());

@@ -11,11 +11,13 @@ import java.util.function.IntSupplier;
  * Says when a site that could be elected may ask for votes.
  *
  * <p>Two that ask at once split the votes, and all wait for another round. So the site that comes after the lost leader
- * in the members' order asks at once, and each next one an election timeout later; in a planned move the target asks
- * and the others wait twice as long as a leader may be silent. Nobody asks before a quorum canvasses, see
- * {@link Canvass}. A site waits where it can still hear that another was elected: the consensus module is told that
- * somebody else is appointed, since once nominated it would hear nothing and end by calling a healthy leader into an
- * election. If rounds follow each other, chance decides.
+ * in the members' order asks at once, and each next one an election timeout later. Nobody asks before a quorum
+ * canvasses, see {@link Canvass}. A site waits where it can still hear that another was elected: the consensus module
+ * is told that somebody else is appointed, since once nominated it would hear nothing and end by calling a healthy
+ * leader into an election. If rounds follow each other, chance decides.
+ *
+ * <p>In a planned move the log has just said that the leader goes. So the target asks as soon as Aeron lets it, which
+ * is when all have canvassed once, and the others wait twice as long as a leader may be silent.
  *
  * <p>Used by the consensus module's thread, but for {@link #prefer}, {@link #founds} and {@link #hold}.
  */
@@ -104,15 +106,15 @@ final class Nomination {
             canvassNs = nowNs;
         }
         canvassed = quorumCanvasses;
+        final Preference first = preference;
+        if (!isHeld && first != null && nowNs - first.sinceNs() < PREFERRED * timers.heartbeatTimeoutNs()) {
+            return first.member();
+        }
         if (!quorumCanvasses || isHeld) {
             return NOBODY;
         }
         if (isFounding && nowNs - canvassNs < timers.canvassTimeoutNs()) {
             return members.get(0).id();
-        }
-        final Preference first = preference;
-        if (first != null && nowNs - first.sinceNs() < PREFERRED * timers.heartbeatTimeoutNs()) {
-            return first.member();
         }
         final long waitNs = rank(elected < 0 ? lastLeader.getAsInt() : elected) * ballotNs;
         return nowNs - canvassNs < waitNs ? NOBODY : Aeron.NULL_VALUE;

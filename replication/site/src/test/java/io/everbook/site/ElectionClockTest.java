@@ -62,6 +62,19 @@ class ElectionClockTest {
     }
 
     @Test
+    void shouldHurryTheModuleInAnElectionAndNotForLongAfterIt() {
+        conductor.slowTickDeadlineNs = Long.MAX_VALUE;
+        enter(ElectionState.CANVASS);
+        assertThat(conductor.slowTickDeadlineNs).isZero();
+
+        enter(ElectionState.CLOSED);
+        Deadline.await(20, () -> "its own pace", () -> {
+            conductor.slowTickDeadlineNs = Long.MAX_VALUE;
+            return clock.time() > 0 && conductor.slowTickDeadlineNs == Long.MAX_VALUE;
+        });
+    }
+
+    @Test
     void shouldNotCatchUpWithALeaderThatIsLost() {
         enter(ElectionState.CLOSED);
         conductor.timeOfLastLeaderUpdateNs = clock.timeNanos() - 201 * MS;

@@ -10,6 +10,7 @@ final class FakeConductor {
     final long leaderHeartbeatTimeoutNs;
     long timeOfLastLogUpdateNs;
     long timeOfLastLeaderUpdateNs;
+    long slowTickDeadlineNs;
 
     FakeConductor(final long leaderHeartbeatTimeoutNs) {
         this.leaderHeartbeatTimeoutNs = leaderHeartbeatTimeoutNs;

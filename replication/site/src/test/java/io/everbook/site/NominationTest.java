@@ -64,6 +64,17 @@ class NominationTest {
     }
 
     @Test
+    void shouldLetTheTargetOfAPlannedMoveAskWithoutHearingTheOthersAgainAndAgainUnlessItIsHeld() {
+        final Nomination target = nomination(2, 0);
+        target.prefer(2);
+
+        assertThat(target.appointed(System.nanoTime(), false, BALLOT)).isEqualTo(2);
+        assertThat(target.appointed(System.nanoTime() + 450 * MS, false, BALLOT)).isNotIn(2, Aeron.NULL_VALUE);
+        target.hold(true);
+        assertThat(target.appointed(System.nanoTime(), true, BALLOT)).isNotIn(2, Aeron.NULL_VALUE);
+    }
+
+    @Test
     void shouldLeaveTheFirstElectionOfAGenerationToItsLowestMemberAsLongAsThatMayBeLate() {
         final Nomination second = nomination(1, -1);
         second.founds();
