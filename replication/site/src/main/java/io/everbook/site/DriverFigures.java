@@ -36,9 +36,6 @@ final class DriverFigures {
     }
 
     private static long largest(final CountersManager counters, final int type) {
-        final long[] largest = {0};
-        counters.forEach((id, typeId, key, label) ->
-            largest[0] = Math.max(largest[0], typeId == type ? counters.getCounterValue(id) : 0));
-        return largest[0];
+        return CounterIds.ofType(counters, type).mapToLong(counters::getCounterValue).max().orElse(0);
     }
 }

@@ -130,6 +130,14 @@ final class EgressPublisher {
          */
         long offer(long connection, DirectBuffer buffer, int offset, int length);
 
+        /** The leadership is about to move to this site. */
+        default void expectToLead() {
+        }
+
+        /** Called again and again. */
+        default void poll(final long nowNs) {
+        }
+
         /** A connection is closed. */
         default void close(final long connection) {
         }

@@ -17,7 +17,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 /**
  * The streams by which a leader's service answers connections, each opened when there is something to say. Aeron's
  * service container opens one to every connection before a new leader may go on, 3 ms each, those of clients that are
- * gone included. The service's thread.
+ * gone included. Ahead of a planned move its {@link Reception} lays them. The service's thread.
  */
 final class EgressStreams implements EgressPublisher.Egress {
     private final Long2ObjectHashMap<Publication> streams = new Long2ObjectHashMap<>();
@@ -26,9 +26,21 @@ final class EgressStreams implements EgressPublisher.Egress {
     private final SessionMessageHeaderEncoder message =
         new SessionMessageHeaderEncoder().wrapAndApplyHeader(header, 0, new MessageHeaderEncoder());
     private final Cluster cluster;
+    private final Reception reception;
 
-    EgressStreams(final Cluster cluster) {
+    EgressStreams(final Cluster cluster, final String ingressChannel, final String ingressEndpoint) {
         this.cluster = cluster;
+        reception = new Reception(cluster, ingressChannel, ingressEndpoint);
+    }
+
+    @Override
+    public void expectToLead() {
+        reception.open();
+    }
+
+    @Override
+    public void poll(final long nowNs) {
+        reception.poll(nowNs);
     }
 
     @Override
@@ -48,8 +60,9 @@ final class EgressStreams implements EgressPublisher.Egress {
             return null;
         }
         try {
-            final Publication stream =
-                cluster.aeron().addPublication(session.responseChannel(), session.responseStreamId());
+            final Publication laid = reception.take(connection);
+            final Publication stream = laid != null ? laid
+                : cluster.aeron().addPublication(session.responseChannel(), session.responseStreamId());
             streams.put(connection, stream);
             return stream;
         } catch (final RegistrationException ex) {

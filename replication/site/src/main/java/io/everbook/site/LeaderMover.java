@@ -7,17 +7,19 @@ import java.util.concurrent.TimeUnit;
 /**
  * Moves the leadership to a named site on purpose.
  *
- * <p>The way of a move: the leader says through the log that it begins, and its connections hold. Once no record came
- * for a moment, so that nothing is in doubt, it says through the log that all elect now. Every site stops recording its
- * log when it has applied that, which puts its consensus module into an election with all members alive and their logs
- * equal: unanimous, without any waiting. The followers stop a moment after the leader, which would otherwise call them
- * back into its term, and only once its log grows no more: nobody votes for a target that holds less. And the others
- * leave the first word to the target, see {@link Nomination}.
+ * <p>The way of a move: asked for one, the leader leaves the target time for its {@link Reception}. Then it says
+ * through the log that the move begins, and its connections hold. Once no record came for a moment, so that nothing is
+ * in doubt, it says through the log that all elect now. Every site stops recording its log when it has applied that,
+ * which puts its consensus module into an election with all members alive and their logs equal: unanimous, without any
+ * waiting. The followers stop a moment after the leader, which would otherwise call them back into its term, and only
+ * once its log grows no more: nobody votes for a target that holds less. And the others leave the first word to the
+ * target, see {@link Nomination}.
  *
  * <p>If a step is lost, nothing happens, and the connections go on after a second. If the target fails in between,
  * one of the others is elected. Used by the watch's thread.
  */
 final class LeaderMover {
+    private static final long RECEPTION_NS = TimeUnit.MILLISECONDS.toNanos(250);
     private static final long QUIET_NS = TimeUnit.MILLISECONDS.toNanos(10);
     private static final long PATIENCE_NS = TimeUnit.MILLISECONDS.toNanos(60);
     private static final long AFTER_LEADER_NS = TimeUnit.MILLISECONDS.toNanos(30);
@@ -72,12 +74,14 @@ final class LeaderMover {
         return session.move(1 + ids.nextInt(Integer.MAX_VALUE), target, LeaderMoves.BEGUN);
     }
 
-    int poll(final long nowNs, final boolean leads, final PeerViews peers) {
+    int poll(final long nowNs, final boolean leads, final boolean isSettled, final PeerViews peers) {
         final LeaderMoves.Step newest = moves.newest();
         if (newest != seen) {
             seen = newest;
-            onStep(nowNs, leads, peers);
+            onStep(nowNs, leads);
         }
+        // Who elects already would stop the recording of the next term.
+        stopping &= isSettled;
         if (stopping) {
             return stop(nowNs, leads);
         }
@@ -87,7 +91,7 @@ final class LeaderMover {
         return leads && isMoving(nowNs) && electing != seen.id() ? drain(nowNs) : 0;
     }
 
-    private void onStep(final long nowNs, final boolean leads, final PeerViews peers) {
+    private void onStep(final long nowNs, final boolean leads) {
         switch (seen.step()) {
             case LeaderMoves.ASKED -> askedNs = nowNs;
             case LeaderMoves.BEGUN -> onBegun(nowNs);
@@ -98,6 +102,9 @@ final class LeaderMover {
 
     /** What the peers said last may be older than what has been asked, so that a refusal takes a while. */
     private int grant(final long nowNs, final PeerViews peers) {
+        if (nowNs - askedNs < RECEPTION_NS) {
+            return 0;
+        }
         final String why = seen.target() == config.member() ? "this site leads already" : peers.unfit(seen.target());
         if (why.isEmpty() && session.move(seen.id(), seen.target(), LeaderMoves.BEGUN)) {
             granted = seen.id();

@@ -110,12 +110,9 @@ final class LogRecording implements AutoCloseable {
     }
 
     private int find() {
-        final int[] found = {CountersReader.NULL_COUNTER_ID};
-        aeron.countersReader().forEach((counterId, typeId, key, label) -> {
-            if (typeId == RecordingPos.RECORDING_POSITION_TYPE_ID && label.split(" ")[LABEL_STREAM].equals(STREAM)) {
-                found[0] = counterId;
-            }
-        });
-        return found[0];
+        final CountersReader counters = aeron.countersReader();
+        return CounterIds.ofType(counters, RecordingPos.RECORDING_POSITION_TYPE_ID)
+            .filter(id -> counters.getCounterLabel(id).split(" ")[LABEL_STREAM].equals(STREAM))
+            .findFirst().orElse(CountersReader.NULL_COUNTER_ID);
     }
 }

@@ -10,7 +10,6 @@ import io.everbook.site.generation.Generation;
 import io.everbook.site.generation.SyncedFile;
 import org.agrona.CloseHelper;
 import org.agrona.IoUtil;
-import org.agrona.collections.MutableBoolean;
 
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -169,12 +168,10 @@ final class Membership implements AutoCloseable {
     /** The driver frees the counters of closed parts a moment later, and new ones would take them for their own. */
     private void awaitTheLastOnesEnd() {
         final long startNs = System.nanoTime();
-        final MutableBoolean isLeft = new MutableBoolean(true);
-        while (isLeft.get() && System.nanoTime() - startNs < GONE_NS) {
+        do {
             LockSupport.parkNanos(POLL_NS);
-            isLeft.set(false);
-            ground.counters().forEach((id, type, key, label) -> isLeft.value |= OWN_COUNTERS.contains(type));
-        }
+        } while (System.nanoTime() - startNs < GONE_NS
+            && OWN_COUNTERS.stream().anyMatch(type -> CounterIds.ofType(ground.counters(), type).count() > 0));
     }
 
     private void onLastFragmentCut() {
@@ -241,7 +238,7 @@ final class Membership implements AutoCloseable {
             new DivergenceWatch(config, roster, new Divergence(), SiteSeed.read(config.directory()).in(generation)),
             contexts.snapshots(),
             moves,
-            SiteService.ClusterSide.REAL,
+            SiteService.ClusterSide.of(config),
             ground.halt);
     }
 }

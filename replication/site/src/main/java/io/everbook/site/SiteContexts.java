@@ -144,7 +144,7 @@ final class SiteContexts {
             .clusterMembers(ground.roster().members().stream()
                 .map(SiteMember::renderForConsensus)
                 .collect(Collectors.joining("|")))
-            .ingressChannel("aeron:udp?term-length=1m" + (config.standbys().sites().isEmpty() ? "" : FAR))
+            .ingressChannel(ingressChannel(config))
             .logChannel("aeron:udp?term-length=" + config.logTermLength())
             .replicationChannel("aeron:udp?endpoint=" + config.self().archiveHost() + ":0")
             .archiveContext(localArchive(ARCHIVE_RESPONSE_STREAM))
@@ -169,6 +169,10 @@ final class SiteContexts {
             .terminationHook(this::terminated)
             .threadFactory(threads("consensus module"))
             .errorHandler(errors("consensus module"));
+    }
+
+    static String ingressChannel(final SiteConfig config) {
+        return "aeron:udp?term-length=1m" + (config.standbys().sites().isEmpty() ? "" : FAR);
     }
 
     private ElectionClock electionClock(final ConsensusModule.Context context) {

@@ -132,8 +132,10 @@ public final class SiteService implements ClusteredService {
      */
     record ClusterSide(
         Function<Cluster, LongSupplier> committed, Function<Cluster, EgressPublisher.Egress> egress) {
-        static final ClusterSide REAL = new ClusterSide(
-            cluster -> new RoleProbe(cluster.aeron().countersReader())::commitPosition, EgressStreams::new);
+        static ClusterSide of(final SiteConfig config) {
+            return new ClusterSide(cluster -> new RoleProbe(cluster.aeron().countersReader())::commitPosition,
+                cluster -> new EgressStreams(cluster, SiteContexts.ingressChannel(config), config.self().ingress()));
+        }
     }
 
     @Override
@@ -278,6 +280,14 @@ public final class SiteService implements ClusteredService {
     }
 
     @Override
+    public int doBackgroundWork(final long nowNs) {
+        if (streams != null) {
+            streams.poll(nowNs);
+        }
+        return 0;
+    }
+
+    @Override
     public void onTerminate(final Cluster terminatedCluster) {
         try {
             if (records != null && !state.standing().isEnding()) {
@@ -334,7 +344,7 @@ public final class SiteService implements ClusteredService {
             return;
         }
         if (taken == MoveLeaderDecoder.TEMPLATE_ID) {
-            moves.onAsked(records.events(), records.sequence(), timestamp, buffer, offset);
+            moves.onAsked(cluster, streams, records.events(), records.sequence(), timestamp, buffer, offset);
         }
         if (taken == SiteReportDecoder.TEMPLATE_ID) {
             divergence.onReport(

@@ -103,7 +103,7 @@ final class SiteWatch implements Agent {
         state.notReady(whyNotReady());
         reports.poll(nowNs, probe.isSettled(), mover.isMoving(nowNs));
         final boolean leads = probe.role() == RoleProbe.LEADER;
-        workCount += mover.poll(nowNs, leads, views);
+        workCount += mover.poll(nowNs, leads, probe.isSettled(), views);
         watchSpeed(nowNs, leads);
         if (clients.isDue(nowNs)) {
             watchClients(nowNs, leads);

@@ -30,6 +30,7 @@ public final class Switchover implements AutoCloseable {
     private static final long ANSWER_NS = TimeUnit.SECONDS.toNanos(3);
     private static final long MOVE_NS = TimeUnit.SECONDS.toNanos(10);
     private static final long ASK_NS = TimeUnit.MILLISECONDS.toNanos(50);
+    private static final long CLIENTS_FIRST_NS = TimeUnit.MILLISECONDS.toNanos(250);
     private static final long MAX_LAG = 1_000;
 
     private final Map<Integer, PeerStatus> answers = new HashMap<>();
@@ -127,12 +128,20 @@ public final class Switchover implements AutoCloseable {
     }
 
     private Moved await(final PeerStatus leader, final PeerStatus next) {
-        if (!pollUntil(() -> newLeaderNs != 0 && leaderAfter(leader.epoch()) != null, MOVE_NS)) {
+        if (!awaitNewLeader() || !pollUntil(() -> leaderAfter(leader.epoch()) != null, ANSWER_NS)) {
             throw new EverbookException("the leader, " + leader.name() + ", didn't move it; its log says why");
         }
         final PeerStatus now = leaderAfter(leader.epoch());
         return new Moved(leader.name(), now.name(), now.member() == next.member(),
             TimeUnit.NANOSECONDS.toMicros(newLeaderNs - holdNs) / 1e3, now.epoch());
+    }
+
+    /** It asks no site for its state until the clients have had their time to come back: they go first. */
+    private boolean awaitNewLeader() {
+        nextAskNs = System.nanoTime() + MOVE_NS;
+        final boolean isTold = pollUntil(() -> newLeaderNs != 0, MOVE_NS);
+        nextAskNs = System.nanoTime() + CLIENTS_FIRST_NS;
+        return isTold;
     }
 
     private PeerStatus leaderAfter(final long epoch) {

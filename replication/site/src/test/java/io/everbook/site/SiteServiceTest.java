@@ -45,7 +45,7 @@ class SiteServiceTest {
             new DivergenceWatch(new SiteConfig(), Roster.of(new SiteConfig()), what -> { }, SiteSeed.Promise.NONE),
             new LogSnapshots(SnapshotRule.DEFAULT, failures, failures),
             new LeaderMoves(new SiteClock(), () -> { }),
-            new SiteService.ClusterSide(cluster -> () -> 0, EgressStreams::new),
+            new SiteService.ClusterSide(cluster -> () -> 0, cluster -> new EgressStreams(cluster, "", "")),
             halts::add);
         service.onStart(cluster, null);
     }

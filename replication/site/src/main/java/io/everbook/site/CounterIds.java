@@ -1,0 +1,28 @@
+package io.everbook.site;
+
+import org.agrona.concurrent.status.CountersReader;
+
+import java.util.stream.IntStream;
+
+/**
+ * Finds counters of a media driver. Agrona's own walk makes a string of every label, and each client has a dozen.
+ */
+final class CounterIds {
+    private CounterIds() {
+    }
+
+    static IntStream ofType(final CountersReader counters, final int type) {
+        final IntStream.Builder ids = IntStream.builder();
+        for (int id = 0; isInUse(counters, id); id++) {
+            if (counters.getCounterState(id) == CountersReader.RECORD_ALLOCATED
+                && counters.getCounterTypeId(id) == type) {
+                ids.add(id);
+            }
+        }
+        return ids.build();
+    }
+
+    private static boolean isInUse(final CountersReader counters, final int id) {
+        return id <= counters.maxCounterId() && counters.getCounterState(id) != CountersReader.RECORD_UNUSED;
+    }
+}

@@ -1,0 +1,99 @@
+package io.everbook.site;
+
+import io.aeron.Aeron;
+import io.aeron.AeronCounters;
+import io.aeron.Publication;
+import io.aeron.cluster.client.AeronCluster;
+import io.aeron.cluster.service.ClientSession;
+import io.aeron.cluster.service.Cluster;
+import io.aeron.driver.MediaDriver;
+import io.aeron.driver.ThreadingMode;
+import org.agrona.CloseHelper;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+import java.lang.reflect.Proxy;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+class ReceptionTest {
+    private static final String INGRESS = "127.0.0.1:22290";
+    private static final String CLIENTS = "aeron:udp?term-length=64k|linger=0|endpoint=127.0.0.1:22291";
+
+    private final MediaDriver driver = MediaDriver.launchEmbedded(new MediaDriver.Context().dirDeleteOnShutdown(true)
+        .threadingMode(ThreadingMode.SHARED).termBufferSparseFile(true).timerIntervalNs(10_000_000));
+    private final Aeron aeron = Aeron.connect(new Aeron.Context().aeronDirectoryName(driver.aeronDirectoryName()));
+
+    @AfterEach
+    void close() {
+        CloseHelper.closeAll(aeron, driver);
+    }
+
+    @Test
+    void shouldLayNoMoreStreamsThanItsLimitAndGiveUpThoseThatNobodyTook() {
+        final Reception reception = open(
+            IntStream.rangeClosed(1, Reception.MOST_CLIENTS + 5).mapToObj(id -> session(id, CLIENTS)).toList());
+        await(reception, 0, Reception.MOST_CLIENTS, 1);
+
+        final Publication taken = take(reception, Reception.MOST_CLIENTS);
+        await(reception, 0, Reception.MOST_CLIENTS, 0);
+        assertThat(reception.take(Reception.MOST_CLIENTS + 1)).isNull();
+
+        await(reception, Reception.KEPT_NS, 1, 0);
+        assertThat(taken.isClosed()).isFalse();
+    }
+
+    @Test
+    void shouldGoOnBesideAChannelThatTheDriverRefusesAndStopListeningWhereNoMoveFollows() {
+        final Reception reception = open(List.of(session(1, "aeron:udp?endpoint=nowhere"), session(2, CLIENTS)));
+        await(reception, 0, 1, 1);
+        try (Publication client = aeron.addPublication("aeron:udp?term-length=64k|linger=0|endpoint=" + INGRESS,
+            AeronCluster.Configuration.ingressStreamId())) {
+            Deadline.await(20, () -> "a listener in the consensus module's place", client::isConnected);
+        }
+
+        await(reception, Reception.KEPT_NS, 0, 0);
+        assertThat(reception.take(1)).isNull();
+    }
+
+    private Reception open(final List<ClientSession> sessions) {
+        final Reception reception = new Reception(
+            stub(Cluster.class, Map.of("aeron", aeron, "clientSessions", sessions)),
+            "aeron:udp?term-length=64k", INGRESS);
+        reception.open();
+        return reception;
+    }
+
+    private static Publication take(final Reception reception, final long connection) {
+        final Publication[] taken = {null};
+        Deadline.await(20, () -> "a stream", () -> {
+            taken[0] = reception.take(connection);
+            return taken[0] != null;
+        });
+        return taken[0];
+    }
+
+    private void await(final Reception reception, final long nowNs, final int streams, final int listening) {
+        Deadline.await(20, () -> streams + " streams and " + listening + " listening", () -> {
+            reception.poll(nowNs);
+            return count(AeronCounters.DRIVER_SENDER_POSITION_TYPE_ID) == streams
+                && count(AeronCounters.DRIVER_RECEIVE_CHANNEL_STATUS_TYPE_ID) == listening;
+        });
+    }
+
+    private long count(final int type) {
+        return CounterIds.ofType(aeron.countersReader(), type).count();
+    }
+
+    private static ClientSession session(final int id, final String channel) {
+        return stub(ClientSession.class, Map.of("id", (long) id, "responseChannel", channel, "responseStreamId", id));
+    }
+
+    private static <T> T stub(final Class<T> type, final Map<String, Object> answers) {
+        return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type},
+            (proxy, method, arguments) -> answers.get(method.getName())));
+    }
+}
