@@ -130,12 +130,8 @@ final class EgressPublisher {
          */
         long offer(long connection, DirectBuffer buffer, int offset, int length);
 
-        /** The leadership is about to move to this site. */
-        default void expectToLead() {
-        }
-
-        /** Called again and again. */
-        default void poll(final long nowNs) {
+        /** Called again and again with the newest step of a planned move, whose target this site may be. */
+        default void prepareFor(final LeaderMoves.Step step, final long nowNs) {
         }
 
         /** A connection is closed. */

@@ -34,13 +34,8 @@ final class EgressStreams implements EgressPublisher.Egress {
     }
 
     @Override
-    public void expectToLead() {
-        reception.open();
-    }
-
-    @Override
-    public void poll(final long nowNs) {
-        reception.poll(nowNs);
+    public void prepareFor(final LeaderMoves.Step step, final long nowNs) {
+        reception.poll(step, nowNs);
     }
 
     @Override

@@ -19,7 +19,6 @@ import java.util.concurrent.TimeUnit;
  * one of the others is elected. Used by the watch's thread.
  */
 final class LeaderMover {
-    private static final long RECEPTION_NS = TimeUnit.MILLISECONDS.toNanos(250);
     private static final long QUIET_NS = TimeUnit.MILLISECONDS.toNanos(10);
     private static final long PATIENCE_NS = TimeUnit.MILLISECONDS.toNanos(60);
     private static final long AFTER_LEADER_NS = TimeUnit.MILLISECONDS.toNanos(30);
@@ -102,7 +101,7 @@ final class LeaderMover {
 
     /** What the peers said last may be older than what has been asked, so that a refusal takes a while. */
     private int grant(final long nowNs, final PeerViews peers) {
-        if (nowNs - askedNs < RECEPTION_NS) {
+        if (nowNs - askedNs < Reception.NEEDED_NS) {
             return 0;
         }
         final String why = seen.target() == config.member() ? "this site leads already" : peers.unfit(seen.target());

@@ -16,8 +16,7 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Sees the steps of planned moves go by in the log, and hands them to the site's {@link LeaderMover}; the leader tells
- * its connections to hold, and the target gets ready for them. A step that comes late, as in a replay of the log, is
- * nothing: losing one is harmless.
+ * its connections to hold. A step that comes late, as in a replay of the log, is nothing: losing one is harmless.
  *
  * <p>The service's thread writes, any other reads.
  */
@@ -83,28 +82,25 @@ final class LeaderMoves {
             if (move.step() == BEGUN && cluster.role() == Cluster.Role.LEADER) {
                 cluster.forEachClientSession(session -> tellToHold(egress, session.id()));
             }
-            hand(cluster, egress, new Step(move.moveId(), move.step(), move.target(), sequence));
+            hand(new Step(move.moveId(), move.step(), move.target(), sequence));
         }
         return true;
     }
 
     /** Looks at a person's MoveLeader, which asks for a move if the engine has accepted it. */
     void onAsked(
-        final Cluster cluster, final EgressPublisher.Egress egress, final EventBuffer told, final long sequence,
-        final long timestamp, final DirectBuffer buffer, final int offset) {
+        final EventBuffer told, final long sequence, final long timestamp, final DirectBuffer buffer,
+        final int offset) {
         final EventCursor events = new EventCursor().wrap(told.buffer(), told.eventsOffset(), told.eventsLength());
         while (events.next()) {
             if (events.templateId() == CommandAcceptedDecoder.TEMPLATE_ID && isInTime(timestamp)) {
                 final int target = new MoveLeaderDecoder().wrapAndApplyHeader(buffer, offset, messageHeader).target();
-                hand(cluster, egress, new Step(sequence, ASKED, target, sequence));
+                hand(new Step(sequence, ASKED, target, sequence));
             }
         }
     }
 
-    private void hand(final Cluster cluster, final EgressPublisher.Egress egress, final Step step) {
-        if (step.step() == ASKED && step.target() == cluster.memberId() && cluster.role() != Cluster.Role.LEADER) {
-            egress.expectToLead();
-        }
+    private void hand(final Step step) {
         newest = step;
         onStep.run();
     }

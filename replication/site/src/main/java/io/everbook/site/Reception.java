@@ -28,6 +28,10 @@ final class Reception {
     static final int MOST_CLIENTS = 64;
     /** Longer than a client counts on it. */
     static final long KEPT_NS = TimeUnit.SECONDS.toNanos(3);
+    /** A leader of the first release leaves no time, and has begun by then: the work would hold up the election. */
+    static final long DELAY_NS = TimeUnit.MILLISECONDS.toNanos(50);
+    /** What a leader leaves the target. */
+    static final long NEEDED_NS = DELAY_NS + TimeUnit.MILLISECONDS.toNanos(250);
     private static final long NONE = Aeron.NULL_VALUE;
 
     private final Long2LongHashMap registrations = new Long2LongHashMap(NONE);
@@ -38,7 +42,9 @@ final class Reception {
     private final String ingressEndpoint;
     private long listening = NONE;
     private boolean isOpen;
-    private long nowNs;
+    private LeaderMoves.Step seen;
+    private boolean isAsked;
+    private long askedNs;
     private long openedNs;
 
     Reception(final Cluster cluster, final String ingressChannel, final String ingressEndpoint) {
@@ -47,8 +53,25 @@ final class Reception {
         this.ingressEndpoint = ingressEndpoint;
     }
 
+    void poll(final LeaderMoves.Step newest, final long nowNs) {
+        if (newest != seen) {
+            seen = newest;
+            askedNs = nowNs;
+            isAsked = newest.step() == LeaderMoves.ASKED && newest.target() == cluster.memberId()
+                && cluster.role() != Cluster.Role.LEADER;
+        }
+        if (isAsked && nowNs - askedNs >= DELAY_NS) {
+            isAsked = false;
+            open(nowNs);
+        } else if (isOpen && nowNs - openedNs >= KEPT_NS) {
+            close();
+        } else if (!uninvited.isEmpty()) {
+            uninvited.removeIfLong(this::invite);
+        }
+    }
+
     /** Begins, unless it has just begun. */
-    void open() {
+    private void open(final long nowNs) {
         if (!isOpen) {
             isOpen = true;
             openedNs = nowNs;
@@ -63,15 +86,6 @@ final class Reception {
         registrations.put(
             session.id(), cluster.aeron().asyncAddPublication(session.responseChannel(), session.responseStreamId()));
         uninvited.add(session.id());
-    }
-
-    void poll(final long now) {
-        nowNs = now;
-        if (isOpen && nowNs - openedNs >= KEPT_NS) {
-            close();
-        } else if (!uninvited.isEmpty()) {
-            uninvited.removeIfLong(this::invite);
-        }
     }
 
     private boolean invite(final long connection) {

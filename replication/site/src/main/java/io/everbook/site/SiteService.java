@@ -282,7 +282,7 @@ public final class SiteService implements ClusteredService {
     @Override
     public int doBackgroundWork(final long nowNs) {
         if (streams != null) {
-            streams.poll(nowNs);
+            streams.prepareFor(moves.newest(), nowNs);
         }
         return 0;
     }
@@ -344,7 +344,7 @@ public final class SiteService implements ClusteredService {
             return;
         }
         if (taken == MoveLeaderDecoder.TEMPLATE_ID) {
-            moves.onAsked(cluster, streams, records.events(), records.sequence(), timestamp, buffer, offset);
+            moves.onAsked(records.events(), records.sequence(), timestamp, buffer, offset);
         }
         if (taken == SiteReportDecoder.TEMPLATE_ID) {
             divergence.onReport(

@@ -20,6 +20,8 @@ import java.util.stream.IntStream;
 import static org.assertj.core.api.Assertions.assertThat;
 
 class ReceptionTest {
+    private static final int SELF = 1;
+    private static final LeaderMoves.Step ASKED = step(LeaderMoves.ASKED, SELF);
     private static final String INGRESS = "127.0.0.1:22290";
     private static final String CLIENTS = "aeron:udp?term-length=64k|linger=0|endpoint=127.0.0.1:22291";
 
@@ -59,12 +61,35 @@ class ReceptionTest {
         assertThat(reception.take(1)).isNull();
     }
 
-    private Reception open(final List<ClientSession> sessions) {
-        final Reception reception = new Reception(
-            stub(Cluster.class, Map.of("aeron", aeron, "clientSessions", sessions)),
+    @Test
+    void shouldLayNothingUnderALeaderThatBeginsAtOnceNorForAnotherTarget() {
+        final Reception reception = reception(List.of(session(1, CLIENTS)));
+        for (final LeaderMoves.Step step : List.of(ASKED, step(LeaderMoves.BEGUN, SELF))) {
+            reception.poll(step, 0);
+        }
+        final LeaderMoves.Step other = step(LeaderMoves.ASKED, SELF + 1);
+        reception.poll(other, Reception.DELAY_NS);
+        reception.poll(other, Reception.NEEDED_NS);
+
+        // The driver takes its commands in order.
+        aeron.addCounter(1_001, "behind the reception").close();
+        assertThat(count(AeronCounters.DRIVER_RECEIVE_CHANNEL_STATUS_TYPE_ID)).isZero();
+    }
+
+    private Reception reception(final List<ClientSession> sessions) {
+        return new Reception(stub(Cluster.class,
+            Map.of("aeron", aeron, "clientSessions", sessions, "memberId", SELF, "role", Cluster.Role.FOLLOWER)),
             "aeron:udp?term-length=64k", INGRESS);
-        reception.open();
+    }
+
+    private Reception open(final List<ClientSession> sessions) {
+        final Reception reception = reception(sessions);
+        reception.poll(ASKED, -Reception.DELAY_NS);
         return reception;
+    }
+
+    private static LeaderMoves.Step step(final int step, final int target) {
+        return new LeaderMoves.Step(1, step, target, 1);
     }
 
     private static Publication take(final Reception reception, final long connection) {
@@ -78,7 +103,7 @@ class ReceptionTest {
 
     private void await(final Reception reception, final long nowNs, final int streams, final int listening) {
         Deadline.await(20, () -> streams + " streams and " + listening + " listening", () -> {
-            reception.poll(nowNs);
+            reception.poll(ASKED, nowNs);
             return count(AeronCounters.DRIVER_SENDER_POSITION_TYPE_ID) == streams
                 && count(AeronCounters.DRIVER_RECEIVE_CHANNEL_STATUS_TYPE_ID) == listening;
         });
