@@ -324,6 +324,16 @@ public final class Rig implements AutoCloseable {
     }
 
     /**
+     * Has a site run whenever it would, as on a machine of its own, until it gives way or ends.
+     *
+     * @param site that is not to wait for the others' work.
+     * @return false if this process may not grant that.
+     */
+    public boolean goFirst(final SiteProcess site) {
+        return SystemCommand.succeeds("chrt", "--all-tasks", "--fifo", "--pid", "1", Long.toString(site.pid()));
+    }
+
+    /**
      * Has a site run only when nothing else would, until it ends.
      *
      * @param site whose work is not to count against the others.

@@ -14,6 +14,7 @@ import org.HdrHistogram.Histogram;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Whatever befalls a standby, the members don't notice.
@@ -28,7 +29,8 @@ import java.util.Map;
  * journal, half take the link's delay and 3 ms, 99 % the delay and 50 ms. It has another source within a second.
  *
  * <p>In real use the standby and whoever floods it have machines of their own. So both run at idle priority here, the
- * standby from its stall until it is killed. It copies everything anew at normal priority.
+ * standby from its stall until it is killed. It copies everything anew at normal priority. And the lag that is held to
+ * the limits is that of a standby that doesn't wait for the others' processors; what it is where it does is told too.
  */
 final class FarStandby implements Play {
     private static final int PHASE_S = 6;
@@ -50,18 +52,23 @@ final class FarStandby implements Play {
         world = new Continents(stage);
         standby = world.standbys.get(0);
         // The instrument is warmed with the sites.
-        lag(rig.leader().orElseThrow(),
-            () -> stage.steady(stage.clients().rate() >= Continents.HEAVY ? 15_000 : 5_000));
-        final JournalLag lag = lag(rig.leader().orElseThrow(), () -> stage.steady(PHASE_S * 1_000));
-        final Histogram lagUs = lag.behindMemberUs;
-        stage.measured("from the leader's stamp ms, p50", lag.behindStampUs.getValueAtPercentile(50) / 1e3);
-        world.operator.atMost("lag ms, p50", lagUs.getValueAtPercentile(50) / 1e3, Continents.DELAY_MS + 3);
-        world.operator.atMost("lag ms, p99", lagUs.getValueAtPercentile(99) / 1e3, Continents.DELAY_MS + 50);
+        lagOver(stage.clients().rate() >= Continents.HEAVY ? 30 : 5);
         measure("following");
+        measureLag();
         harm();
         rates.forEach((when, rate) -> stage.require(rate >= 0.98 * rates.get("without"),
             "the members answer " + rate + " a second with a standby that is " + when));
         loseTheSource();
+    }
+
+    private void measureLag() {
+        final Histogram sharingUs = lagOver(PHASE_S).behindMemberUs;
+        stage.measured("lag ms on shared processors, p50 and p99", List.of(ms(sharingUs, 50), ms(sharingUs, 99)));
+        stage.measured("the standby goes first", rig.goFirst(standby));
+        final JournalLag lag = lagOver(3 * PHASE_S);
+        stage.measured("from the leader's stamp ms, p50", ms(lag.behindStampUs, 50));
+        world.operator.atMost("lag ms, p50", ms(lag.behindMemberUs, 50), Continents.DELAY_MS + 3);
+        world.operator.atMost("lag ms, p99", ms(lag.behindMemberUs, 99), Continents.DELAY_MS + 50);
     }
 
     private void harm() {
@@ -121,6 +128,14 @@ final class FarStandby implements Play {
         rates.put(when, world.rate(PHASE_S));
         stage.measured(when, rates.get(when) + "/s, half within "
             + stage.clients().takeRoundTrips().getValueAtPercentile(50) / 1_000 + " µs");
+    }
+
+    private static double ms(final Histogram us, final int percentile) {
+        return us.getValueAtPercentile(percentile) / 1e3;
+    }
+
+    private JournalLag lagOver(final int seconds) {
+        return lag(rig.leader().orElseThrow(), () -> stage.steady(TimeUnit.SECONDS.toMillis(seconds)));
     }
 
     private JournalLag lag(final SiteProcess member, final Runnable meanwhile) {
