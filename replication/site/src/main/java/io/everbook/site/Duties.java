@@ -162,6 +162,9 @@ final class Duties implements AutoCloseable {
 
     private void join() {
         leave();
+        if (aeron != null) {
+            LogPorts.free(aeron, config.self());
+        }
         standing.duty(Standing.Duty.VOTES);
         membership = new Membership(ground, beacons.peers());
         if (isFounding) {
