@@ -56,7 +56,7 @@ public final class DoorFailover {
         final Workspace workspace = new Workspace("verify", directory);
         final DoorFailover run;
         try (Cleanup cleanup = new Cleanup(workspace);
-            Providers providers = new Providers(workspace, TrialParts.siteJava(), Map.of())) {
+            Providers providers = new Providers(workspace, TrialParts.siteJava())) {
             cleanup.alsoClose(providers);
             providers.start(Customers.COUNT, Providers.NAMES.size());
             run = new DoorFailover(providers, report);

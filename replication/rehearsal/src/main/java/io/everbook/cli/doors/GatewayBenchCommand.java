@@ -12,7 +12,6 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-import java.util.Map;
 import java.util.concurrent.Callable;
 
 /**
@@ -54,7 +53,7 @@ public final class GatewayBenchCommand implements Callable<Integer> {
         final Workspace workspace = new Workspace("bench-gateway", null);
         try (Cleanup cleanup = new Cleanup(workspace)) {
             if (only != Part.EMBEDDED) {
-                try (Providers providers = new Providers(workspace, TrialParts.measuredSiteJava(), Map.of())) {
+                try (Providers providers = new Providers(workspace, TrialParts.measuredSiteJava())) {
                     cleanup.alsoClose(providers);
                     RoundTrips.measure(providers, rounds, report);
                 }

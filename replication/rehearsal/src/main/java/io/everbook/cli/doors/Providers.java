@@ -62,11 +62,13 @@ final class Providers implements AutoCloseable {
     private final SiteGroup sites;
     private MediaDriver driver;
 
-    Providers(final Workspace workspace, final JavaCommand java, final Map<String, String> settings) {
+    /** Spare sites have no gateway, and don't run until they are started. */
+    Providers(final Workspace workspace, final JavaCommand java, final String... spare) {
         this.workspace = workspace;
         this.java = java;
-        sites = new SiteGroup(NAMES, workspace, Map.of(Practice.OPERATOR, SECRET), new TrialParts(
-            java, ControlledSite.class.getName(), ExchangeClient::new, settings).with(Map.of("engine.risk", "SPOT")),
+        sites = new SiteGroup(
+            Stream.concat(NAMES.stream(), Stream.of(spare)).toList(), workspace, Map.of(Practice.OPERATOR, SECRET),
+            new TrialParts(java, ControlledSite.class.getName(), ExchangeClient::new, Map.of("engine.risk", "SPOT")),
             Hosts.LOOPBACK);
     }
 

@@ -15,7 +15,6 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 
@@ -54,7 +53,7 @@ class ConnectPageTest extends DoorRig {
     @EnabledIfSystemProperty(named = "everbook.tools", matches = "true")
     void shouldServeCcxtOverAFailover() throws IOException {
         final Workspace workspace = new Workspace("ccxt", directory.resolve("providers"));
-        try (Providers providers = new Providers(workspace, TrialParts.siteJava(), Map.of())) {
+        try (Providers providers = new Providers(workspace, TrialParts.siteJava())) {
             providers.start(1, 1);
             final SiteProcess leader = providers.leader();
 
