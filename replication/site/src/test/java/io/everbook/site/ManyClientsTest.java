@@ -32,8 +32,7 @@ import java.util.stream.Stream;
 import static org.assertj.core.api.Assertions.assertThat;
 
 class ManyClientsTest {
-    /** With 240, three sites and the clients can fill two slow cores before any election. */
-    private static final int CLIENTS = 160;
+    private static final int CLIENTS = 240;
     private static final int AT_ONCE = 20;
     private static final int BASE_PORT = 27_400;
     private static final String LOST = "leader heartbeat timeout";

@@ -35,6 +35,7 @@ public class GuardedEndpoint extends ReceiveChannelEndpoint {
     private final FrameGuard frames;
     private final Nuisances nuisances = new Nuisances();
     private final GuardedImages images;
+    private final Intake intake;
     private final CachedNanoClock clock;
     private final AtomicCounter invalid;
     private final Refusals refusals;
@@ -75,6 +76,7 @@ public class GuardedEndpoint extends ReceiveChannelEndpoint {
         super(channel, dispatcher, status, context);
         frames = new FrameGuard(speakers);
         images = new GuardedImages();
+        intake = new Intake(context.systemCounters().get(SystemCounterDescriptor.BYTES_RECEIVED));
         clock = context.receiverCachedNanoClock();
         invalid = context.systemCounters().get(SystemCounterDescriptor.INVALID_PACKETS);
         refusals = new Refusals("packets to " + channel.originalUriString(),
@@ -83,6 +85,11 @@ public class GuardedEndpoint extends ReceiveChannelEndpoint {
 
     @Override
     public InetSocketAddress receive(final ByteBuffer buffer) {
+        return intake.receive(this, buffer, imageCount);
+    }
+
+    /** Reads the next packet that isn't a nuisance's, and gives its source; null if there is none. */
+    InetSocketAddress read(final ByteBuffer buffer) {
         for (int i = 0; i < IGNORED_A_TURN; i++) {
             final InetSocketAddress source = super.receive(buffer);
             if (source == null || !nuisances.isIgnored(source, System.nanoTime())) {
