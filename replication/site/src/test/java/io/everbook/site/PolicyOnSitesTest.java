@@ -11,7 +11,6 @@ import io.everbook.protocol.Reason;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 
@@ -41,14 +40,14 @@ class PolicyOnSitesTest {
 
             for (final int site : TestFlow.ALL) {
                 restart(sites, site, WITH);
-                final Set<Reason> expected = site == 2
-                    ? EnumSet.of(Reason.NONE, Reason.LOGIC_VERSION_UNSUPPORTED)
-                    : EnumSet.of(Reason.UNKNOWN_TEMPLATE, Reason.LOGIC_VERSION_UNSUPPORTED);
-                assertThat(change(sites, "CLOSED")).isIn(expected);
+                switch (site) {
+                    case 0 -> changeUntil(sites, Reason.LOGIC_VERSION_UNSUPPORTED,
+                        Set.of(Reason.UNKNOWN_TEMPLATE, Reason.INVALID_FIELD));
+                    case 1 -> assertThat(change(sites, "CLOSED")).isEqualTo(Reason.LOGIC_VERSION_UNSUPPORTED);
+                    default -> changeUntil(sites, Reason.NONE, Set.of(Reason.LOGIC_VERSION_UNSUPPORTED));
+                }
                 Journals.assertEqual(TestFlow.directories(sites, TestFlow.ALL), operatorNumber);
             }
-            sites.await(() -> "the policy is in force", () -> order(sites) == Reason.RISK_REFUSED
-                || change(sites, "CLOSED") == Reason.NONE);
             assertThat(order(sites)).isEqualTo(Reason.RISK_REFUSED);
             assertThat(change(sites, "CLOSE")).isEqualTo(Reason.INVALID_FIELD);
 
@@ -72,6 +71,17 @@ class PolicyOnSitesTest {
         sites.start(site, args);
         sites.awaitReady(site);
         sites.awaitLeader();
+    }
+
+    /** A site tells the log its policies one by one, and is ready before it has told the last. */
+    private void changeUntil(final TestCluster sites, final Reason awaited, final Set<Reason> meanwhile) {
+        sites.await(() -> "the change is answered with " + awaited, () -> {
+            final Reason answer = change(sites, "CLOSED");
+            if (answer != awaited) {
+                assertThat(answer).isIn(meanwhile);
+            }
+            return answer == awaited;
+        });
     }
 
     private Reason change(final TestCluster sites, final String policy) {
