@@ -58,7 +58,9 @@ public final class Sources {
         final long most = able.stream().mapToLong(Beacon::sequence).max().orElse(0);
         note(most, nowNs);
         final Comparator<Beacon> nearest = Comparator.comparingLong(each -> costNs(each, present));
-        return able.stream().filter(each -> isLive(each) && each.sequence() >= Math.min(most, mostBefore)).min(nearest)
+        final List<Beacon> well = able.stream().filter(each -> each.sequence() >= Math.min(most, mostBefore)).toList();
+        return well.stream().filter(each -> each.site() == present && hasLastRecords(each, sequence)).findFirst()
+            .or(() -> well.stream().filter(this::isLive).min(nearest))
             .or(() -> able.stream().filter(each -> each.site() == present)
                 .filter(each -> each.sequence() > sequence || most <= sequence).findFirst())
             .or(() -> able.stream().filter(each -> each.sequence() == most && most > sequence).min(nearest))
@@ -68,6 +70,14 @@ public final class Sources {
     /** Whether what the leader decides reaches a site, and not by way of this one. */
     public boolean isLive(final Beacon site) {
         return site.hops() != Beacon.NONE && site.hops() < HOPS_MAX && site.want().source() != self;
+    }
+
+    /**
+     * When members hand over or lose their leader, standbys seem live a moment longer. A change to one of them would
+     * drop the last records, which are under way.
+     */
+    private boolean hasLastRecords(final Beacon site, final long sequence) {
+        return !isLive(site) && site.sequence() > sequence;
     }
 
     /** Who lacks what another had a second or two ago isn't well. */

@@ -46,6 +46,25 @@ class SourcesTest {
     }
 
     @Test
+    void shouldTakeTheLastRecordsOfAMemberThatHandsOverThoughAStandbyStillSeemsLive() {
+        hear(0, Beacon.NONE, 120, 80);
+        hear(3, 1, 100, 1);
+        assertThat(choose(0)).isZero();
+        assertThat(choose(Beacon.NONE)).isEqualTo(3);
+        assertThat(sources.choose(0, Generation.FIRST, 120, nowNs).site()).isEqualTo(3);
+    }
+
+    @Test
+    void shouldLeaveAMemberThatIsCutOffWhileTheOthersGoOnThoughItHasRecordsLeft() {
+        for (final int chosen : List.of(0, 1)) {
+            nowNs += 1_001 * MS;
+            hear(0, Beacon.NONE, 120, 1);
+            hear(1, 0, 200, 80);
+            assertThat(choose(0)).isEqualTo(chosen);
+        }
+    }
+
+    @Test
     void shouldCopyFromWhoHoldsMostWhereNobodyLeads() {
         hear(0, Beacon.NONE, 100, 1);
         hear(1, Beacon.NONE, 110, 1);
