@@ -224,6 +224,9 @@ final class TornTail {
             return new ChainCheck(first - 1, 0, false);
         }
         final JournalBegin begin = JournalBegin.read(directory);
+        if (first == 0 && begin.isEmpty()) {
+            return new ChainCheck(begin.sequence() - 1, begin.chain(), true);
+        }
         return first > 1 && first <= begin.sequence()
             ? new ChainCheck(first - 1, begin.chain(), first == begin.sequence())
             : new ChainCheck(0, 0, true);

@@ -67,13 +67,19 @@ class JournalBeginTest {
     }
 
     @Test
-    void shouldBeginThereAfterAPowerCut() {
+    void shouldBeginThereAfterAPowerCut() throws IOException {
         final JournalWriter cut = JournalWriter.open(JournalConfig.builder().directory(journal).bootId(1).conclude());
         cut.beginAt(FIRST, chain);
         cut.close();
+        Files.writeString(journal.resolve(WriterRun.FILE_NAME), "1"); // A power cut leaves the writer's boot id behind.
         try (JournalWriter writer =
             JournalWriter.open(JournalConfig.builder().directory(journal).bootId(2).conclude())) {
+            assertThat(writer.lastSequence()).isEqualTo(FIRST - 1);
+            assertThat(writer.chain()).isEqualTo(chain);
             records.append(writer, FIRST, 110);
+        }
+        try (JournalReader reader = JournalReader.open(journal)) {
+            assertThat(records.read(reader, FIRST)).isEqualTo(110);
         }
     }
 
