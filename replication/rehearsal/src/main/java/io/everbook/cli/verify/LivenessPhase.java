@@ -33,7 +33,8 @@ final class LivenessPhase {
         healed.last().recover();
         requireAnswers("with a quorum healed, after " + healed.kind().label());
         forGood.over();
-        stage.require(goesOn(), "answers stopped with a quorum healed and " + forGood.kind().label() + " for good");
+        stage.requireTiming(goesOn(),
+            "answers stopped with a quorum healed and " + forGood.kind().label() + " for good");
     }
 
     private Struck strike(final List<FaultKind> kinds) {

@@ -93,6 +93,7 @@ final class ScenarioRuns {
         final Map<String, Object> result = new LinkedHashMap<>();
         result.put("scenario", scenario.label());
         result.put("verdict", run.verdict().name());
+        result.putAll(run.separateVerdicts());
         result.put("seed", run.config().seed());
         result.put("sent", run.counts().sent());
         result.put("acknowledged", run.counts().acknowledged());

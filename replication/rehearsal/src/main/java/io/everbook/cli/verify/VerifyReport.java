@@ -74,6 +74,7 @@ final class VerifyReport {
         run.faults().countByKind().forEach((kind, count) ->
             report.line("  %-28s %4d   longest silence %,7d ms%s", kind, count, gaps.get(kind), withMajority(kind)));
         printInvariants(report);
+        report.line("%s", run.separateVerdicts());
         report.line("%s", run.verdict());
         if (run.verdict() != Verdict.VALID) {
             report.line("files are in %s; the same schedule again: %s", workspace.disk(), repeat);
@@ -122,6 +123,7 @@ final class VerifyReport {
         fields.put("failures", run.tally().failures());
         fields.put("files", workspace.disk().toString());
         fields.put("repeat", repeat);
+        fields.putAll(run.separateVerdicts());
         fields.put("verdict", run.verdict().name());
         return fields;
     }

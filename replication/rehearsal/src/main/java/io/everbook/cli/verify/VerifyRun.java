@@ -61,6 +61,7 @@ final class VerifyRun implements AutoCloseable {
     private List<Invariant> caughtEarly = List.of();
     private Clients.Counts counts;
     private Map<String, Long> silences = Map.of();
+    private long longestOutageMs;
     private long levelSequence;
 
     /**
@@ -186,6 +187,17 @@ final class VerifyRun implements AutoCloseable {
         return tally.failures().isEmpty() ? Verdict.VALID : Verdict.INVALID;
     }
 
+    /** The two parts of {@link #verdict()}, and the longest outage, under their keys in a report. */
+    Map<String, Object> separateVerdicts() {
+        final boolean isUnknown = counts == null || counts.unknown() * 1_000 > counts.sent();
+        final Map<String, Object> verdicts = new LinkedHashMap<>();
+        verdicts.put("correctness",
+            (!tally.isCorrect() ? Verdict.INVALID : isUnknown ? Verdict.UNKNOWN : Verdict.VALID).name());
+        verdicts.put("timing", (tally.isTimely() ? Verdict.VALID : Verdict.INVALID).name());
+        verdicts.put("longestOutageMs", longestOutageMs);
+        return verdicts;
+    }
+
     @Override
     public void close() {
         CloseHelper.quietCloseAll(rig, clients, sites, host, standstills, network, shares);
@@ -238,6 +250,7 @@ final class VerifyRun implements AutoCloseable {
             counts = clients.counts();
             faults.measure(clients.answerTimes());
             silences = stage.checkSilences(tally);
+            longestOutageMs = stage.longestOutageMs();
             stage.measured("standstills", standstills.told());
         } else {
             counts = new Clients.Counts(0, 0, 0, 0, 0);
@@ -261,7 +274,7 @@ final class VerifyRun implements AutoCloseable {
     }
 
     private void check() {
-        checks.check(evidence(caughtEarly.isEmpty() && tally.violated(Invariant.RUN) == 0));
+        checks.check(evidence(caughtEarly.isEmpty() && tally.incorrect(Invariant.RUN) == 0));
         for (final String site : config.sites()) {
             endPositions(site);
             SiteLogs.unexplained(site, workspace.logs(), (number, line) -> faults.explain(site, number, line))

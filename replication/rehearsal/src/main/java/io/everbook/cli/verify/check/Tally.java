@@ -19,6 +19,7 @@ public final class Tally {
         private final List<String> examples = new ArrayList<>();
         private long checked;
         private long violated;
+        private long late;
         private boolean isSpared;
     }
 
@@ -43,6 +44,40 @@ public final class Tally {
             violated(invariant, otherwise.get());
         }
         return holds;
+    }
+
+    /**
+     * Counts one check of a tight bound on time or rate, which a correct exchange can miss on a busy machine.
+     * A miss counts as a violation, but leaves {@link #isCorrect()} true.
+     *
+     * @param invariant that the bound belongs to.
+     * @param holds     whether the bound was met.
+     * @param otherwise what is wrong if it wasn't.
+     */
+    public void checkTiming(final Invariant invariant, final boolean holds, final Supplier<String> otherwise) {
+        if (!check(invariant, holds, otherwise)) {
+            counts.get(invariant).late++;
+        }
+    }
+
+    /**
+     * How often an invariant did not hold for a reason other than timing.
+     *
+     * @param invariant asked about.
+     * @return the count.
+     */
+    public long incorrect(final Invariant invariant) {
+        return counts.get(invariant).violated - counts.get(invariant).late;
+    }
+
+    /** {@return whether every invariant was checked and held, apart from missed timing bounds} */
+    public boolean isCorrect() {
+        return failures().keySet().stream().allMatch(each -> violated(each) > 0 && incorrect(each) == 0);
+    }
+
+    /** {@return whether every timing bound was met} */
+    public boolean isTimely() {
+        return counts.values().stream().allMatch(count -> count.late == 0);
     }
 
     /**

@@ -33,6 +33,6 @@ final class BusyNeighbour implements Play {
         struck.recover();
         final long epochs = stage.rig().epoch() - epoch;
         stage.measured("epochs begun", epochs);
-        stage.require(epochs <= MAX_ELECTIONS, epochs + " elections while the leader had a busy neighbour");
+        stage.requireTiming(epochs <= MAX_ELECTIONS, epochs + " elections while the leader had a busy neighbour");
     }
 }

@@ -56,7 +56,7 @@ final class FarStandby implements Play {
         measure("following");
         measureLag();
         harm();
-        rates.forEach((when, rate) -> stage.require(rate >= 0.98 * rates.get("without"),
+        rates.forEach((when, rate) -> stage.requireTiming(rate >= 0.98 * rates.get("without"),
             "the members answer " + rate + " a second with a standby that is " + when));
         loseTheSource();
     }
@@ -100,7 +100,8 @@ final class FarStandby implements Play {
             measure("flooded");
             final long perSecond = (arrived() - begun) / PHASE_S;
             stage.measured("datagrams a second of the flood", perSecond);
-            stage.require(perSecond >= LEAST_FLOOD, "the flood was one of " + perSecond + " datagrams a second");
+            stage.requireTiming(perSecond >= LEAST_FLOOD,
+                "the flood was one of " + perSecond + " datagrams a second");
         } finally {
             stranger.destroyForcibly();
         }

@@ -31,7 +31,7 @@ final class FloodBySession implements Play {
             final Struck struck = stage.strike(FaultKind.FLOOD);
             struck.last().recover();
             struck.record().measure(stage.clients().answerTimes());
-            stage.require(struck.record().gapNs() < MAX_SILENCE_NS,
+            stage.requireTiming(struck.record().gapNs() < MAX_SILENCE_NS,
                 "nobody was answered for " + struck.record().gapNs() / 1_000_000 + " ms during a flood");
             stage.steady(500);
         }

@@ -39,7 +39,7 @@ final class LostRoute implements Play {
         struck.recover();
         stage.measured("epochs begun", epochs);
         stage.measured("lines in the leader's log", written);
-        stage.require(share >= LEAST_RATE, "only " + share + " of the rate before while one route was gone");
+        stage.requireTiming(share >= LEAST_RATE, "only " + share + " of the rate before while one route was gone");
         stage.require(epochs == 0, epochs + " elections while one route was gone");
         stage.require(written < MAX_LINES, written + " lines in the leader's log while one route was gone");
     }

@@ -98,7 +98,7 @@ final class Operator {
     /** Notes a figure, and holds it to its limit. */
     void atMost(final String what, final double value, final double limit) {
         stage.measured(what, value);
-        stage.require(value <= limit, what + ": " + value + ", and " + limit + " is the most");
+        stage.requireTiming(value <= limit, what + ": " + value + ", and " + limit + " is the most");
     }
 
     /** Does a deed, lets the flow go on for a second, and holds the longest silence of that time to a limit. */

@@ -32,7 +32,7 @@ final class StalledConsumer implements Play {
             final Struck struck = stage.strike(FaultKind.SLOW_READER);
             struck.last(4_000).recover();
             struck.record().measure(stage.clients().answerTimes());
-            stage.require(struck.record().gapNs() < MAX_SILENCE_NS,
+            stage.requireTiming(struck.record().gapNs() < MAX_SILENCE_NS,
                 "nobody was answered for " + struck.record().gapNs() / 1_000_000 + " ms while one session didn't read");
             stage.steady(1_000);
         }

@@ -70,9 +70,14 @@ final class SilenceCheck {
         return longestMs;
     }
 
+    /** Returns the longest silence that counted, with or without a fault, in milliseconds. */
+    long longestMs() {
+        return silences.stream().map(this::measure).mapToLong(Silence::ms).max().orElse(0);
+    }
+
     private void check(final List<Silence> these, final String when, final Tally tally) {
         final Silence worst = these.stream().max(Comparator.comparingLong(Silence::excessMs)).orElse(NONE);
-        tally.check(Invariant.I28, worst.excessMs() <= 0, () -> "with " + when + " nobody was answered for "
+        tally.checkTiming(Invariant.I28, worst.excessMs() <= 0, () -> "with " + when + " nobody was answered for "
             + worst.ms() + " ms, though a majority of sites was well; " + worst.limitMs() + " are allowed");
     }
 

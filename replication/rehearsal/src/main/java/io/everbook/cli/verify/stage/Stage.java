@@ -185,10 +185,18 @@ public final class Stage {
      * @return the longest that counted, in milliseconds by kind of fault.
      */
     public Map<String, Long> checkSilences(final Tally into) {
-        final SilenceCheck check =
-            new SilenceCheck(clients.silences(), majority, promised, standstills::runningNs);
+        final SilenceCheck check = silenceCheck();
         check.check(faults.records(), into);
         return check.longestMsByKind();
+    }
+
+    /** {@return the longest time without an answer while a majority was healthy and the machine ran, in ms} */
+    public long longestOutageMs() {
+        return silenceCheck().longestMs();
+    }
+
+    private SilenceCheck silenceCheck() {
+        return new SilenceCheck(clients.silences(), majority, promised, standstills::runningNs);
     }
 
     /**
@@ -250,6 +258,16 @@ public final class Stage {
      */
     public void require(final boolean holds, final String otherwise) {
         tally.check(Invariant.RUN, holds, () -> otherwise);
+    }
+
+    /**
+     * Counts a bound on time or rate, which belongs to the timing verdict.
+     *
+     * @param holds     whether it is met.
+     * @param otherwise what is wrong if it isn't.
+     */
+    public void requireTiming(final boolean holds, final String otherwise) {
+        tally.checkTiming(Invariant.RUN, holds, () -> otherwise);
     }
 
     /**

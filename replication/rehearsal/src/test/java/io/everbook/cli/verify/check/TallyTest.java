@@ -28,4 +28,19 @@ class TallyTest {
         assertThat(tally.failures().get(Invariant.I1)).startsWith("command 1", "command 3").hasSizeLessThan(50);
         assertThat(tally.violations()).containsExactly(Invariant.I1);
     }
+
+    @Test
+    void shouldKeepTheCorrectnessAndTimingVerdictsApart() {
+        assertThat(tally.isCorrect()).as("nothing was checked").isFalse();
+        Stream.of(Invariant.values()).forEach(each -> tally.checked(each, 1));
+        assertThat(tally.isTimely()).isTrue();
+
+        tally.checkTiming(Invariant.RUN, false, () -> "too slow");
+        assertThat(tally.isCorrect()).isTrue();
+        assertThat(tally.isTimely()).isFalse();
+        assertThat(tally.violations()).containsExactly(Invariant.RUN);
+
+        tally.violated(Invariant.RUN, "a site ended");
+        assertThat(tally.isCorrect()).isFalse();
+    }
 }

@@ -24,6 +24,8 @@ class SilenceCheckTest {
         final SilenceCheck check = check(550, 2_000);
 
         assertThat(tally.violated(Invariant.I28)).isEqualTo(1);
+        assertThat(tally.incorrect(Invariant.I28)).isZero();
+        assertThat(check.longestMs()).isEqualTo(2_000);
         assertThat(check.longestMsByKind()).containsExactly(Map.entry("lost-route", 2_000L));
     }
 
