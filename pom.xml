@@ -31,6 +31,7 @@
   </scm>
 
   <modules>
+    <module>testing</module>
     <module>api</module>
     <module>matching-engine</module>
     <module>replication</module>
@@ -92,6 +93,9 @@
     <!-- For the command site. A collection stops a site for as long as it copies, and a small nursery holds little. -->
     <jvm.site>-Xmn8m</jvm.site>
     <argLine/>
+    <!-- The tests to run, as an expression over the tags of io.everbook.testing.Suite. The default is the fast suite. -->
+    <everbook.suite>!(system | slow) | smoke</everbook.suite>
+    <everbook.full>false</everbook.full>
   </properties>
 
   <dependencyManagement>
@@ -134,6 +138,11 @@
       <dependency>
         <groupId>io.everbook</groupId>
         <artifactId>everbook-rehearsal</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.everbook</groupId>
+        <artifactId>everbook-testing</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -307,11 +316,14 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.6.1</version>
           <configuration>
-            <!-- With assertions on, each queue of Chronicle's that is opened would look through all that ever were. -->
-            <argLine>@{argLine} ${jvm.flags.opens} ${jvm.flags.exports} ${jvm.other} ${jvm.flags.newer} -Ddisable.ctl.orphan.tracking=true</argLine>
+            <!-- With assertions on, each queue of Chronicle's that is opened would look through all that ever were.
+                 Unless a JVM may attach to itself, the fuzzer starts a second one to load its agent. -->
+            <argLine>@{argLine} ${jvm.flags.opens} ${jvm.flags.exports} ${jvm.other} ${jvm.flags.newer} -Ddisable.ctl.orphan.tracking=true -Djdk.attach.allowAttachSelf=true</argLine>
+            <groups>${everbook.suite}</groups>
             <trimStackTrace>false</trimStackTrace>
             <systemPropertyVariables>
               <everbook.root>${maven.multiModuleProjectDirectory}</everbook.root>
+              <everbook.full>${everbook.full}</everbook.full>
             </systemPropertyVariables>
           </configuration>
         </plugin>
@@ -418,26 +430,6 @@
         </executions>
       </plugin>
       <plugin>
-        <artifactId>maven-javadoc-plugin</artifactId>
-        <version>3.12.0</version>
-        <configuration>
-          <quiet>true</quiet>
-          <!-- The compiler has checked the comments. -->
-          <doclint>none</doclint>
-          <detectOfflineLinks>false</detectOfflineLinks>
-          <additionalJOption>-J-XX:TieredStopAtLevel=1</additionalJOption>
-        </configuration>
-        <executions>
-          <execution>
-            <id>javadoc</id>
-            <phase>verify</phase>
-            <goals>
-              <goal>jar</goal>
-            </goals>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
         <artifactId>maven-enforcer-plugin</artifactId>
         <version>3.7.0</version>
         <executions>
@@ -495,7 +487,22 @@
   </build>
 
   <profiles>
-    <!-- Lists the parts of what is published. It needs the network, so that no other build does it. -->
+    <!-- The system tests that the fast suite leaves out, except the slow ones. -->
+    <profile>
+      <id>system</id>
+      <properties>
+        <everbook.suite>system &amp; !slow &amp; !smoke</everbook.suite>
+      </properties>
+    </profile>
+    <!-- Every test, and the seeded random tests at their full sizes. -->
+    <profile>
+      <id>full</id>
+      <properties>
+        <everbook.suite>any() | none()</everbook.suite>
+        <everbook.full>true</everbook.full>
+      </properties>
+    </profile>
+    <!-- Adds Javadoc and a list of parts to what is published. Both are slow, and the list needs the network. -->
     <profile>
       <id>publish</id>
       <activation>
@@ -505,6 +512,26 @@
       </activation>
       <build>
         <plugins>
+          <plugin>
+            <artifactId>maven-javadoc-plugin</artifactId>
+            <version>3.12.0</version>
+            <configuration>
+              <quiet>true</quiet>
+              <!-- The compiler has checked the comments. -->
+              <doclint>none</doclint>
+              <detectOfflineLinks>false</detectOfflineLinks>
+              <additionalJOption>-J-XX:TieredStopAtLevel=1</additionalJOption>
+            </configuration>
+            <executions>
+              <execution>
+                <id>javadoc</id>
+                <phase>verify</phase>
+                <goals>
+                  <goal>jar</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
           <plugin>
             <groupId>org.cyclonedx</groupId>
             <artifactId>cyclonedx-maven-plugin</artifactId>

@@ -49,6 +49,11 @@
       </exclusions>
     </dependency>
     <dependency>
+      <groupId>io.everbook</groupId>
+      <artifactId>everbook-testing</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter</artifactId>
       <scope>test</scope>
@@ -109,7 +114,7 @@
           <runOrder>reversealphabetical</runOrder>
         </configuration>
       </plugin>
-      <!-- mvn -pl matching-engine -am test-compile org.pitest:pitest-maven:mutationCoverage -DoutputFormats=XML
+      <!-- mvn -Pfull -pl matching-engine -am test-compile org.pitest:pitest-maven:mutationCoverage -DoutputFormats=XML
            mvn -pl matching-engine -am test -Dtest=SurvivorsTest -Dsurefire.failIfNoSpecifiedTests=false
              -Deverbook.mutants=$PWD/matching-engine/target/pit-reports/mutations.xml -->
       <plugin>

@@ -129,6 +129,7 @@
               <sources combine.children="append">
                 <source>../client/src/testFixtures/java</source>
                 <source>../site/src/testFixtures/java</source>
+                <source>../gateway/src/testFixtures/java</source>
                 <source>../launcher/src/testFixtures/java</source>
               </sources>
             </configuration>

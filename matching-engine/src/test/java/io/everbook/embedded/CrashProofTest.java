@@ -1,6 +1,7 @@
 package io.everbook.embedded;
 
 import io.everbook.embedded.CrashWriter.Sabotage;
+import io.everbook.testing.Suite;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
@@ -15,8 +16,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * {@code -Deverbook.seed=N} plays the flow and the kills of one seed again; where in the flow a kill falls is up to the
  * machine.
  */
-@Tag("campaign")
-@Tag("command")
+@Tag(Suite.SLOW)
 class CrashProofTest {
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     Path directory;

@@ -20,7 +20,9 @@ import io.everbook.protocol.OrderExecutedDecoder;
 import io.everbook.protocol.OrderExpiredDecoder;
 import io.everbook.protocol.OrderTriggeredDecoder;
 import io.everbook.protocol.UncrossedDecoder;
+import io.everbook.testing.Suite;
 import org.agrona.collections.LongArrayList;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -39,6 +41,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * to a session its own, over logoffs, restarts, snapshots and the end of old records. {@code -Deverbook.calls=N} and
  * {@code -Deverbook.seed=N} for other runs. A tenth of the calls is made with {@link Durability#DISK}, where most wait.
  */
+@Tag(Suite.SLOW)
 class EveryEventTest {
     private static final long CALLS = Long.getLong("everbook.calls", 200_000);
     private static final long SEED = Long.getLong("everbook.seed", 17);

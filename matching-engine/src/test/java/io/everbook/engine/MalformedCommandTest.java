@@ -4,6 +4,7 @@ import io.everbook.api.ChangeInstrumentState;
 import io.everbook.api.Command;
 import io.everbook.api.DefineInstrument;
 import io.everbook.api.DefineSession;
+import io.everbook.testing.Suite;
 import org.junit.jupiter.api.Test;
 
 import java.util.Random;
@@ -129,7 +130,7 @@ class MalformedCommandTest {
         final long seed = 20_261_121;
         final Random random = new Random(seed);
         final byte[] noise = new byte[1032];
-        for (int i = 0; i < 100_000; i++) {
+        for (int i = 0; i < Suite.size(20_000, 100_000); i++) {
             random.nextBytes(noise);
             rig.command.putBytes(0, noise);
             rig.raw(random.nextInt(5), random.nextInt(1033));
@@ -145,7 +146,7 @@ class MalformedCommandTest {
             limit(1, BUY, 100, 10), cancel(1), EngineRig.amend(1).price(105).quantity(20), massCancel(),
             new DefineInstrument().instrument(8), new DefineSession().newSession(9).participant(10).window(4),
             new ChangeInstrumentState().instrument(7)};
-        for (int i = 0; i < 200_000; i++) {
+        for (int i = 0; i < Suite.size(40_000, 200_000); i++) {
             final int session = random.nextInt(4) == 0 ? OPERATOR : 101;
             final long number = numberOf(session);
             final int length = encode(session, number, commands[random.nextInt(commands.length)]);

@@ -1,6 +1,7 @@
 package io.everbook.feed;
 
 import io.everbook.protocol.Side;
+import io.everbook.testing.RecordedData;
 
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -11,7 +12,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 import java.util.zip.GZIPInputStream;
 
 /**
@@ -28,19 +28,9 @@ record RecordedDay(Path orders, Path book) {
     record Row(int message, String action, long orderId, Side side, long price, long quantity) {
     }
 
-    /** The recording of that name, if it is there; else a loud line. */
-    static Optional<RecordedDay> find(final String orders, final String book) {
-        final String named = System.getenv("EVERBOOK_DATA");
-        final Path folder = named == null
-            ? Path.of(System.getProperty("everbook.root"), "..", "shared", "data").normalize()
-            : Path.of(named);
-        final RecordedDay day = new RecordedDay(folder.resolve(orders), folder.resolve(book));
-        if (Files.isReadable(day.orders) && Files.isReadable(day.book)) {
-            return Optional.of(day);
-        }
-        System.err.printf("%n*** NOT RUN ON RECORDED FLOW: %s is not there; name its folder in EVERBOOK_DATA. ***%n"
-            + "*** Generated flow is played in its place. ***%n%n", day.orders);
-        return Optional.empty();
+    /** Finds a recording, or skips the calling test. */
+    static RecordedDay find(final String orders, final String book) {
+        return new RecordedDay(RecordedData.file(orders), RecordedData.file(book));
     }
 
     List<Row> rows() {

@@ -4,6 +4,7 @@ import io.everbook.api.RegisteredReader;
 import io.everbook.journal.JournalReader;
 import io.everbook.journal.RegisteredReaders;
 import io.everbook.protocol.FeedChannel;
+import io.everbook.testing.Suite;
 import org.agrona.concurrent.SleepingIdleStrategy;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -25,7 +26,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * engine joins the market data stream late and follows it, with one message of a hundred dropped either way: row by row
  * it has the true book. The drop copy, through the same loss, says what the journal holds of every order.
  */
-@Tag("campaign")
+@Tag(Suite.SLOW)
 class RecordedDayTest {
     private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(240);
     private static final long HEARTBEAT_NS = TimeUnit.MILLISECONDS.toNanos(5);
@@ -48,14 +49,17 @@ class RecordedDayTest {
 
     @Test
     void shouldFollowTheDayOfGoogle() throws Exception {
-        follow(RecordedDay.find("goog-2012-06-21-orders.csv.gz", "goog-2012-06-21-book1.csv.gz")
-            .orElseGet(() -> GeneratedDay.write(directory, seed, 20_000)));
+        follow(RecordedDay.find("goog-2012-06-21-orders.csv.gz", "goog-2012-06-21-book1.csv.gz"));
     }
 
     @Test
     void shouldFollowTheSecondsOfMicrosoft() throws Exception {
-        follow(RecordedDay.find("msft-2012-06-21-orders.csv.gz", "msft-2012-06-21-book50.csv.gz")
-            .orElseGet(() -> GeneratedDay.write(directory, seed, 1_000)));
+        follow(RecordedDay.find("msft-2012-06-21-orders.csv.gz", "msft-2012-06-21-book50.csv.gz"));
+    }
+
+    @Test
+    void shouldFollowAGeneratedDay() throws Exception {
+        follow(GeneratedDay.write(directory, seed, 20_000));
     }
 
     private void follow(final RecordedDay ofDay) throws Exception {

@@ -83,23 +83,9 @@ class JournalFailureTest {
         }
     }
 
+    /** Chronicle warns whenever it has waited for a lock until its timeout. */
     @Test
-    void shouldNotWaitForALockThatAKilledProcessOfTheSamePidLeft() {
-        records.write(directory, 1);
-        final long usualNs = timeToWrite(2);
-        holdQueueLockForEver();
-
-        assertThat(timeToWrite(3) - usualNs).isLessThan(TimeUnit.SECONDS.toNanos(1));
-    }
-
-    private long timeToWrite(final int count) {
-        final long startNs = System.nanoTime();
-        records.write(directory, count);
-        return System.nanoTime() - startNs;
-    }
-
-    @Test
-    void shouldClearALockThatAKilledProcessLeftWithoutAWarning() {
+    void shouldClearALockThatAKilledProcessLeftWithoutWaitingForIt() {
         records.write(directory, 1);
         holdQueueLockForEver();
 

@@ -250,12 +250,25 @@ class JournalTest {
         records.intervalNs(TimeUnit.MINUTES.toNanos(20));
         try (JournalWriter writer = JournalWriter.open(SampleRecords.config(directory))) {
             writer.force();
+            assertThat(forcedSequence()).isZero();
             for (int sequence = 1; sequence <= 40; sequence++) {
                 records.append(writer, sequence, sequence);
                 if (sequence % 10 == 0) {
                     writer.force();
+                    assertThat(forcedSequence()).isEqualTo(sequence);
                 }
             }
+        }
+
+        assertThat(QueueFiles.cycleFiles(directory)).hasSizeGreaterThan(1);
+        try (JournalReader reader = JournalReader.open(directory)) {
+            assertThat(records.read(reader, 1)).isEqualTo(40);
+        }
+    }
+
+    private long forcedSequence() {
+        try (PositionFile forced = PositionFile.read(directory.resolve(WriterRun.FORCED))) {
+            return forced.isPresent() ? forced.sequence() : 0;
         }
     }
 

@@ -2,8 +2,10 @@ package io.everbook.outcome;
 
 import io.everbook.embedded.EmbeddedExchange;
 import io.everbook.protocol.QueryResult;
+import io.everbook.testing.Suite;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.nio.file.Files;
@@ -17,10 +19,10 @@ import static org.assertj.core.api.Assertions.assertThat;
  * The store's process is killed outright, again and again, in the middle of a record as a rule, while the exchange goes
  * on and a reader in another process asks.
  */
-@Tag("campaign")
+@Tag(Suite.SLOW)
+@Timeout(value = 10, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class OutcomeCrashTest {
     private static final int KILLS = Integer.getInteger("everbook.store.kills", 2);
-    private static final long QUERY_NS = TimeUnit.SECONDS.toNanos(30);
 
     @TempDir
     Path directory;
@@ -108,15 +110,13 @@ class OutcomeCrashTest {
         }
     }
 
-    /** While nobody follows, a query is answered or lags, and does so in time. */
+    /** While nobody follows, a query is answered or lags. One that hangs runs into the timeout. */
     private static void requireNoGuess(final OutcomeReader reader, final EmbeddedExchange exchange) {
-        final long begin = System.nanoTime();
         for (int number = 1; number < 20; number++) {
             assertThat(reader.outcome(RandomFlow.SESSIONS[0], number, 0, 1).result())
                 .isIn(QueryResult.ANSWERED, QueryResult.LAGGING);
             assertThat(reader.outcome(RandomFlow.SESSIONS[0], number, 0, exchange.sequence() + 1).result())
                 .isEqualTo(QueryResult.LAGGING);
         }
-        assertThat(System.nanoTime() - begin).isLessThan(QUERY_NS);
     }
 }

@@ -3,6 +3,7 @@ package io.everbook.outcome;
 import io.everbook.embedded.EmbeddedExchange;
 import io.everbook.journal.BootId;
 import io.everbook.protocol.QueryResult;
+import io.everbook.testing.Suite;
 import net.openhft.chronicle.core.values.LongValue;
 import net.openhft.chronicle.map.ChronicleMap;
 import net.openhft.chronicle.map.ChronicleMapBuilder;
@@ -11,6 +12,7 @@ import net.openhft.chronicle.values.Values;
 import org.agrona.IoUtil;
 import org.agrona.concurrent.AgentRunner;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -28,6 +30,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * What befalls a store, from which it comes back out of the journal while the exchange goes on.
  */
+@Tag(Suite.SLOW)
 class OutcomeRebuildTest {
     private static final String MADE_AGAIN = "is made again";
 

@@ -71,7 +71,7 @@ class ModulesTest {
 
     @ArchTest
     static final ArchRule NOTHING_BUT_PROGRAMS_WRITES_TO_THE_CONSOLE = noClasses()
-        .that().resideOutsideOfPackages("io.everbook.cli..", "io.everbook.site..")
+        .that().resideOutsideOfPackages("io.everbook.cli..", "io.everbook.site..", "io.everbook.testing..")
         .and().doNotBelongToAnyOf(JournalCompare.class)
         .should().accessField(System.class, "out").orShould().accessField(System.class, "err");
 

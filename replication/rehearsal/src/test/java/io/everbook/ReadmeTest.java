@@ -1,6 +1,8 @@
 package io.everbook;
 
 import io.everbook.api.JvmFlags;
+import io.everbook.testing.Suite;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -28,6 +30,7 @@ class ReadmeTest {
     private Path temporary;
 
     @Test
+    @Tag(Suite.SYSTEM)
     void shouldRunTheExampleAsItStandsThere() throws Exception {
         final String readme = Files.readString(ROOT.resolve("README.md"));
         final String example = first("(?s)```java\n(.*?)```", readme);

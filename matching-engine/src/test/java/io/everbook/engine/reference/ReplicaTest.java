@@ -1,5 +1,6 @@
 package io.everbook.engine.reference;
 
+import io.everbook.testing.Suite;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -20,7 +21,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * One log into replicas that have little in common: other compilers, collectors, places and times of the day, another
  * JDK where one is installed beside this, and snapshots at other moments. Their full hashes are the same.
  */
-@Tag("campaign")
+@Tag(Suite.SLOW)
 class ReplicaTest {
     private static final int COMMANDS = 20_000;
     private static final List<List<String>> MACHINES = List.of(

@@ -4,6 +4,7 @@ import io.everbook.api.CancelOrder;
 import io.everbook.api.DefineInstrument;
 import io.everbook.engine.reference.CommandBytes;
 import io.everbook.protocol.OrderType;
+import io.everbook.testing.Suite;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -78,7 +79,7 @@ abstract class InstrumentRules extends Scenario {
         assertThat(buys(22, 3, 20, 100)).hasSize(1);
     }
 
-    @Tag("campaign")
+    @Tag(Suite.SLOW)
     @Test
     @Rule("SEQ-5")
     void shouldTellTenThousandEndingsInARecord() {
@@ -92,7 +93,7 @@ abstract class InstrumentRules extends Scenario {
         assertThat(time(2_000)).isEmpty();
     }
 
-    @Tag("campaign")
+    @Tag(Suite.SLOW)
     @Test
     @Rule("SEQ-5")
     void shouldNeitherFindNorTradeWhatHasEndedUntold() {

@@ -10,6 +10,7 @@ import io.everbook.engine.reference.Limits;
 import io.everbook.protocol.InstrumentState;
 import io.everbook.protocol.Side;
 import io.everbook.protocol.TimeInForce;
+import io.everbook.testing.Suite;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -323,7 +324,7 @@ abstract class OrderRules {
             "31 cancelled #1.1 BUY 20 at 100, done 0, MASS_CANCEL, by command 0", "1 mass cancelled 1, remaining 0");
     }
 
-    @Tag("campaign")
+    @Tag(Suite.SLOW)
     @Test
     @Rule({"MAS-1", "SEQ-5"})
     void shouldMassCancelTenThousandAtMost() {

@@ -1,5 +1,6 @@
 package io.everbook.engine.rules;
 
+import io.everbook.testing.Suite;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,7 +24,7 @@ import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass
  * The cases written by hand see a misread rule, whichever it is: what the engine and its reference might both have got
  * wrong would pass every comparison of the two.
  */
-@Tag("campaign")
+@Tag(Suite.SLOW)
 class PlantedBugsTest {
     static final List<PlantedBug> BUGS = PlantedBug.ALL;
 

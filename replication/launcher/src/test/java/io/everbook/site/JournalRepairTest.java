@@ -9,7 +9,9 @@ import io.everbook.journal.RecordLayout;
 import io.everbook.journal.RecordView;
 import io.everbook.protocol.MessageHeaderDecoder;
 import io.everbook.protocol.NewOrderDecoder;
+import io.everbook.testing.Suite;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
@@ -21,12 +23,13 @@ import java.nio.file.Path;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+@Tag(Suite.SYSTEM)
 class JournalRepairTest {
     private final StringWriter said = new StringWriter();
 
     @Test
     void shouldRefuseAJournalAheadOfTheLogUntilItIsCut() throws IOException {
-        try (TestCluster sites = new TestCluster("ahead", 21_800)) {
+        try (TestCluster sites = new TestCluster("ahead")) {
             sites.startAll();
             TestFlow.define(sites);
             TestFlow.trade(sites, "trader-1", 1, 10);

@@ -3,7 +3,9 @@ package io.everbook.site;
 import io.aeron.cluster.ClusterTool;
 import io.everbook.cli.Everbook;
 import io.everbook.cli.ExitCode;
+import io.everbook.testing.Suite;
 import org.agrona.IoUtil;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.io.ByteArrayOutputStream;
@@ -17,12 +19,13 @@ import java.util.List;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+@Tag(Suite.SYSTEM)
 class LostDiskTest {
     private static final int LOST = 2;
 
     @Test
     void shouldComeBackSeededFromAPeer() {
-        try (TestCluster sites = new TestCluster("lostdisk", 21_900)) {
+        try (TestCluster sites = new TestCluster("lostdisk")) {
             sites.startAll();
             TestFlow.define(sites);
             TestFlow.trade(sites, "trader-1", 1, 20);
@@ -48,7 +51,7 @@ class LostDiskTest {
 
     @Test
     void shouldEndAndNotWaitForEverIfTheArchiveLacksWhatTheClusterCountsOn() {
-        try (TestCluster sites = new TestCluster("lostarchive", 22_350)) {
+        try (TestCluster sites = new TestCluster("lostarchive")) {
             sites.startAll();
             TestFlow.define(sites);
             final int leader = sites.awaitLeader();
@@ -67,7 +70,7 @@ class LostDiskTest {
 
     @Test
     void shouldVoteOnlyWhereALeaderAnswersUntilItHasCaughtUp() throws IOException {
-        try (TestCluster sites = new TestCluster("votes", 21_950)) {
+        try (TestCluster sites = new TestCluster("votes")) {
             sites.startAll();
             TestFlow.define(sites);
             TestFlow.ALL.forEach(site -> sites.process(site).kill());
@@ -94,7 +97,7 @@ class LostDiskTest {
 
     @Test
     void shouldVoteByTheOperatorsWord() {
-        try (TestCluster sites = new TestCluster("word", 25_050)) {
+        try (TestCluster sites = new TestCluster("word")) {
             sites.startAll();
             TestFlow.define(sites);
             TestFlow.ALL.forEach(site -> sites.process(site).kill());

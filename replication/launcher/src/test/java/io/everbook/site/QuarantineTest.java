@@ -9,6 +9,8 @@ import io.everbook.journal.JournalReader;
 import io.everbook.journal.RecordView;
 import io.everbook.protocol.CommandRejectedDecoder;
 import io.everbook.protocol.Reason;
+import io.everbook.testing.Suite;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.io.PrintWriter;
@@ -18,12 +20,13 @@ import java.util.List;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+@Tag(Suite.SYSTEM)
 class QuarantineTest {
     private static final long POISON = 666;
 
     @Test
     void shouldSkipAPoisonCommandOnceAllSitesAgree() {
-        try (TestCluster sites = new TestCluster("poison", 21_600)) {
+        try (TestCluster sites = new TestCluster("poison")) {
             TestFlow.ALL.forEach(site -> sites.start(site, "plant", "POISONED"));
             TestFlow.ALL.forEach(sites::awaitReady);
             TestFlow.define(sites);

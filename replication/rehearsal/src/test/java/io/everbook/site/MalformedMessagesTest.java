@@ -3,6 +3,9 @@ package io.everbook.site;
 import io.everbook.api.CancelOrder;
 import io.everbook.api.NewOrder;
 import io.everbook.cli.trial.MalformedMessages;
+import io.everbook.testing.Suite;
+import io.everbook.testing.Timing;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
@@ -17,6 +20,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Malformed messages to every port of the site that leads, while three sites trade: none halts, slows or grows. With
  * {@code -Deverbook.malformed=1000000} it is a million to each port.
  */
+@Tag(Suite.SYSTEM)
 class MalformedMessagesTest {
     private static final int TO_EACH_PORT = Integer.getInteger("everbook.malformed", 3_000);
     private static final int PER_SECOND = Integer.getInteger("everbook.malformed.perSecond", 1_000);
@@ -31,7 +35,7 @@ class MalformedMessagesTest {
 
     @Test
     void shouldTradeAsIfNothingHadCome() {
-        try (TestCluster sites = new TestCluster("malformed", 25_100)) {
+        try (TestCluster sites = new TestCluster("malformed")) {
             sites.startAll();
             TestFlow.define(sites);
             trader = new BareClient(sites, "trader", "2:trader");
@@ -40,6 +44,7 @@ class MalformedMessagesTest {
             tradeFor(MEASURED_NS);
             final Figures before = measure(sites, tradeFor(MEASURED_NS));
             longestNs = 0;
+            final Timing timing = Timing.start();
             final CompletableFuture<Long> sent = CompletableFuture.supplyAsync(() -> flood(sites));
             final double during = trade(() -> !sent.isDone());
             final long silenceNs = longestNs;
@@ -48,8 +53,8 @@ class MalformedMessagesTest {
                 sent.join(), before, during, TimeUnit.NANOSECONDS.toMillis(silenceNs), after);
             trader.close();
 
-            assertThat(silenceNs).isLessThan(TimeUnit.SECONDS.toNanos(1));
-            assertThat(during).isGreaterThan(before.rate / 4);
+            timing.atMost("longest wait during malformed messages, ms", silenceNs / 1e6, 1_000);
+            timing.atMost("slowdown by malformed messages, factor", before.rate / during, 4);
             assertThat(after.privateBytes - before.privateBytes).isLessThan(GROWTH_MAX);
             assertThat(after.sharedBytes - before.sharedBytes).isLessThan(GROWTH_MAX);
             sites.succeeded();

@@ -14,7 +14,7 @@ import java.util.function.LongSupplier;
  * members force them while clients wait: that should be few. The thread of {@link Duties}.
  */
 final class Forcing {
-    private final Executor disk = Doorkeeper.thread("journal-to-disk");
+    private final Executor disk;
     private final Path journal;
     private final LongSupplier written;
     private CompletableFuture<?> running = CompletableFuture.completedFuture(null);
@@ -22,6 +22,11 @@ final class Forcing {
     private volatile long forced;
 
     Forcing(final Path journal, final LongSupplier written) {
+        this(journal, written, Doorkeeper.thread("journal-to-disk"));
+    }
+
+    Forcing(final Path journal, final LongSupplier written, final Executor disk) {
+        this.disk = disk;
         this.journal = journal;
         this.written = written;
     }

@@ -140,7 +140,7 @@ final class LeaderMover {
     }
 
     private void elect(final long atNs) {
-        nomination.prefer(seen.target());
+        nomination.prefer(seen.target(), System.nanoTime());
         stopNs = atNs;
         stopping = true;
     }

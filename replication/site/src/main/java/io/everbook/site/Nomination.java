@@ -60,8 +60,8 @@ final class Nomination {
      *
      * @param member the site's id.
      */
-    void prefer(final int member) {
-        preference = new Preference(member, System.nanoTime());
+    void prefer(final int member, final long nowNs) {
+        preference = new Preference(member, nowNs);
     }
 
     /**

@@ -8,6 +8,8 @@ import io.everbook.site.SiteConfig;
 import io.everbook.site.SiteMember;
 import io.everbook.site.SiteProcess;
 import io.everbook.site.TestCluster;
+import io.everbook.testing.Suite;
+import io.everbook.testing.Timing;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,6 +20,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.AfterTestExecutionCallback;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -26,6 +29,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * How long the connection of a client lives that stands still or dies, and how many there may be. The client's orders
  * are cancelled when its connection is lost.
  */
+@Tag(Suite.SYSTEM)
 class ClientConnectionsTest {
     private static final int SESSION = 10;
     private static final long SESSION_TIMEOUT_MS = 4_000;
@@ -43,7 +47,7 @@ class ClientConnectionsTest {
 
     @BeforeAll
     static void start() {
-        three = new ClientsOfThreeSites("client-connections", 26_000);
+        three = new ClientsOfThreeSites("client-connections");
         three.sites.set("timers.sessionTimeout", Long.toString(SESSION_TIMEOUT_MS));
         three.sites.set("engine.maxConnections", "8");
         three.start(SESSION, 11, 12, 13, 14, 15, 16, 17, 18);
@@ -87,7 +91,8 @@ class ClientConnectionsTest {
     void shouldKeepItsSessionAndItsOrdersAndGoOnWithinMoments() {
         final long resumedMs = pause(SESSION_TIMEOUT_MS / 2);
 
-        assertThat(await(PausedClientMain.ACCEPTED, resumedMs) - resumedMs).isLessThan(MOMENT_MS);
+        Timing.start().atMost("first answer after a client's pause, ms",
+            await(PausedClientMain.ACCEPTED, resumedMs) - resumedMs, MOMENT_MS);
         assertThat(await(PausedClientMain.ACCEPTED, resumedMs + 2_500)).isPositive();
         assertThat(client.out()).doesNotContain(PausedClientMain.CANCELLED)
             .containsOnlyOnce(PausedClientMain.STATE + ClientState.LOGGED_ON);
@@ -97,20 +102,20 @@ class ClientConnectionsTest {
     void shouldLogOnAgainByItselfWhenItsSessionWasClosed() {
         final long resumedMs = pause(SESSION_TIMEOUT_MS + 2_000);
 
-        final long backMs = await(PausedClientMain.STATE + ClientState.LOGGED_ON, resumedMs);
-        assertThat(backMs - resumedMs).isLessThan(6_000);
+        Timing.start().atMost("logon after a closed session, ms",
+            await(PausedClientMain.STATE + ClientState.LOGGED_ON, resumedMs) - resumedMs, 6_000);
         assertThat(await(PausedClientMain.CANCELLED, resumedMs)).isPositive();
     }
 
     @Test
     void shouldBeClosedAfterTheSessionTimeoutWhenItDied() {
-        final long killedMs = System.currentTimeMillis();
+        final Timing timing = Timing.start();
         client.kill();
         final int before = cancelled();
         Deadline.await(20, () -> "the cancelling of its orders", () -> cancelled() > before);
 
-        assertThat(System.currentTimeMillis() - killedMs)
-            .isBetween(SESSION_TIMEOUT_MS - 1_000, SESSION_TIMEOUT_MS + 2_000);
+        assertThat(timing.elapsedMs()).as("not before the session timeout").isGreaterThan(SESSION_TIMEOUT_MS - 1_000);
+        timing.elapsedAtMost("cancel-on-disconnect for a dead client", SESSION_TIMEOUT_MS + 2_000);
     }
 
     @Test

@@ -8,7 +8,9 @@ import io.everbook.protocol.Side;
 import io.everbook.site.SiteConfig;
 import io.everbook.site.Switchover;
 import io.everbook.site.TestCluster;
+import io.everbook.testing.Suite;
 import org.agrona.concurrent.status.CountersReader;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -25,6 +27,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * A client whose media driver runs between its polls, on the same thread: one that waited for it would wait in vain.
  */
 @Timeout(value = 120, unit = TimeUnit.SECONDS)
+@Tag(Suite.SYSTEM)
 class ClientInPlannedMoveTest {
     private static final int DRIVER_TURNS = 20;
     private static final long PATIENT_NS = TimeUnit.SECONDS.toNanos(10);
@@ -35,7 +38,7 @@ class ClientInPlannedMoveTest {
 
     @Test
     void shouldLayItsStreamAheadAndNeverWaitForItsMediaDriver() {
-        try (ClientsOfThreeSites sites = new ClientsOfThreeSites("moved", 22_200)) {
+        try (ClientsOfThreeSites sites = new ClientsOfThreeSites("moved")) {
             three = sites;
             three.start(10);
             connectAndMove();

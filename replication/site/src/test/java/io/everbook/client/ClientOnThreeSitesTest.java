@@ -9,11 +9,16 @@ import io.everbook.protocol.EventHeaderDecoder;
 import io.everbook.protocol.MessageHeaderDecoder;
 import io.everbook.protocol.Side;
 import io.everbook.site.Journals;
+import io.everbook.testing.FreePorts;
+import io.everbook.testing.Suite;
+import io.everbook.testing.Timing;
 import org.agrona.DirectBuffer;
+import org.agrona.collections.MutableLong;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.AfterTestExecutionCallback;
@@ -42,10 +47,10 @@ import static org.assertj.core.api.Assertions.assertThat;
  * The client on three real sites, each a process of its own.
  */
 @Timeout(value = 240, unit = TimeUnit.SECONDS)
+@Tag(Suite.SYSTEM)
 class ClientOnThreeSitesTest {
     private static final int KILLS = 2;
-    private static final String MUTE = "127.0.0.1:22099";
-    private static final Duration LONGEST_GAP = Duration.ofSeconds(5);
+    private static final String MUTE = FreePorts.endpoint();
     private static ClientsOfThreeSites three;
     private static boolean failed = true;
 
@@ -55,7 +60,7 @@ class ClientOnThreeSitesTest {
 
     @BeforeAll
     static void start() {
-        three = new ClientsOfThreeSites("client", 22_000);
+        three = new ClientsOfThreeSites("client");
         three.start(10, 11, 12, 13, 14, 15);
         failed = false;
     }
@@ -104,13 +109,14 @@ class ClientOnThreeSitesTest {
         final long before = buyer.nextCommandNumber();
         three.flowUntil("flow", () -> buyer.nextCommandNumber() > before + 500);
         final long logons = buyer.counter(ClientCounter.LOGONS);
+        final Timing timing = Timing.start();
         final CompletableFuture<Void> killed =
             CompletableFuture.runAsync(() -> three.sites.process(leader).kill());
         three.flowUntil("the next leader", () -> ClientState.LOGGED_ON != buyer.state());
         final long lastNs = buys.lastAnswerNs;
         three.flowUntil("logon", () -> buyer.counter(ClientCounter.LOGONS) > logons);
         three.flowUntil("answers of the next leader", () -> buys.lastAnswerNs != lastNs);
-        assertThat(Duration.ofNanos(buys.lastAnswerNs - lastNs)).as("gap").isLessThan(LONGEST_GAP);
+        timing.atMost("outage after the leader is killed, ms", (buys.lastAnswerNs - lastNs) / 1e6, 5_000);
         killed.join();
         three.sites.start(leader);
         three.flowUntil("readiness", () -> three.sites.process(leader).isReady());
@@ -124,7 +130,7 @@ class ClientOnThreeSitesTest {
         members.set(three.sites.awaitLeader() == 0 ? 1 : 0, new SiteAddress(9, MUTE, MUTE));
         try (Subscription mute = holder.aeron().addSubscription("aeron:udp?endpoint=" + MUTE, 101)) {
             for (int i = 0; i < 5; i++) {
-                final long startNs = System.nanoTime();
+                final Timing timing = Timing.start();
                 try (LeaderSearch search = new LeaderSearch(members,
                     endpoints -> AeronCluster.asyncConnect(attempt(holder.aeron(), endpoints)), System::nanoTime,
                     members)) {
@@ -135,7 +141,7 @@ class ClientOnThreeSitesTest {
                     });
                     found[0].close();
                 }
-                assertThat(Duration.ofNanos(System.nanoTime() - startNs)).isLessThan(Duration.ofMillis(800));
+                timing.elapsedAtMost("finding the leader past a mute member", 800);
             }
             assertThat(mute.isClosed()).isFalse();
         } finally {
@@ -155,32 +161,36 @@ class ClientOnThreeSitesTest {
         }
     }
 
+    /** The search's clock stops just before the time at which it would ask every member anyway. */
     private void findTheLeaderAfterAskingFirst(final String endpoint) {
         final ClientConfig config = three.config(15, new EventTape()).conclude();
         final AeronCluster[] found = new AeronCluster[1];
         final Duration alone = Duration.ofSeconds(8);
         final long startNs = System.nanoTime();
+        final MutableLong nowNs = new MutableLong();
         try (AeronHolder holder = new AeronHolder(config);
             Subscription mute = holder.aeron().addSubscription("aeron:udp?endpoint=" + MUTE, 101);
             LeaderSearch search = new LeaderSearch(config.members(),
-                some -> AeronCluster.asyncConnect(attempt(holder.aeron(), some)), System::nanoTime,
+                some -> AeronCluster.asyncConnect(attempt(holder.aeron(), some)), nowNs::get,
                 List.of(new SiteAddress(9, endpoint, endpoint)))) {
             search.alone(alone.toNanos(), TimeUnit.MILLISECONDS.toNanos(300));
             three.await("the leader", () -> {
+                nowNs.set(Math.min(System.nanoTime() - startNs, alone.toNanos() - 1));
                 found[0] = search.poll();
                 return found[0] != null;
             });
             found[0].close();
 
             assertThat(mute.isClosed()).isFalse();
-            assertThat(Duration.ofNanos(System.nanoTime() - startNs)).isLessThan(alone);
+            assertThat(found[0].leaderMemberId()).isEqualTo(three.sites.awaitLeader());
         }
     }
 
+    /** An attempt outlasts the test's deadline, so a search that waits for a mute member fails the test. */
     private static AeronCluster.Context attempt(final Aeron aeron, final String endpoints) {
         return new AeronCluster.Context()
             .aeron(aeron)
-            .messageTimeoutNs(TimeUnit.SECONDS.toNanos(10))
+            .messageTimeoutNs(TimeUnit.MINUTES.toNanos(10))
             .ingressChannel("aeron:udp?term-length=64k")
             .ingressEndpoints(endpoints)
             .egressChannel("aeron:udp?endpoint=127.0.0.1:0")

@@ -32,20 +32,17 @@ import java.util.function.BooleanSupplier;
 final class ClientsOfThreeSites implements AutoCloseable {
     static final int INSTRUMENT = 3;
     static final int WINDOW = 128;
-    private static final int PORTS_A_SITE = 10;
     private static final int FLOW_TURNS = 100;
 
     final TestCluster sites;
-    private final int basePort;
     private final MediaDriver driver;
     private final List<ExchangeClient> clients = new ArrayList<>();
     private final Map<Integer, List<Long>> orders = new HashMap<>();
     private final NewOrder order = new NewOrder();
     private long lastClientOrderId;
 
-    ClientsOfThreeSites(final String name, final int basePort) {
-        this.basePort = basePort;
-        sites = new TestCluster(name, basePort);
+    ClientsOfThreeSites(final String name) {
+        sites = new TestCluster(name);
         driver = MediaDriver.launch(new MediaDriver.Context()
             .aeronDirectoryName(sites.aeronDirectory("clients"))
             .dirDeleteOnStart(true)
@@ -81,7 +78,7 @@ final class ClientsOfThreeSites implements AutoCloseable {
     ClientConfig config(final int session, final EventListener tape) {
         final ClientConfig config = new ClientConfig();
         for (int i = 0; i < TestCluster.NAMES.size(); i++) {
-            config.member(i, "127.0.0.1:" + (basePort + i * PORTS_A_SITE), sites.inquiryEndpoint(i));
+            config.member(i, sites.ingressEndpoint(i), sites.inquiryEndpoint(i));
         }
         return config.session(session).participant(2).secret("trader").window(WINDOW).listener(tape)
             .aeronDirectory(driver.aeronDirectoryName());

@@ -4,7 +4,9 @@ import io.everbook.journal.JournalReader;
 import io.everbook.protocol.Side;
 import io.everbook.site.Journals;
 import io.everbook.site.TestCluster;
+import io.everbook.testing.Suite;
 import org.agrona.IoUtil;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
@@ -20,6 +22,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Three sites that keep little of their journals, over three hours of their clocks.
  */
+@Tag(Suite.SYSTEM)
 class DeletedRecordsTest {
     private static final List<Integer> ALL = List.of(0, 1, 2);
     private static final int LOST = 2;
@@ -28,7 +31,7 @@ class DeletedRecordsTest {
 
     @Test
     void shouldDeleteWhatIsOldAndSeedFromWhatIsLeft() throws IOException {
-        try (ClientsOfThreeSites three = new ClientsOfThreeSites("deleted", 23_640)) {
+        try (ClientsOfThreeSites three = new ClientsOfThreeSites("deleted")) {
             final TestCluster sites = three.sites.set("journal.cycle", "HOURLY").set("retention.minutes", "1")
                 .set("snapshot.interval", "1000").set("snapshot.keep", "2").set("log.termLength", "1048576");
             start(sites, Duration.ofHours(-2));

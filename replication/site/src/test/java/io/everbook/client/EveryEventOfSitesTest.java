@@ -23,8 +23,10 @@ import io.everbook.protocol.OrderExpiredDecoder;
 import io.everbook.protocol.OrderTriggeredDecoder;
 import io.everbook.protocol.UncrossedDecoder;
 import io.everbook.site.TestCluster;
+import io.everbook.testing.Suite;
 import org.agrona.collections.LongArrayList;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.nio.file.Path;
@@ -45,6 +47,8 @@ import static org.assertj.core.api.Assertions.assertThat;
  * order, byte for byte, over logoffs, killed leaders, restarts of all sites and the end of old records.
  * {@code -Deverbook.calls=N} and {@code -Deverbook.seed=N} for other runs.
  */
+@Tag(Suite.SYSTEM)
+@Tag(Suite.SLOW)
 class EveryEventOfSitesTest {
     private static final long CALLS = Long.getLong("everbook.calls", 90_000);
     private static final long SEED = Long.getLong("everbook.seed", 17);
@@ -57,7 +61,7 @@ class EveryEventOfSitesTest {
 
     private final SplittableRandom random = new SplittableRandom(SEED);
     private final AnyCommand commands = new AnyCommand(random, this::soon);
-    private final ClientsOfThreeSites three = new ClientsOfThreeSites("every-event", 28_100);
+    private final ClientsOfThreeSites three = new ClientsOfThreeSites("every-event");
     private final TestCluster sites = three.sites.set("journal.cycle", "HOURLY").set("retention.minutes", "1")
         .set("snapshot.interval", "5000").set("snapshot.keep", "3").set("log.termLength", "67108864");
     private final Map<Integer, Ear> ears = new TreeMap<>();

@@ -8,6 +8,8 @@ import io.everbook.publish.Readers;
 import io.everbook.publish.ReadersConfig;
 import io.everbook.site.ReaderKind;
 import io.everbook.site.SiteConfig;
+import io.everbook.testing.Suite;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.ArrayList;
@@ -20,6 +22,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * OUT-1 asked of real sites, beside one of which the readers run.
  */
+@Tag(Suite.SYSTEM)
 class OutcomesOfThreeSitesTest {
     private static final int ORDERS = 40;
 
@@ -27,7 +30,7 @@ class OutcomesOfThreeSitesTest {
 
     @Test
     void shouldAnswerWhatBecameOfCommandsOrdersAndTrades() {
-        try (ClientsOfThreeSites three = new ClientsOfThreeSites("outcomes", 22_800)) {
+        try (ClientsOfThreeSites three = new ClientsOfThreeSites("outcomes")) {
             three.start(12, 13);
             final ClientConfig config = three.config(12, new EventTape()).outcomeListener(new Listener())
                 .timeouts(new ClientTimeouts().outcomeTimeoutNs(TimeUnit.SECONDS.toNanos(60)));

@@ -25,13 +25,12 @@ import io.everbook.protocol.FeedChannel;
 import io.everbook.protocol.Side;
 import io.everbook.protocol.TimeInForce;
 import io.everbook.site.Participants;
+import io.everbook.testing.FreePorts;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.BackoffIdleStrategy;
 import org.agrona.concurrent.IdleStrategy;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.net.DatagramSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
@@ -71,8 +70,8 @@ final class PublishRig implements AutoCloseable {
     private final Path directory;
     private final Random random;
     private final EmbeddedExchange exchange;
-    private final String live = HOST + ":" + freePort();
-    private final String requests = HOST + ":" + freePort();
+    private final String live = FreePorts.endpoint();
+    private final String requests = FreePorts.endpoint();
     private final String aeronDirectory =
         "/dev/shm/everbook-publish-" + ProcessHandle.current().pid() + "-" + Math.abs(live.hashCode());
     private Readers readers;
@@ -106,14 +105,6 @@ final class PublishRig implements AutoCloseable {
     private <T extends AutoCloseable> T open(final T part) {
         opened.push(part);
         return part;
-    }
-
-    private static int freePort() {
-        try (DatagramSocket socket = new DatagramSocket()) {
-            return socket.getLocalPort();
-        } catch (final IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 
     /** The settings of the readers. */

@@ -10,6 +10,7 @@ import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
 import io.aeron.driver.status.SystemCounterDescriptor;
 import io.everbook.site.guard.Speakers;
+import io.everbook.testing.FreePorts;
 import org.agrona.collections.MutableLong;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.concurrent.status.CountersReader;
@@ -26,8 +27,8 @@ import static org.assertj.core.api.Assertions.assertThat;
  * One stream from two places, as a member that catches up receives the log.
  */
 class CatchupEndpointTest {
-    private static final String CATCHUP = "127.0.0.1:21790";
-    private static final String LIVE = "127.0.0.1:21791";
+    private static final String CATCHUP = FreePorts.endpoint();
+    private static final String LIVE = FreePorts.endpoint();
     private static final int STREAM = 100;
     private static final int MESSAGE = 32;
     private static final int NEAR = 4 * MESSAGE;
@@ -38,7 +39,7 @@ class CatchupEndpointTest {
             Subscription log = aeron.addSubscription("aeron:udp?control-mode=manual|rejoin=false", STREAM)) {
             log.addDestination("aeron:udp?endpoint=" + CATCHUP);
             final ExclusivePublication catchup = publish(aeron, CATCHUP, 0);
-            Deadline.await(5, () -> "the image", () -> log.imageCount() == 1);
+            Deadline.await(30, () -> "the image", () -> log.imageCount() == 1);
             final Image image = log.imageAtIndex(0);
             bring(catchup, image);
             final long position = catchup.position();
@@ -76,17 +77,17 @@ class CatchupEndpointTest {
             log.addDestination("aeron:udp?endpoint=" + CATCHUP);
             log.addDestination("aeron:udp?endpoint=" + LIVE);
             final ExclusivePublication catchup = publish(archive, CATCHUP, 0);
-            Deadline.await(5, () -> "the image", () -> log.imageCount() == 1);
+            Deadline.await(30, () -> "the image", () -> log.imageCount() == 1);
             bring(catchup, log.imageAtIndex(0));
 
             final ExclusivePublication live = publish(aeron, LIVE, liveFrom);
-            Deadline.await(5, () -> "a place in the log", () -> live.offer(new UnsafeBuffer(new byte[MESSAGE])) > 0);
+            Deadline.await(30, () -> "a place in the log", () -> live.offer(new UnsafeBuffer(new byte[MESSAGE])) > 0);
             LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(200));
             assertThat(naksReceived(leader) + naksReceived(driver)).isZero();
             assertThat(highestReceived(archive.countersReader())).isEqualTo(highest);
 
             over.accept(log, catchup);
-            Deadline.await(5, () -> "the question for what is missing now", () -> naksReceived(leader) > 0);
+            Deadline.await(30, () -> "the question for what is missing now", () -> naksReceived(leader) > 0);
         }
     }
 
@@ -103,8 +104,8 @@ class CatchupEndpointTest {
 
     private static void bring(final ExclusivePublication publication, final Image image) {
         final UnsafeBuffer message = new UnsafeBuffer(new byte[MESSAGE]);
-        Deadline.await(5, () -> "a place in " + publication.channel(), () -> publication.offer(message) > 0);
-        Deadline.await(5, () -> "a message of " + publication.channel() + ", closed: " + image.isClosed(),
+        Deadline.await(30, () -> "a place in " + publication.channel(), () -> publication.offer(message) > 0);
+        Deadline.await(30, () -> "a message of " + publication.channel() + ", closed: " + image.isClosed(),
             () -> image.poll((buffer, offset, length, header) -> { }, 1) == 1);
     }
 

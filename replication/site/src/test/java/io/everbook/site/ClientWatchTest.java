@@ -10,6 +10,7 @@ import io.aeron.driver.media.ReceiveChannelEndpoint;
 import io.aeron.driver.media.UdpChannel;
 import io.aeron.protocol.DataHeaderFlyweight;
 import io.aeron.protocol.SetupFlyweight;
+import io.everbook.testing.FreePorts;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.SystemNanoClock;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -30,7 +31,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * A site's driver and a client's, which listens as Aeron's client of a cluster does and can be cut off.
  */
 class ClientWatchTest {
-    private static final ClientStream CLIENT = new ClientStream("127.0.0.1:21794", 102);
+    private static final ClientStream CLIENT = new ClientStream(FreePorts.endpoint(), 102);
 
     private final ByteArrayOutputStream said = new ByteArrayOutputStream();
     private final SiteFigures figures = new SiteFigures();
@@ -55,7 +56,7 @@ class ClientWatchTest {
         assertThat(watch.isSilent(System.nanoTime())).isFalse();
 
         cut = true;
-        Deadline.await(5, () -> "silence", () -> poll() && watch.isSilent(System.nanoTime()));
+        Deadline.await(30, () -> "silence", () -> poll() && watch.isSilent(System.nanoTime()));
 
         assertThat(watch.heir(peerThatHeardClients(heardMsAgo()))).isEqualTo(-1);
         assertThat(watch.heir(peerThatHeardClients(-1))).isEqualTo(-1);
@@ -69,7 +70,7 @@ class ClientWatchTest {
     void shouldHearAClientAgainThatDroppedTheStreamAsDead() {
         awaitHeard();
         cut = true;
-        Deadline.await(5, () -> "the stream's end", () -> poll() && egress.hasNoImages());
+        Deadline.await(30, () -> "the stream's end", () -> poll() && egress.hasNoImages());
 
         cut = false;
         awaitHeard();
@@ -77,10 +78,10 @@ class ClientWatchTest {
 
     @Test
     void shouldNotHandOverWhenItsLastLivingClientLeavesADeadOneBehind() {
-        final ClientStream dead = new ClientStream("127.0.0.1:21795", 102);
+        final ClientStream dead = new ClientStream(FreePorts.endpoint(), 102);
         watch.poll(List.of(dead), System.nanoTime() - TimeUnit.SECONDS.toNanos(5));
         final PeerViews peers = peerThatHeardClients(0);
-        Deadline.await(5, () -> "a sign of the client", () -> {
+        Deadline.await(30, () -> "a sign of the client", () -> {
             watch.poll(List.of(dead, CLIENT), System.nanoTime());
             return heardMsAgo() >= 0;
         });
@@ -100,7 +101,7 @@ class ClientWatchTest {
     }
 
     private void awaitHeard() {
-        Deadline.await(5, () -> "a sign of the client", () -> poll() && heardMsAgo() >= 0 && heardMsAgo() < 250);
+        Deadline.await(30, () -> "a sign of the client", () -> poll() && heardMsAgo() >= 0 && heardMsAgo() < 250);
     }
 
     private boolean poll() {

@@ -1,16 +1,19 @@
 package io.everbook.site;
 
 import io.everbook.api.NewOrder;
+import io.everbook.testing.Suite;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.List;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+@Tag(Suite.SYSTEM)
 class DivergenceTest {
     @Test
     void shouldHaltTheOneSiteThatDiffersThoughItLeads() {
-        try (TestCluster sites = new TestCluster("diverge", 21_400).set("divergence.interval", "200")) {
+        try (TestCluster sites = new TestCluster("diverge").set("divergence.interval", "200")) {
             sites.start(0, "plant", "DIVERGENT");
             sites.start(1);
             sites.awaitLeader();

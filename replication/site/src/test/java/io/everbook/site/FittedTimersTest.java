@@ -1,5 +1,7 @@
 package io.everbook.site;
 
+import io.everbook.testing.Suite;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.concurrent.TimeUnit;
@@ -9,13 +11,14 @@ import java.util.regex.Pattern;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** A leader that its machine holds up again and again is replaced by the first limits, and kept by those that fit. */
+@Tag(Suite.SYSTEM)
 class FittedTimersTest {
     private static final Pattern WIDER = Pattern.compile("counts as lost after (500|1000) ms");
     private static final Pattern ELECTION = Pattern.compile("leader heartbeat timeout|inactive follower quorum");
 
     @Test
     void shouldKeepALeaderWhosePausesAreLongerThanTheFirstLimitOnceItsSitesKnowThem() {
-        try (TestCluster sites = new TestCluster("fitted", 25_200)) {
+        try (TestCluster sites = new TestCluster("fitted")) {
             sites.startAll();
             sites.await(() -> "wider limits", () -> {
                 pause(sites, 130);

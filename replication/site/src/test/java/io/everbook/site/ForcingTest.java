@@ -6,8 +6,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.Queue;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -16,34 +17,41 @@ class ForcingTest {
 
     @TempDir
     private Path directory;
+    private final Queue<Runnable> pending = new ArrayDeque<>();
     private long written = 7;
 
     @Test
     void shouldTellWhatWasWrittenBeforeItBeganAndRestInBetween() {
         JournalWriter.open(JournalConfig.builder().directory(directory).conclude()).close();
-        final Forcing forcing = new Forcing(directory, () -> written);
+        final Forcing forcing = new Forcing(directory, () -> written, pending::add);
         final long dueNs = System.nanoTime() + INTERVAL_NS + 1;
 
         forcing.poll(dueNs, INTERVAL_NS);
         written = 9;
-        Deadline.await(30, () -> "the first force", () -> forcing.forced() > 0);
-        forcing.poll(dueNs + INTERVAL_NS, INTERVAL_NS);
-        LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(200));
+        assertThat(forcing.forced()).isZero();
+        pending.remove().run();
         assertThat(forcing.forced()).isEqualTo(7);
 
-        Deadline.await(30, () -> "the second force", () -> {
-            forcing.poll(dueNs + INTERVAL_NS + 1, INTERVAL_NS);
-            return forcing.forced() == 9;
-        });
+        forcing.poll(dueNs + INTERVAL_NS, INTERVAL_NS);
+        assertThat(pending).isEmpty();
+
+        forcing.poll(dueNs + INTERVAL_NS + 1, INTERVAL_NS);
+        pending.remove().run();
+        assertThat(forcing.forced()).isEqualTo(9);
     }
 
     @Test
-    void shouldTellNothingThatItCouldNotForce() {
-        final Forcing forcing = new Forcing(directory, () -> written);
+    void shouldTellNothingThatItCouldNotForceAndTryAgain() {
+        final Forcing forcing = new Forcing(directory, () -> written, pending::add);
+        final long dueNs = System.nanoTime() + INTERVAL_NS + 1;
 
-        forcing.poll(System.nanoTime() + INTERVAL_NS + 1, INTERVAL_NS);
-        LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(200));
-
+        forcing.poll(dueNs, INTERVAL_NS);
+        pending.remove().run();
         assertThat(forcing.forced()).isZero();
+
+        JournalWriter.open(JournalConfig.builder().directory(directory).conclude()).close();
+        forcing.poll(dueNs + INTERVAL_NS + 1, INTERVAL_NS);
+        pending.remove().run();
+        assertThat(forcing.forced()).isEqualTo(7);
     }
 }

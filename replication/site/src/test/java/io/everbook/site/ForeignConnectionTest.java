@@ -10,7 +10,9 @@ import io.aeron.driver.ThreadingMode;
 import io.everbook.api.DefineParticipant;
 import io.everbook.protocol.EventHeaderDecoder;
 import io.everbook.protocol.MessageHeaderDecoder;
+import io.everbook.testing.Suite;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.List;
@@ -21,13 +23,14 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Connections are numbered one by one, and the term stands in every site's status: who has never logged on knows all
  * that a command of the operator's says of its sender.
  */
+@Tag(Suite.SYSTEM)
 class ForeignConnectionTest {
     private static final int OPERATOR = 1;
     private static final String REFUSED = "a message in it is for the connection of somebody else";
 
     @Test
     void shouldTakeNobodysWordForTheConnectionOfAnother() {
-        try (TestCluster sites = new TestCluster("foreign", 27_600)) {
+        try (TestCluster sites = new TestCluster("foreign")) {
             sites.startAll();
             try (BareClient operator = new BareClient(sites, "operator", "1:" + TestCluster.PRIVATE_KEY);
                 MediaDriver driver = MediaDriver.launch(new MediaDriver.Context()

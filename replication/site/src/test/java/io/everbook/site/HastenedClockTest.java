@@ -39,8 +39,11 @@ class HastenedClockTest {
         final String directory = CommonContext.generateRandomDirName();
         for (final long interval : new long[] {1_000, 60_000}) {
             final SiteTimers timers = SiteTimers.of(TimerProfile.LAN, Map.of("driverInterval", interval));
-            MediaDriver.launch(HastenedClock.give(new MediaDriver.Context(), timers)
-                .aeronDirectoryName(directory).dirDeleteOnShutdown(true)).close();
+            try (MediaDriver driver = MediaDriver.launch(HastenedClock.give(new MediaDriver.Context(), timers)
+                .aeronDirectoryName(directory).dirDeleteOnShutdown(true))) {
+                assertThat(driver.context().timerIntervalNs()).as("with an interval of %d ms", interval)
+                    .isEqualTo(driver.context().clientLivenessTimeoutNs() - 1);
+            }
         }
     }
 

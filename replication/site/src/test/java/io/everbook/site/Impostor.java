@@ -29,7 +29,7 @@ final class Impostor implements AutoCloseable {
         final String endpoint = SiteConfig.load(sites.writeConfig(to)).self().consensus();
         publication = aeron.addExclusivePublication(
             "aeron:udp?endpoint=" + endpoint, ConsensusModule.Configuration.consensusStreamId());
-        Deadline.await(10, () -> "the site's consensus endpoint", publication::isConnected);
+        Deadline.await(30, () -> "the site's consensus endpoint", publication::isConnected);
     }
 
     /** The whole of the buffer, until it is closed. */

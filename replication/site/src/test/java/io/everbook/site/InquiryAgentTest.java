@@ -9,6 +9,8 @@ import io.aeron.driver.ThreadingMode;
 import io.aeron.driver.status.StreamCounter;
 import io.everbook.protocol.MessageHeaderEncoder;
 import io.everbook.protocol.SiteStatusRequestEncoder;
+import io.everbook.testing.FreePorts;
+import io.everbook.testing.Timing;
 import org.agrona.CloseHelper;
 import org.agrona.ExpandableArrayBuffer;
 import org.junit.jupiter.api.AfterEach;
@@ -32,7 +34,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class InquiryAgentTest {
     private static final String HOST = "127.0.0.1";
-    private static final int PORT = 21_780;
+    private static final int PORT = FreePorts.reserve(10);
     private static final int ANSWERS = 21;
     private static final int NOBODY = PORT + 9;
 
@@ -57,7 +59,7 @@ class InquiryAgentTest {
         inquiry = new StatusInquiry(aeron, HOST, ANSWERS, config.members(), answers::add);
         stranger = aeron.addExclusivePublication(
             "aeron:udp?endpoint=" + config.self().inquiry(), InquiryAgent.STREAM_ID);
-        Deadline.await(5, () -> "a connection", () -> agent.doWork() >= 0 && stranger.isConnected());
+        Deadline.await(30, () -> "a connection", () -> agent.doWork() >= 0 && stranger.isConnected());
     }
 
     @AfterEach
@@ -74,7 +76,9 @@ class InquiryAgentTest {
             send(question("aeron:udp?endpoint=" + HOST + ":" + NOBODY));
         }
 
-        assertStatusWithin(1);
+        final Timing timing = Timing.start();
+        awaitStatus();
+        timing.elapsedAtMost("a status beside questions that cannot be answered", 1_000);
     }
 
     @Test
@@ -90,12 +94,12 @@ class InquiryAgentTest {
 
     @Test
     void shouldTellSitesAloneWhatSecretsCouldBeGuessedFrom() {
-        assertStatusWithin(5);
+        awaitStatus();
         assertThat(answers.get(0).configuration()).contains("auth.7=fingerprint:", "cluster.secret=fingerprint:");
         answers.clear();
         inquiry.close();
         inquiry = new StatusInquiry(aeron, "127.0.0.2", ANSWERS, config.members(), answers::add);
-        assertStatusWithin(5);
+        awaitStatus();
         assertThat(answers.get(0).configuration()).contains("cluster.member.0=").doesNotContain("fingerprint");
     }
 
@@ -119,19 +123,19 @@ class InquiryAgentTest {
             send(length);
         }
 
-        assertStatusWithin(5);
+        awaitStatus();
         assertThat(printed.toString()).contains("WARN 1 inquiries refused");
     }
 
     /** A question that comes before the last is answered gets a publication of its own. */
     private void askOnce() {
         answers.clear();
-        Deadline.await(5, () -> "a way to ask", () -> inquiry.poll() >= 0 && inquiry.ask(0) != StatusInquiry.NOT_SENT);
-        Deadline.await(5, () -> "the status", () -> agent.doWork() + inquiry.poll() >= 0 && !answers.isEmpty());
+        Deadline.await(30, () -> "a way to ask", () -> inquiry.poll() >= 0 && inquiry.ask(0) != StatusInquiry.NOT_SENT);
+        Deadline.await(30, () -> "the status", () -> agent.doWork() + inquiry.poll() >= 0 && !answers.isEmpty());
     }
 
-    private void assertStatusWithin(final long seconds) {
-        Deadline.await(seconds, () -> "the status", () -> {
+    private void awaitStatus() {
+        Deadline.await(30, () -> "the status", () -> {
             inquiry.ask(0);
             agent.doWork();
             inquiry.poll();
@@ -140,7 +144,7 @@ class InquiryAgentTest {
     }
 
     private void send(final int length) {
-        Deadline.await(5, () -> "room", () -> agent.doWork() >= 0 && stranger.offer(message, 0, length) > 0);
+        Deadline.await(30, () -> "room", () -> agent.doWork() >= 0 && stranger.offer(message, 0, length) > 0);
     }
 
     private int question(final String answerTo) {

@@ -43,7 +43,7 @@ public final class InquiryProbe implements AutoCloseable {
         aeron = Aeron.connect(new Aeron.Context().aeronDirectoryName(aeronDirectory));
         subscription = aeron.addSubscription("aeron:udp?endpoint=127.0.0.1:0", RESPONSE_STREAM);
         publication = aeron.addExclusivePublication("aeron:udp?endpoint=" + endpoint, InquiryAgent.STREAM_ID);
-        Deadline.await(10, () -> "a connection to " + endpoint, publication::isConnected);
+        Deadline.await(30, () -> "a connection to " + endpoint, publication::isConnected);
     }
 
     /**
@@ -81,8 +81,8 @@ public final class InquiryProbe implements AutoCloseable {
             .putResponseChannel(channel, 0, channel.length)
             .putCredentials(proof, 0, proof.length);
         final int length = MessageHeaderEncoder.ENCODED_LENGTH + encoder.encodedLength();
-        Deadline.await(10, () -> "the request leaves", () -> publication.offer(buffer, 0, length) > 0);
-        Deadline.await(10, () -> "the replay ends", () -> {
+        Deadline.await(30, () -> "the request leaves", () -> publication.offer(buffer, 0, length) > 0);
+        Deadline.await(30, () -> "the replay ends", () -> {
             subscription.poll(assembler, 10);
             return result >= 0;
         });

@@ -5,18 +5,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.everbook.api.NewOrder;
 import io.everbook.journal.JournalReader;
 import io.everbook.journal.RecordView;
+import io.everbook.testing.Suite;
+import org.junit.jupiter.api.Tag;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
+@Tag(Suite.SYSTEM)
 class KilledInABatchTest {
     private static final int BATCHES = 20;
     private static final int COMMANDS = 12;
 
     @Test
     void shouldHoldTheSameAsTheOthersAfterItWasGoneInTheMiddleOfAMessage() {
-        try (TestCluster sites = new TestCluster("batches", 24_800)) {
+        try (TestCluster sites = new TestCluster("batches")) {
             sites.start(0);
             sites.start(1);
             List.of(0, 1).forEach(sites::awaitReady);

@@ -5,8 +5,10 @@ import io.aeron.cluster.RecordingLog;
 import io.aeron.cluster.codecs.BooleanType;
 import io.aeron.cluster.codecs.MessageHeaderEncoder;
 import io.aeron.cluster.codecs.NewLeadershipTermEncoder;
+import io.everbook.testing.Suite;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.io.ByteArrayOutputStream;
@@ -19,6 +21,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * A leader's word that its term begins comes when that term has records. Without {@link CutGuard} the followers cut
  * them off, and what was acknowledged is lost.
  */
+@Tag(Suite.SYSTEM)
 class LateTermTest {
     private static final int ORDERS = 20;
     private static final long HELD = 4_096;
@@ -31,7 +34,7 @@ class LateTermTest {
 
     @Test
     void shouldKeepWhatWasAcknowledged() {
-        try (TestCluster sites = new TestCluster("late-term", 25_100)) {
+        try (TestCluster sites = new TestCluster("late-term")) {
             sites.startAll();
             TestFlow.define(sites);
             TestFlow.trade(sites, "trader-1", 1, ORDERS);

@@ -7,7 +7,10 @@ import io.aeron.Subscription;
 import io.aeron.cluster.ClusterControl;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
+import io.everbook.testing.FreePorts;
+import io.everbook.testing.Suite;
 import org.agrona.concurrent.status.CountersReader;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.io.File;
@@ -15,8 +18,9 @@ import java.util.concurrent.TimeUnit;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+@Tag(Suite.SYSTEM)
 class LogPortsTest {
-    private static final SiteMember SELF = SiteMember.parseAll("alpha=0@127.0.0.1:27350").get(0);
+    private static final SiteMember SELF = SiteMember.parseAll("alpha=0@127.0.0.1:" + FreePorts.reserve(10)).get(0);
     private static final String LIVE = "aeron:udp?endpoint=" + SELF.log();
     private static final String CATCHUP = "aeron:udp?endpoint=" + SELF.catchup();
     private static final int STREAM = 100;
@@ -40,13 +44,13 @@ class LogPortsTest {
         log.addDestination(CATCHUP);
         log.addDestination(LIVE);
         aeron.addExclusivePublication(LIVE + "|term-length=64k|session-id=" + session, STREAM);
-        Deadline.await(5, () -> "the log " + session, () -> log.imageBySessionId(session) != null);
+        Deadline.await(30, () -> "the log " + session, () -> log.imageBySessionId(session) != null);
         return log;
     }
 
     /** Another Aeron may write it otherwise. */
     private static String channelOfARealFollower() {
-        try (TestCluster sites = new TestCluster("log-ports", 27_300)) {
+        try (TestCluster sites = new TestCluster("log-ports")) {
             sites.startAll();
             final String follower = TestCluster.NAMES.get((sites.awaitLeader() + 1) % TestCluster.NAMES.size());
             final CountersReader counters =

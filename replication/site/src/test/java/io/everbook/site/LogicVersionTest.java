@@ -7,13 +7,16 @@ import io.everbook.protocol.LogicVersionChangedDecoder;
 import io.everbook.protocol.MessageHeaderDecoder;
 import io.everbook.protocol.OrderAcceptedDecoder;
 import io.everbook.protocol.Reason;
+import io.everbook.testing.Suite;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.List;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+@Tag(Suite.SYSTEM)
 class LogicVersionTest {
     private static final int ACCEPTED = OrderAcceptedDecoder.TEMPLATE_ID;
     private static final int REJECTED = CommandRejectedDecoder.TEMPLATE_ID;
@@ -26,7 +29,7 @@ class LogicVersionTest {
 
     @Test
     void shouldRunMixedVersionsUntilEverySiteKnowsTheNewOne() {
-        try (TestCluster sites = new TestCluster("mixed", 21_700)) {
+        try (TestCluster sites = new TestCluster("mixed")) {
             sites.start(0, OLDER);
             sites.start(1, NEWER);
             sites.start(2, NEWER);

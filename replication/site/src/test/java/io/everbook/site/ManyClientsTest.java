@@ -11,9 +11,11 @@ import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
 import io.aeron.driver.status.StreamCounter;
 import io.aeron.security.CredentialsSupplier;
+import io.everbook.testing.Suite;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.SleepingMillisIdleStrategy;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.io.File;
@@ -31,15 +33,15 @@ import java.util.stream.Stream;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+@Tag(Suite.SYSTEM)
 class ManyClientsTest {
     private static final int CLIENTS = 240;
     private static final int AT_ONCE = 20;
-    private static final int BASE_PORT = 27_400;
     private static final String LOST = "leader heartbeat timeout";
 
     @Test
     void shouldHaveOneElectionHoweverManyClientsANewLeaderHas() {
-        try (TestCluster sites = new TestCluster("many-clients", BASE_PORT);
+        try (TestCluster sites = new TestCluster("many-clients");
             MediaDriver driver = driver(sites);
             Aeron aeron = Aeron.connect(new Aeron.Context().aeronDirectoryName(driver.aeronDirectoryName()))) {
             sites.startAll();

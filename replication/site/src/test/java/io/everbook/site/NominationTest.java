@@ -52,26 +52,26 @@ class NominationTest {
     void shouldLeaveTheFirstWordInAPlannedMoveToItsTarget() {
         final Nomination target = nomination(2, 0);
         final Nomination other = nomination(1, 0);
-        target.prefer(2);
-        other.prefer(2);
+        target.prefer(2, startNs);
+        other.prefer(2, startNs);
 
-        assertThat(target.appointed(System.nanoTime(), true, BALLOT)).isEqualTo(2);
-        assertThat(other.appointed(System.nanoTime(), true, BALLOT)).isEqualTo(2);
-        assertThat(other.appointed(System.nanoTime() + 250 * MS, true, BALLOT))
+        assertThat(target.appointed(startNs, true, BALLOT)).isEqualTo(2);
+        assertThat(other.appointed(startNs, true, BALLOT)).isEqualTo(2);
+        assertThat(other.appointed(startNs + 250 * MS, true, BALLOT))
             .as("the target can't ask yet where a third doesn't canvass").isEqualTo(2);
-        other.appointed(System.nanoTime() + 450 * MS, true, BALLOT);
-        assertThat(other.appointed(System.nanoTime() + 450 * MS, true, BALLOT)).isEqualTo(Aeron.NULL_VALUE);
+        other.appointed(startNs + 450 * MS, true, BALLOT);
+        assertThat(other.appointed(startNs + 450 * MS, true, BALLOT)).isEqualTo(Aeron.NULL_VALUE);
     }
 
     @Test
     void shouldLetTheTargetOfAPlannedMoveAskWithoutHearingTheOthersAgainAndAgainUnlessItIsHeld() {
         final Nomination target = nomination(2, 0);
-        target.prefer(2);
+        target.prefer(2, startNs);
 
-        assertThat(target.appointed(System.nanoTime(), false, BALLOT)).isEqualTo(2);
-        assertThat(target.appointed(System.nanoTime() + 450 * MS, false, BALLOT)).isNotIn(2, Aeron.NULL_VALUE);
+        assertThat(target.appointed(startNs, false, BALLOT)).isEqualTo(2);
+        assertThat(target.appointed(startNs + 450 * MS, false, BALLOT)).isNotIn(2, Aeron.NULL_VALUE);
         target.hold(true);
-        assertThat(target.appointed(System.nanoTime(), true, BALLOT)).isNotIn(2, Aeron.NULL_VALUE);
+        assertThat(target.appointed(startNs, true, BALLOT)).isNotIn(2, Aeron.NULL_VALUE);
     }
 
     @Test

@@ -4,8 +4,10 @@ import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.codecs.CanvassPositionEncoder;
 import io.aeron.cluster.codecs.MessageHeaderEncoder;
 import io.everbook.api.NewOrder;
+import io.everbook.testing.Suite;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.concurrent.TimeUnit;
@@ -18,6 +20,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
  * pull request 2147): true. Here a former leader comes back with a tail that nobody else has, and canvasses; the third
  * site is stopped. Without {@link TermGuard} the command is acknowledged, and would be lost with the leader.
  */
+@Tag(Suite.SYSTEM)
 class OlderTermTest {
     private static final int NUMBER = 21;
     private static final long ACKNOWLEDGED_S = 2;
@@ -25,7 +28,7 @@ class OlderTermTest {
 
     @Test
     void shouldAcknowledgeNothingThatOnlyAMemberOfAnOlderTermSeemsToHold() {
-        try (TestCluster sites = new TestCluster("older-term", 25_100)) {
+        try (TestCluster sites = new TestCluster("older-term")) {
             sites.startAll();
             TestFlow.define(sites);
             TestFlow.trade(sites, "trader-1", 1, NUMBER - 1);

@@ -8,7 +8,9 @@ import io.everbook.api.NewOrder;
 import io.everbook.protocol.CommandRejectedDecoder;
 import io.everbook.protocol.MessageHeaderDecoder;
 import io.everbook.protocol.Reason;
+import io.everbook.testing.Suite;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.List;
@@ -19,6 +21,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Three sites go over to a policy that they registered one after another, while they run.
  */
+@Tag(Suite.SYSTEM)
 class PolicyOnSitesTest {
     private static final String[] WITHOUT = {"risk"};
     private static final String[] WITH = {"risk", "CLOSED"};
@@ -28,7 +31,7 @@ class PolicyOnSitesTest {
 
     @Test
     void shouldChangeThePolicyOnceEverySiteHasIt() {
-        try (TestCluster sites = new TestCluster("policies", 23_600)) {
+        try (TestCluster sites = new TestCluster("policies")) {
             TestFlow.ALL.forEach(site -> sites.start(site, WITHOUT));
             TestFlow.ALL.forEach(sites::awaitReady);
             TestFlow.define(sites);

@@ -1,15 +1,18 @@
 package io.everbook.site;
 
+import io.everbook.testing.Suite;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.List;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+@Tag(Suite.SYSTEM)
 class ReadinessTest {
     @Test
     void shouldNotBeReadyWithAClockThatIsOffAndGoOn() {
-        try (TestCluster sites = new TestCluster("skewed", 21_500)) {
+        try (TestCluster sites = new TestCluster("skewed")) {
             sites.start(0);
             sites.start(1);
             sites.start(2, "clock", "-80");

@@ -8,6 +8,7 @@ import io.aeron.cluster.service.ClientSession;
 import io.aeron.cluster.service.Cluster;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
+import io.everbook.testing.FreePorts;
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -22,8 +23,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 class ReceptionTest {
     private static final int SELF = 1;
     private static final LeaderMoves.Step ASKED = step(LeaderMoves.ASKED, SELF);
-    private static final String INGRESS = "127.0.0.1:22290";
-    private static final String CLIENTS = "aeron:udp?term-length=64k|linger=0|endpoint=127.0.0.1:22291";
+    private static final String INGRESS = FreePorts.endpoint();
+    private static final String CLIENTS = "aeron:udp?term-length=64k|linger=0|endpoint=" + FreePorts.endpoint();
 
     private final MediaDriver driver = MediaDriver.launchEmbedded(new MediaDriver.Context().dirDeleteOnShutdown(true)
         .threadingMode(ThreadingMode.SHARED).termBufferSparseFile(true).timerIntervalNs(10_000_000));

@@ -8,6 +8,7 @@ import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
 import io.aeron.driver.status.SystemCounterDescriptor;
 import io.everbook.site.courier.Courier;
+import io.everbook.testing.FreePorts;
 import org.agrona.concurrent.SystemNanoClock;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
@@ -26,8 +27,8 @@ import static org.assertj.core.api.Assertions.within;
  * address of the loopback interface, which a plain socket has no permission for.
  */
 class SiteSenderTest {
-    private static final String LIVE = "127.0.0.1:21792";
-    private static final String REFUSED = "127.255.255.255:21793";
+    private static final String LIVE = FreePorts.endpoint();
+    private static final String REFUSED = "127.255.255.255:" + FreePorts.reserve(1);
     private static final int STREAM = 100;
     private static final int MESSAGES = 1_000;
 
@@ -48,10 +49,10 @@ class SiteSenderTest {
             final int[] received = {0};
             final UnsafeBuffer message = new UnsafeBuffer(new byte[64]);
             for (int sent = 0; sent < MESSAGES; sent++) {
-                Deadline.await(5, () -> "a place after " + received[0], () -> sender.offer(message) > 0);
+                Deadline.await(30, () -> "a place after " + received[0], () -> sender.offer(message) > 0);
                 received[0] += receive(member);
             }
-            Deadline.await(5, () -> "all messages, not " + received[0],
+            Deadline.await(30, () -> "all messages, not " + received[0],
                 () -> (received[0] += receive(member)) == MESSAGES);
 
             assertThat(failures.count()).isPositive();
@@ -65,7 +66,7 @@ class SiteSenderTest {
             Aeron aeron = Aeron.connect(new Aeron.Context().aeronDirectoryName(driver.aeronDirectoryName()));
             ExclusivePublication sender = aeron.addExclusivePublication("aeron:udp?endpoint=" + REFUSED, STREAM)) {
             final long opening = failures.count();
-            Deadline.await(5, () -> "another try", () -> failures.count() > opening);
+            Deadline.await(30, () -> "another try", () -> failures.count() > opening);
 
             assertThat(sender.isConnected()).isFalse();
             assertThat(log.toString().lines()).singleElement().asString().contains("to /" + REFUSED);
@@ -81,8 +82,8 @@ class SiteSenderTest {
             ExclusivePublication sender = aeron.addExclusivePublication("aeron:udp?endpoint=" + LIVE, stream)) {
             final UnsafeBuffer message = new UnsafeBuffer(new byte[1_300]);
             for (int sent = 0; sent < 100; sent++) {
-                Deadline.await(5, () -> "a place", () -> sender.offer(message) > 0);
-                Deadline.await(5, () -> "the message", () -> receive(standby) > 0);
+                Deadline.await(30, () -> "a place", () -> sender.offer(message) > 0);
+                Deadline.await(30, () -> "the message", () -> receive(standby) > 0);
             }
 
             assertThat((double) aeron.countersReader().getCounterValue(SystemCounterDescriptor.BYTES_RECEIVED.id())

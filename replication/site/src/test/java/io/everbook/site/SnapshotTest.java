@@ -2,7 +2,9 @@ package io.everbook.site;
 
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.RecordingLog;
+import io.everbook.testing.Suite;
 import org.agrona.IoUtil;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
@@ -14,6 +16,7 @@ import java.util.stream.Stream;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+@Tag(Suite.SYSTEM)
 class SnapshotTest {
     private static final List<Integer> ALL = TestFlow.ALL;
     private static final int KILLED = 2;
@@ -22,7 +25,7 @@ class SnapshotTest {
 
     @Test
     void shouldGoOnFromASnapshotAfterAllWereKilled() throws IOException {
-        try (TestCluster sites = new TestCluster("snapshot", 21_100)) {
+        try (TestCluster sites = new TestCluster("snapshot")) {
             sites.set("timers.profile", PATIENT).startAll();
             TestFlow.define(sites);
             TestFlow.trade(sites, "trader-1", 1, 20);
@@ -57,7 +60,7 @@ class SnapshotTest {
 
     @Test
     void shouldComeBackFromAKillInTheMiddleOfTheFollowersSnapshot() {
-        try (TestCluster sites = new TestCluster("midsnapshot", 22_400)) {
+        try (TestCluster sites = new TestCluster("midsnapshot")) {
             sites.set("timers.profile", PATIENT);
             sites.start(0);
             sites.start(1);
@@ -87,7 +90,7 @@ class SnapshotTest {
 
     @Test
     void shouldTakeSnapshotsByTheClock() {
-        try (TestCluster sites = new TestCluster("byclock", 22_600)) {
+        try (TestCluster sites = new TestCluster("byclock")) {
             sites.set("snapshot.interval", "2000").set("timers.profile", "METRO").set("timers.sessionTimeout", "3000")
                 .startAll();
             TestFlow.define(sites);

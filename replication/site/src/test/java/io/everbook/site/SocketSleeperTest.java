@@ -9,6 +9,7 @@ import io.aeron.Subscription;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
 import io.everbook.site.guard.Speakers;
+import io.everbook.testing.FreePorts;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.SystemNanoClock;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -25,8 +26,8 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 class SocketSleeperTest {
-    private static final String FIRST = "aeron:udp?endpoint=127.0.0.1:20731";
-    private static final String SECOND = "aeron:udp?endpoint=127.0.0.1:20732";
+    private static final String FIRST = "aeron:udp?endpoint=" + FreePorts.endpoint();
+    private static final String SECOND = "aeron:udp?endpoint=" + FreePorts.endpoint();
     private static final int STREAM = 5;
     private static final int MESSAGE = 100;
 
@@ -98,8 +99,8 @@ class SocketSleeperTest {
     private static void bring(final Aeron aeron, final Subscription subscription) {
         final UnsafeBuffer message = new UnsafeBuffer(new byte[MESSAGE]);
         try (ExclusivePublication publication = aeron.addExclusivePublication(FIRST, STREAM)) {
-            Deadline.await(5, () -> "a place", () -> publication.offer(message) > 0);
-            Deadline.await(5, () -> "the message",
+            Deadline.await(30, () -> "a place", () -> publication.offer(message) > 0);
+            Deadline.await(30, () -> "the message",
                 () -> subscription.poll((buffer, offset, length, header) -> { }, 1) == 1);
         }
     }

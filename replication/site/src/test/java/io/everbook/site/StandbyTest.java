@@ -11,8 +11,11 @@ import io.everbook.journal.StreamedRecords;
 import io.everbook.standby.Promotion;
 import io.everbook.standby.PromotionReport;
 import io.everbook.standby.Standby;
+import io.everbook.testing.Suite;
 import org.agrona.IoUtil;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
@@ -28,11 +31,16 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 /**
  * A standby of one member, where the records are not all as they should be.
  */
+@Tag(Suite.SYSTEM)
 class StandbyTest {
     private static final int DELTA = 3;
 
-    private final TestCluster sites =
-        new TestCluster("standby", 28_500, "delta").set("cluster.members", "alpha=0@127.0.0.1:28500");
+    private final TestCluster sites = new TestCluster("standby", "delta");
+
+    @BeforeEach
+    void leaveOneMember() {
+        sites.set("cluster.members", "alpha=0@" + sites.ingressEndpoint(0));
+    }
 
     @AfterEach
     void close() {

@@ -3,6 +3,8 @@ package io.everbook.site;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
 import io.everbook.api.EverbookException;
+import io.everbook.testing.Suite;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.List;
@@ -12,12 +14,13 @@ import java.util.concurrent.locks.LockSupport;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+@Tag(Suite.SYSTEM)
 class SwitchoverTest {
     private static final List<String> NAMES = List.of("alpha", "beta", "gamma");
 
     @Test
     void shouldMoveTheLeadershipToTheNamedSiteAndRefuseWhatCannotTakeOver() {
-        try (TestCluster sites = new TestCluster("switchover", 21_300)) {
+        try (TestCluster sites = new TestCluster("switchover")) {
             sites.startAll();
             TestFlow.define(sites);
             TestFlow.trade(sites, "trader-1", 1, 20);
@@ -49,7 +52,7 @@ class SwitchoverTest {
 
     @Test
     void shouldHandOverWhenTheLeaderPausesAgainAndAgain() {
-        try (TestCluster sites = new TestCluster("gray", 21_330).set("gray.pauseMs", "50")) {
+        try (TestCluster sites = new TestCluster("gray").set("gray.pauseMs", "50")) {
             sites.startAll();
             TestFlow.define(sites);
             TestFlow.trade(sites, "trader-1", 1, 20);

@@ -3,7 +3,10 @@ package io.everbook.site;
 import io.aeron.Aeron;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
+import io.everbook.testing.Suite;
+import io.everbook.testing.Timing;
 import org.agrona.concurrent.SleepingMillisIdleStrategy;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.concurrent.TimeUnit;
@@ -12,15 +15,16 @@ import java.util.stream.IntStream;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+@Tag(Suite.SYSTEM)
 class SystemSessionTest {
     /** Long enough for the followers to send a client on to a leader that is dead. */
     private static final String NOTICED_MS = "500";
     /** Half of what an attempt takes that nobody answers. */
-    private static final long LIMIT_NS = TimeUnit.SECONDS.toNanos(1);
+    private static final long LIMIT_MS = 1_000;
 
     @Test
     void shouldTurnToTheNewLeaderWhenTheOneItWasSentToIsLost() {
-        try (TestCluster sites = new TestCluster("session", 27_500).set("timers.heartbeatTimeout", NOTICED_MS)) {
+        try (TestCluster sites = new TestCluster("session").set("timers.heartbeatTimeout", NOTICED_MS)) {
             sites.startAll();
             final int leader = sites.awaitLeader();
             final SiteConfig config = SiteConfig.load(sites.writeConfig((leader + 1) % TestCluster.NAMES.size()));
@@ -35,10 +39,10 @@ class SystemSessionTest {
                         .anyMatch(site -> site != leader && "LEADER".equals(sites.process(site).role()));
                 });
                 poll(aeron, session, false);
-                final long knownNs = System.nanoTime();
+                final Timing timing = Timing.start();
                 sites.await(() -> "a session", () -> poll(aeron, session, true));
 
-                assertThat(System.nanoTime() - knownNs).isLessThan(LIMIT_NS);
+                timing.elapsedAtMost("a site's session with the new leader", LIMIT_MS);
             }
             sites.succeeded();
         }

@@ -1,6 +1,8 @@
 package io.everbook.site;
 
 import io.aeron.cluster.RecordingLog;
+import io.everbook.testing.Suite;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.nio.file.Files;
@@ -13,13 +15,14 @@ import static org.assertj.core.api.Assertions.assertThat;
  * What Aeron's recording log tells of the terms is how a site that comes back knows where its own log parts from the
  * leader's: a wrong place there, and it cuts off what was committed. So old snapshots go without touching it.
  */
+@Tag(Suite.SYSTEM)
 class TermHistoryTest {
     private static final int AWAY = 2;
     private static final List<Integer> STAYED = List.of(0, 1);
 
     @Test
     void shouldKeepEveryTermWhereOldSnapshotsAreDeleted() {
-        try (TestCluster sites = new TestCluster("terms", 23_300)) {
+        try (TestCluster sites = new TestCluster("terms")) {
             sites.set("snapshot.keep", "2").startAll();
             TestFlow.define(sites);
             sites.process(AWAY).kill();

@@ -6,7 +6,9 @@ import io.aeron.cluster.codecs.AdminResponseCode;
 import io.aeron.security.AuthenticationException;
 import io.everbook.protocol.EventHeaderDecoder;
 import io.everbook.protocol.MessageHeaderDecoder;
+import io.everbook.testing.Suite;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.List;
@@ -14,13 +16,15 @@ import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+@Tag(Suite.SYSTEM)
 class ThreeSitesTest {
     private static final int TRADER = TestFlow.TRADER;
     private static final List<Integer> ALL = TestFlow.ALL;
 
     @Test
+    @Tag(Suite.SMOKE)
     void shouldGoOnThroughTheLossOfItsLeaderAndReplayEvents() {
-        try (TestCluster sites = new TestCluster("failover", 21_000)) {
+        try (TestCluster sites = new TestCluster("failover")) {
             sites.startAll();
             assertThatThrownBy(() -> new BareClient(sites, "intruder", "2:wrong"))
                 .isInstanceOf(AuthenticationException.class);
@@ -30,11 +34,9 @@ class ThreeSitesTest {
             final int leader = sites.awaitLeader();
 
             sites.process(leader).kill();
-            final long killedNs = System.nanoTime();
             sites.start(leader);
             final int next = sites.awaitLeader();
-            final long failoverMs = (System.nanoTime() - killedNs) / 1_000_000;
-            System.err.println("failover " + failoverMs + " rejoin " + sites.awaitReady(leader));
+            sites.awaitReady(leader);
 
             assertThat(next).isNotEqualTo(leader);
             events.addAll(TestFlow.trade(sites, "trader-2", 51, 50));
@@ -49,7 +51,7 @@ class ThreeSitesTest {
 
     @Test
     void shouldHaltBeforeAnyLaterRecordWhenTheJournalTakesNone() {
-        try (TestCluster sites = new TestCluster("failing", 21_200).set("durability", "DISK_QUORUM")) {
+        try (TestCluster sites = new TestCluster("failing").set("durability", "DISK_QUORUM")) {
             final long failing = 15;
             sites.start(0);
             sites.start(1);
@@ -77,7 +79,7 @@ class ThreeSitesTest {
 
     @Test
     void shouldRefuseToRunWithAnotherConfiguration() {
-        try (TestCluster sites = new TestCluster("disagree", 25_000)) {
+        try (TestCluster sites = new TestCluster("disagree")) {
             final SiteProcess alpha = sites.start(0);
             final SiteProcess beta = sites.set("engine.maxOrders", "4096").start(1);
 
@@ -94,10 +96,8 @@ class ThreeSitesTest {
     private static void leaveGracefully(final TestCluster sites) {
         final int leader = sites.awaitLeader();
         sites.process(leader).terminate();
-        final long ns = System.nanoTime();
         sites.await(() -> "another leader", () -> ALL.stream().anyMatch(site ->
             site != leader && "LEADER".equals(sites.process(site).role())));
-        System.err.println("graceful " + (System.nanoTime() - ns) / 1_000_000);
         sites.process(leader).awaitExit(20);
         assertThat(sites.process(leader).err()).doesNotContain("ERROR").doesNotContain("FATAL");
         assertThat(sites.directory(leader).resolve("running")).doesNotExist();

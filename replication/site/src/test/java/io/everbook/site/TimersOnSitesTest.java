@@ -7,21 +7,24 @@ import io.everbook.api.NewSpecialOrder;
 import io.everbook.journal.JournalReader;
 import io.everbook.journal.RecordView;
 import io.everbook.protocol.OrderExpiredDecoder;
+import io.everbook.testing.Suite;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.agrona.collections.MutableInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * What is due by time happens though nobody sends anything, also when the leader that knew of it is gone.
  */
+@Tag(Suite.SYSTEM)
 class TimersOnSitesTest {
     private static final int SNAPSHOTS = 4;
 
     @Test
     void shouldExpireOrdersWithoutACommandAndAfterTheLeaderIsGone() {
-        try (TestCluster sites = new TestCluster("timers", 24_900)) {
+        try (TestCluster sites = new TestCluster("timers")) {
             sites.startAll();
             List.of(0, 1, 2).forEach(sites::awaitReady);
             TestFlow.define(sites);
@@ -46,7 +49,7 @@ class TimersOnSitesTest {
     /** The leader's timers for its snapshots come by the log to sites that never set one. */
     @Test
     void shouldExpireOrdersUnderALeaderThatTookNoSnapshotsWhereTheLastOneDid() {
-        try (TestCluster sites = new TestCluster("timers-of-others", 24_930).set("snapshot.interval", "1000")) {
+        try (TestCluster sites = new TestCluster("timers-of-others").set("snapshot.interval", "1000")) {
             sites.startAll();
             TestFlow.define(sites);
             final int leader = sites.awaitLeader();

@@ -2,6 +2,8 @@ package io.everbook.site;
 
 import io.aeron.cluster.RecordingLog;
 import io.everbook.embedded.SnapshotFile;
+import io.everbook.testing.Suite;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
@@ -11,6 +13,7 @@ import java.util.List;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+@Tag(Suite.SYSTEM)
 class TruncatedLogTest {
     private static final int AWAY = 2;
     private static final int MESSAGES = 1_500;
@@ -18,7 +21,7 @@ class TruncatedLogTest {
 
     @Test
     void shouldDeleteTheLogsBeginningAndBringBackWhoNeededIt() throws IOException {
-        try (TestCluster sites = new TestCluster("truncated", 22_500)) {
+        try (TestCluster sites = new TestCluster("truncated")) {
             sites.set("log.termLength", "65536").set("snapshot.keep", "2").set("snapshot.interval", "2000").startAll();
             TestFlow.define(sites);
             sites.process(AWAY).kill();

@@ -17,7 +17,6 @@ public final class SiteProcess {
     private final Process process;
     private final Path out;
     private final Path err;
-    private final long startNs = System.nanoTime();
 
     private SiteProcess(final Process process, final Path out, final Path err) {
         this.process = process;
@@ -159,15 +158,6 @@ public final class SiteProcess {
      */
     public String err() {
         return read(err);
-    }
-
-    /**
-     * Milliseconds since its start.
-     *
-     * @return the time.
-     */
-    public long ageMs() {
-        return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNs);
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.everbook.site;
 
+import io.everbook.testing.FreePorts;
 import org.agrona.IoUtil;
 
 import java.io.IOException;
@@ -50,13 +51,12 @@ public final class TestCluster implements AutoCloseable {
      * Creates the cluster; nothing runs yet.
      *
      * @param name     of the test, unique.
-     * @param basePort first of 30 ports.
-     * @param standbys the names of sites behind the three that follow without a vote, with ten more ports each.
+     * @param standbys the names of sites behind the three that follow without a vote.
      */
-    public TestCluster(final String name, final int basePort, final String... standbys) {
+    public TestCluster(final String name, final String... standbys) {
         names.addAll(List.of(standbys));
         processes = new SiteProcess[names.size()];
-        this.basePort = basePort;
+        basePort = FreePorts.reserve(names.size() * PORTS_A_SITE);
         root = Path.of("target", "sites", name).toAbsolutePath();
         aeronPrefix = "/dev/shm/everbook-" + name + "-" + ProcessHandle.current().pid() + "-";
         IoUtil.delete(root.toFile(), true);
@@ -115,15 +115,13 @@ public final class TestCluster implements AutoCloseable {
      * Waits until a site leads or follows.
      *
      * @param site its index.
-     * @return milliseconds since its process started.
      */
-    public long awaitReady(final int site) {
+    public void awaitReady(final int site) {
         final SiteProcess process = processes[site];
         await(() -> names.get(site) + " is not ready", () -> process.isReady() || !process.isAlive());
         if (!process.isReady()) {
             throw new AssertionError(names.get(site) + " ended: " + process.tail());
         }
-        return process.ageMs();
     }
 
     /**
@@ -164,9 +162,19 @@ public final class TestCluster implements AutoCloseable {
     public String ingressEndpoints() {
         final List<String> endpoints = new ArrayList<>();
         for (int i = 0; i < processes.length; i++) {
-            endpoints.add(i + "=" + endpoint(i, 0));
+            endpoints.add(i + "=" + ingressEndpoint(i));
         }
         return String.join(",", endpoints);
+    }
+
+    /**
+     * A site's ingress endpoint, which is the first of its ports.
+     *
+     * @param site its index.
+     * @return address:port.
+     */
+    public String ingressEndpoint(final int site) {
+        return endpoint(site, 0);
     }
 
     /**

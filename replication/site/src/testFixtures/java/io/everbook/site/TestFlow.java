@@ -17,16 +17,22 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * What the tests do with a cluster: define an instrument and a trader, and enter orders.
  */
-final class TestFlow {
+public final class TestFlow {
+    /** The trader's session. */
+    public static final int TRADER = 10;
     static final int OPERATOR = 1;
-    static final int TRADER = 10;
     static final int INSTRUMENT = 7;
     static final List<Integer> ALL = List.of(0, 1, 2);
 
     private TestFlow() {
     }
 
-    static void define(final TestCluster sites) {
+    /**
+     * Defines the instrument and the trader's session.
+     *
+     * @param sites that are running.
+     */
+    public static void define(final TestCluster sites) {
         try (BareClient operator = new BareClient(sites, "operator", "1:" + TestCluster.OPERATOR_SECRET)) {
             operator.logon(OPERATOR);
             operator.awaitSignals(1);

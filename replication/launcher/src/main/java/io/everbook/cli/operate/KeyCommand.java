@@ -3,6 +3,7 @@ package io.everbook.cli.operate;
 import io.everbook.api.EverbookException;
 import io.everbook.cli.ExitCode;
 import io.everbook.cli.Report;
+import io.everbook.site.access.NewKey;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;

@@ -1,47 +1,24 @@
 package io.everbook.cli.operate;
 
-import io.everbook.api.EverbookException;
-import io.everbook.client.Credentials;
-import io.everbook.site.Participants;
-
-import java.security.GeneralSecurityException;
-import java.security.Key;
-import java.security.KeyPair;
-import java.security.KeyPairGenerator;
-import java.security.SecureRandom;
-import java.util.HexFormat;
-
 /**
- * What a participant proves itself by, fresh from the machine's source of randomness.
+ * A newly generated key, kept in this package for programs that were compiled against it. Everbook itself uses
+ * {@link io.everbook.site.access.NewKey}.
  *
- * @param own   what it keeps to itself.
- * @param known what the sites know it by.
+ * @param own   the private part, which the participant keeps.
+ * @param known the public part, which the sites store.
  */
 public record NewKey(String own, String known) {
-    private static final int KEY_LENGTH = 32;
-    private static final int SECRET_LENGTH = 16;
-
-    /** {@return a pair of Ed25519} */
+    /** {@return an Ed25519 key pair} */
     public static NewKey pair() {
-        try {
-            final KeyPair pair = KeyPairGenerator.getInstance("Ed25519").generateKeyPair();
-            return new NewKey(Credentials.KEY + hex(pair.getPrivate()), Credentials.KEY + hex(pair.getPublic()));
-        } catch (final GeneralSecurityException ex) {
-            throw new EverbookException("this Java runtime lacks Ed25519; use one that has it", ex);
-        }
+        return of(io.everbook.site.access.NewKey.pair());
     }
 
     /** {@return a secret and its slow digest} */
     public static NewKey secret() {
-        final byte[] bytes = new byte[SECRET_LENGTH];
-        new SecureRandom().nextBytes(bytes);
-        final String text = HexFormat.of().formatHex(bytes);
-        return new NewKey(text, Participants.slowDigest(text));
+        return of(io.everbook.site.access.NewKey.secret());
     }
 
-    /** An encoded key ends with the key itself. */
-    private static String hex(final Key key) {
-        final byte[] encoded = key.getEncoded();
-        return HexFormat.of().formatHex(encoded, encoded.length - KEY_LENGTH, encoded.length);
+    private static NewKey of(final io.everbook.site.access.NewKey key) {
+        return new NewKey(key.own(), key.known());
     }
 }

@@ -2,6 +2,7 @@ package io.everbook.cli.doctor;
 
 import io.everbook.site.SiteConfig;
 import io.everbook.site.generation.Generation;
+import io.everbook.testing.FreePorts;
 import org.agrona.IoUtil;
 import org.junit.jupiter.api.Test;
 
@@ -20,7 +21,6 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
@@ -29,11 +29,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 /** Each planted fault is found with its cure, and nothing else is. */
 class DoctorTest {
     private static final long WAIT_NS = TimeUnit.MILLISECONDS.toNanos(700);
-    private static final AtomicInteger PORTS = new AtomicInteger(29_000);
 
     /** One site before its start, with a peer; a fault changes a field. */
     private static final class Setup extends Machine {
-        private final int port = PORTS.getAndAdd(20);
+        private final int port = FreePorts.reserve(30);
         private final Map<String, Long> kernel = new HashMap<>(Map.of(
             "sys/net/core/rmem_max", 1L << 21, "sys/net/core/wmem_max", 1L << 21, "meminfo", 1L << 22));
         private final Path home = Path.of("target", "doctor-" + port).toAbsolutePath();

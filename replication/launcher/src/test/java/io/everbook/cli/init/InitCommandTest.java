@@ -8,6 +8,8 @@ import io.everbook.client.Credentials;
 import io.everbook.site.SiteConfig;
 import io.everbook.site.SiteMember;
 import io.everbook.site.access.SavedText;
+import io.everbook.testing.Suite;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -122,8 +124,9 @@ class InitCommandTest {
     }
 
     @Test
+    @Tag(Suite.SYSTEM)
     void shouldHandOverAllButTheOperatorsKey() throws IOException {
-        assumeTrue(SystemCommand.isRoot());
+        assumeTrue(SystemCommand.isRoot(), "changing the owner of files needs root");
 
         assertThat(init("aws", "--members", MEMBERS, "--owner", "nobody")).as(said).isZero();
 

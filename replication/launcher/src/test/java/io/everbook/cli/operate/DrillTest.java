@@ -1,6 +1,7 @@
 package io.everbook.cli.operate;
 
 import io.everbook.site.TestCluster;
+import io.everbook.testing.Suite;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -17,7 +18,8 @@ import java.util.regex.Pattern;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-@Tag("command")
+@Tag(Suite.SYSTEM)
+@Tag(Suite.SLOW)
 class DrillTest {
     private static final Pattern MOVED =
         Pattern.compile("\"from\":\"(\\w+)\",\"to\":\"(\\w+)\",\"moved\":true,\"gapMs\":[0-9.]+,\"epoch\":(\\d+)");
@@ -33,7 +35,7 @@ class DrillTest {
     @Test
     void shouldMoveFromSiteToSiteAndKeepTheRecordOfEveryMoveAndRefusal() throws IOException {
         final Path record = directory.resolve("drills.jsonl");
-        try (TestCluster sites = new TestCluster("drill", 21_360).set("timers.profile", "WAN")) {
+        try (TestCluster sites = new TestCluster("drill").set("timers.profile", "WAN")) {
             sites.startAll();
             final int exitCode = drill(sites, record, 3);
             assertRecorded(Files.readAllLines(record), exitCode);

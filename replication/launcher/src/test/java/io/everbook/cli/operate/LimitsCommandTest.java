@@ -8,8 +8,10 @@ import io.everbook.site.BareClient;
 import io.everbook.site.SiteConfig;
 import io.everbook.site.SiteStatuses;
 import io.everbook.site.TestCluster;
+import io.everbook.testing.Suite;
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -27,6 +29,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * The limits of three sites and a standby, from an operator's side and from that of clients.
  */
+@Tag(Suite.SYSTEM)
 class LimitsCommandTest {
     private static final String OPERATOR = "1:" + TestCluster.OPERATOR_SECRET;
     private static final List<Integer> MEMBERS = List.of(0, 1, 2);
@@ -34,7 +37,7 @@ class LimitsCommandTest {
 
     @TempDir
     private Path directory;
-    private final TestCluster sites = new TestCluster("limits", 28_700, "delta").set("timers.profile", "METRO")
+    private final TestCluster sites = new TestCluster("limits", "delta").set("timers.profile", "METRO")
         .set("engine.maxConnections", Integer.toString(FIRST));
     private final List<BareClient> clients = new ArrayList<>();
     private Path config;

@@ -16,9 +16,12 @@ import io.everbook.site.ReaderKind;
 import io.everbook.site.SiteConfig;
 import io.everbook.site.SiteMember;
 import io.everbook.site.TestCluster;
+import io.everbook.testing.FreePorts;
+import io.everbook.testing.Suite;
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -42,15 +45,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * An operator's way through participants.md, on three sites that never stop together, with ordinary clients.
  */
+@Tag(Suite.SYSTEM)
 class ParticipantsCommandTest {
     private static final int FIRM = 7;
     private static final int TRADER = 70;
 
     @TempDir
     private Path directory;
-    private final TestCluster sites = new TestCluster("participants", 28_200).set("timers.profile", "METRO")
-        .set("snapshot.interval", "5000").set("readers.live", "127.0.0.1:28240")
-        .set("readers.requests", "127.0.0.1:28241");
+    private final TestCluster sites = new TestCluster("participants").set("timers.profile", "METRO")
+        .set("snapshot.interval", "5000").set("readers.live", FreePorts.endpoint())
+        .set("readers.requests", FreePorts.endpoint());
     private final Deque<AutoCloseable> open = new ArrayDeque<>();
     private final List<ExchangeClient> clients = new ArrayList<>();
     private MediaDriver driver;

@@ -10,9 +10,11 @@ import io.everbook.site.Journals;
 import io.everbook.site.SiteConfig;
 import io.everbook.site.SiteMember;
 import io.everbook.site.TestCluster;
+import io.everbook.testing.Suite;
 import org.agrona.CloseHelper;
 import org.agrona.IoUtil;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -30,14 +32,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * An operator's way through change.md, on real sites, with a client that knows the first three alone.
  */
+@Tag(Suite.SYSTEM)
 class ReplaceCommandTest {
     private static final int DELTA = 3;
-    private static final String WITH_DELTA = "replace --site alpha --with delta@127.0.0.1:28630";
 
     @TempDir
     private Path directory;
-    private final TestCluster sites = new TestCluster("replace", 28_600, "delta").set("cluster.standbys", "")
+    private final TestCluster sites = new TestCluster("replace", "delta").set("cluster.standbys", "")
         .set("timers.profile", "METRO").set("site.idleUs", "6000").set("divergence.interval", "500");
+    private final String withDelta = "replace --site alpha --with delta@" + sites.ingressEndpoint(DELTA);
+    private final String deltaAsStandby = "delta=3@" + sites.ingressEndpoint(DELTA);
     private final Deque<AutoCloseable> open = new ArrayDeque<>(List.of(sites));
     private MediaDriver driver;
     private ExchangeClient trader;
@@ -65,7 +69,7 @@ class ReplaceCommandTest {
     private void start() throws IOException {
         IntStream.range(0, DELTA).forEach(sites::start);
         IntStream.range(0, DELTA).forEach(sites::awaitReady);
-        assertThat(at(1, WITH_DELTA)).contains("upgrade commit", "exit 1");
+        assertThat(at(1, withDelta)).contains("upgrade commit", "exit 1");
         Files.writeString(directory.resolve("auth"), "1:" + TestCluster.OPERATOR_SECRET);
         sites.await(() -> "the newest rules", () -> at(1,
             "upgrade commit --as-session 1 --reason routine --credentials-file " + directory.resolve("auth"))
@@ -84,7 +88,7 @@ class ReplaceCommandTest {
     private void aFileIsCheckedBeforeItsRestart() {
         sites.set("durability", "DISK_QUORUM");
         assertThat(at(1, "config check")).contains("durability", "while sites restart", "can be restarted", "exit 0");
-        assertThat(at(1, WITH_DELTA)).contains("durability is DISK_QUORUM here", "exit 1");
+        assertThat(at(1, withDelta)).contains("durability is DISK_QUORUM here", "exit 1");
         sites.set("durability", "MEMORY_QUORUM").set("engine.maxOrders", "70000");
         assertThat(at(1, "config check --json")).contains("everbook limits", "\"safe\":false", "exit 1");
         sites.set("engine.maxOrders", "65536");
@@ -95,16 +99,16 @@ class ReplaceCommandTest {
     }
 
     private void nothingChangesUntilTheNewSiteRuns() {
-        assertThat(at(1, WITH_DELTA + " --wait 1")).contains(
-            "everbook init --site delta", "--standbys \"delta=3@127.0.0.1:28630\"", "delta doesn't answer", "exit 1");
+        assertThat(at(1, withDelta + " --wait 1")).contains(
+            "everbook init --site delta", "--standbys \"" + deltaAsStandby + '"', "delta doesn't answer", "exit 1");
         assertThat(sites.directory(1).resolve("sites")).doesNotExist();
     }
 
     private void theNewSiteVotes() {
-        sites.set("cluster.standbys", "delta=3@127.0.0.1:28630").start(DELTA);
+        sites.set("cluster.standbys", deltaAsStandby).start(DELTA);
         sites.set("cluster.standbys", "");
 
-        assertThat(at(1, WITH_DELTA + " --reason bankrupt")).containsSubsequence(
+        assertThat(at(1, withDelta + " --reason bankrupt")).containsSubsequence(
             "delta listed", "beta,gamma,delta vote from sequence", "alpha taken off the list", "exit 0");
         aCommandIsDecided();
         assertThat(at(0, "status")).contains("delta", "exit 0").doesNotContain("alpha");

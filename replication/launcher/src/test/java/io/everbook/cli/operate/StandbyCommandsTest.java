@@ -23,9 +23,11 @@ import io.everbook.site.ReaderKind;
 import io.everbook.site.SiteConfig;
 import io.everbook.site.SiteMember;
 import io.everbook.site.TestCluster;
+import io.everbook.testing.Suite;
 import org.agrona.CloseHelper;
 import org.agrona.IoUtil;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -48,13 +50,14 @@ import static org.assertj.core.api.Assertions.tuple;
 /**
  * An operator's way through standbys.md, on three members and two standbys, with an ordinary client.
  */
+@Tag(Suite.SYSTEM)
 class StandbyCommandsTest {
     private static final int DELTA = 3;
     private static final int EPSILON = 4;
 
     @TempDir
     private Path directory;
-    private final TestCluster sites = new TestCluster("standbys", 28_400, "delta", "epsilon")
+    private final TestCluster sites = new TestCluster("standbys", "delta", "epsilon")
         .set("timers.profile", "METRO").set("snapshot.interval", "5000").set("site.idleUs", "6000")
         .set("site.coldStart", "OUTAGE");
     private final Deque<AutoCloseable> open = new ArrayDeque<>(List.of(sites));

@@ -4,7 +4,9 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import io.everbook.cli.Everbook;
 import io.everbook.cli.SystemCommand;
+import io.everbook.testing.Suite;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -101,6 +103,7 @@ class NetworkCommandTest {
     }
 
     @Test
+    @Tag(Suite.SYSTEM)
     void shouldBeUnderstoodByTheToolsThatReadIt() throws IOException {
         assumeTrue(SystemCommand.exists("nft") && SystemCommand.exists("wg-quick") && SystemCommand.isRoot(),
             "not held against nft and wg-quick: install nftables and wireguard-tools, and be root");

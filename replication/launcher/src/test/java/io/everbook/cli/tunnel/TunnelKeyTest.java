@@ -2,6 +2,8 @@ package io.everbook.cli.tunnel;
 
 import io.everbook.api.EverbookException;
 import io.everbook.cli.SystemCommand;
+import io.everbook.testing.Suite;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.Base64;
@@ -24,6 +26,7 @@ class TunnelKeyTest {
     }
 
     @Test
+    @Tag(Suite.SYSTEM)
     void shouldAgreeWithWireGuardsOwnTool() {
         assumeTrue(SystemCommand.exists("wg"), "no wg on the path: install wireguard-tools");
         for (int i = 0; i < 20; i++) {

@@ -4,6 +4,7 @@ import io.everbook.api.ClientOrderId;
 import io.everbook.api.EventCursor;
 import io.everbook.api.JournalReader;
 import io.everbook.api.JournalRecord;
+import io.everbook.gateway.sandbox.Practice;
 import io.everbook.journal.Journals;
 import io.everbook.protocol.CommandRejectedDecoder;
 import io.everbook.protocol.MessageHeaderDecoder;

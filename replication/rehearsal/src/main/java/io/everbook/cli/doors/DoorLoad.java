@@ -2,6 +2,12 @@ package io.everbook.cli.doors;
 
 import io.everbook.api.EverbookException;
 import io.everbook.cli.Report;
+import io.everbook.gateway.sandbox.FixLine;
+import io.everbook.gateway.sandbox.JsonLine;
+import io.everbook.gateway.sandbox.Line;
+import io.everbook.gateway.sandbox.Practice;
+import io.everbook.gateway.sandbox.Served;
+import io.everbook.gateway.sandbox.Signer;
 
 import java.lang.management.BufferPoolMXBean;
 import java.lang.management.ManagementFactory;
@@ -33,7 +39,8 @@ final class DoorLoad {
 
     static void measure(final Path directory, final int orders, final Report report) {
         try (Served served = new Served(directory.resolve("exchange"),
-            Practice.doors(directory.resolve("gateway"), 0, 0).jsonLimits(0, 0).maxConnections(4_096, 4_096))) {
+            Practice.doors(directory.resolve("gateway"), 0, 0).jsonLimits(0, 0).maxConnections(4_096, 4_096),
+            ServeCommand::warn)) {
             final DoorLoad load = new DoorLoad(served, report);
             load.fix(orders / BURST * BURST);
             load.json(orders / BURST * BURST);

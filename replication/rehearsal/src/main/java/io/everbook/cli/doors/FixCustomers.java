@@ -2,6 +2,9 @@ package io.everbook.cli.doors;
 
 import io.everbook.cli.trial.Waiting;
 import io.everbook.engine.risk.Ledger;
+import io.everbook.gateway.sandbox.FixLine;
+import io.everbook.gateway.sandbox.Line;
+import io.everbook.gateway.sandbox.Practice;
 import quickfix.ApplicationAdapter;
 import quickfix.CompositeLogFactory;
 import quickfix.ConfigError;

@@ -5,6 +5,8 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import io.everbook.cli.trial.Waiting;
 import io.everbook.engine.risk.Ledger;
+import io.everbook.gateway.sandbox.JsonLine;
+import io.everbook.gateway.sandbox.Practice;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;

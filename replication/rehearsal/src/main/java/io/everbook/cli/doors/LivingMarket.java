@@ -7,6 +7,7 @@ import io.everbook.api.MassCancel;
 import io.everbook.api.NewOrder;
 import io.everbook.cli.replay.OrderRow;
 import io.everbook.embedded.Submitter;
+import io.everbook.gateway.sandbox.Practice;
 import io.everbook.protocol.TimeInForce;
 
 import java.util.List;

@@ -3,9 +3,11 @@ package io.everbook.cli.doors;
 import io.everbook.cli.ExitCode;
 import io.everbook.cli.OptionRange;
 import io.everbook.cli.Report;
-import io.everbook.cli.operate.NewKey;
 import io.everbook.cli.replay.OrderRow;
 import io.everbook.gateway.Gateway;
+import io.everbook.gateway.sandbox.Practice;
+import io.everbook.gateway.sandbox.Served;
+import io.everbook.site.access.NewKey;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -63,7 +65,8 @@ public final class ServeCommand implements Callable<Integer> {
     public Integer call() throws IOException {
         OptionRange.positive(spec, "--rate");
         final List<OrderRow> rows = recorded == null ? List.of() : OrderRow.read(recorded);
-        try (Served served = new Served(directory, Practice.doors(directory.resolve("gateway"), fixPort, jsonPort))) {
+        try (Served served = new Served(directory, Practice.doors(directory.resolve("gateway"), fixPort, jsonPort),
+            ServeCommand::warn)) {
             Runtime.getRuntime().addShutdownHook(new Thread(served::close, "serve-close"));
             if (Files.notExists(keys())) {
                 addTraders(served);
@@ -79,6 +82,10 @@ public final class ServeCommand implements Callable<Integer> {
 
     private Path keys() {
         return directory.toAbsolutePath().resolve("keys");
+    }
+
+    static void warn(final String message) {
+        System.err.println("WARN " + message);
     }
 
     private void addTraders(final Served served) throws IOException {

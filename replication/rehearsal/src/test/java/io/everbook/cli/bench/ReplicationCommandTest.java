@@ -6,6 +6,7 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import io.everbook.cli.Everbook;
 import io.everbook.cli.ExitCode;
+import io.everbook.testing.Suite;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.List;
@@ -13,7 +14,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 
-@Tag("command")
+@Tag(Suite.SYSTEM)
+@Tag(Suite.SLOW)
 class ReplicationCommandTest {
     private final StringWriter out = new StringWriter();
     private final StringWriter err = new StringWriter();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.everbook.cli.Everbook;
 import io.everbook.cli.trial.JavaCommand;
 import io.everbook.cli.trial.Waiting;
+import io.everbook.testing.Suite;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -16,7 +17,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@Tag("command")
+@Tag(Suite.SYSTEM)
+@Tag(Suite.SLOW)
 class DemoEndTest {
     private static final long TIMEOUT_MS = 60_000;
     @TempDir

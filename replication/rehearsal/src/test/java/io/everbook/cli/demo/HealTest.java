@@ -1,6 +1,7 @@
 package io.everbook.cli.demo;
 
 import io.everbook.cli.network.VirtualNetwork;
+import io.everbook.testing.Suite;
 import org.agrona.IoUtil;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -18,7 +19,8 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 /**
  * Cuts off the leader and a follower in turn, at 1,000 commands a second. With {@code -Dheals=20} it measures.
  */
-@Tag("heal")
+@Tag(Suite.SYSTEM)
+@Tag(Suite.SLOW)
 class HealTest {
     private static final long[] CUTS_MS = {500, 1_000, 2_000, 300, 4_000};
 
@@ -28,7 +30,7 @@ class HealTest {
     void begin() {
         IoUtil.delete(directory.toFile(), true);
         final String reason = VirtualNetwork.unavailable();
-        assumeTrue(reason == null, () -> "NOT RUN: " + reason);
+        assumeTrue(reason == null, reason);
     }
 
     @Test

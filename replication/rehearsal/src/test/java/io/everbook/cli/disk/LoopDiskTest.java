@@ -10,10 +10,12 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
+import io.everbook.testing.Suite;
 import org.agrona.IoUtil;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -27,6 +29,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 /**
  * A real file system on a real loop device.
  */
+@Tag(Suite.SYSTEM)
 class LoopDiskTest {
     private static final int MEBIBYTES = 32;
     private static final int PAGE = 4_096;
@@ -39,7 +42,7 @@ class LoopDiskTest {
     @BeforeAll
     static void shouldBeAbleTo() {
         final String reason = LoopDisk.unavailable();
-        assumeTrue(reason == null, () -> "NOT RUN: " + reason);
+        assumeTrue(reason == null, reason);
     }
 
     @BeforeEach

@@ -1,14 +1,19 @@
 package io.everbook.cli.doors;
 
 import io.everbook.cli.SystemCommand;
-import io.everbook.cli.operate.NewKey;
 import io.everbook.cli.trial.ChildProcess;
 import io.everbook.cli.trial.JavaCommand;
 import io.everbook.cli.trial.SiteProcess;
 import io.everbook.cli.trial.TrialParts;
 import io.everbook.cli.trial.Workspace;
+import io.everbook.gateway.sandbox.DoorRig;
+import io.everbook.gateway.sandbox.Practice;
+import io.everbook.gateway.sandbox.Signer;
+import io.everbook.site.access.NewKey;
+import io.everbook.testing.Suite;
+import io.everbook.testing.Tools;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -21,15 +26,16 @@ import java.util.function.Consumer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * The examples of the manual run as they stand there. Those of ccxt need Node.js, and are run where
- * {@code -Deverbook.tools=true} says so.
+ * The examples of the manual run as they stand there. Those of ccxt need Node.js, whose npm fetches the library.
  */
+@Tag(Suite.SYSTEM)
 class ConnectPageTest extends DoorRig {
     private static final Path ROOT = Path.of(System.getProperty("everbook.root"));
     private static final long TIMEOUT_MS = 90_000;
 
     @Test
     void shouldTradeByTheExamplesForQuickFixAndCurl() throws IOException {
+        Tools.assumeInstalled("curl", "openssl");
         final NewKey password = NewKey.secret();
         served.administer(Practice.key(ANN, Practice.PASSWORD, password));
 
@@ -41,8 +47,8 @@ class ConnectPageTest extends DoorRig {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "everbook.tools", matches = "true")
     void shouldServeCcxtAsItComes() throws IOException {
+        Tools.assumeInstalled("node", "npm");
         assertThat(
             run(directory, List.of("node", example("js", ccxt().resolve("example.mjs")).toString()), line -> { }))
             .contains("open", "canceled");
@@ -50,8 +56,8 @@ class ConnectPageTest extends DoorRig {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "everbook.tools", matches = "true")
     void shouldServeCcxtOverAFailover() throws IOException {
+        Tools.assumeInstalled("node", "npm");
         final Workspace workspace = new Workspace("ccxt", directory.resolve("providers"));
         try (Providers providers = new Providers(workspace, TrialParts.siteJava())) {
             providers.start(1, 1);

@@ -8,6 +8,7 @@ import io.everbook.cli.trial.Workspace;
 import io.everbook.site.SiteConfig;
 import io.everbook.standby.Replacement;
 import io.everbook.standby.SiteChange;
+import io.everbook.testing.Suite;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
@@ -23,7 +24,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * FIX customers trade while the limits grow, and while every site that their gateways' files name is replaced.
  */
-@Tag("command")
+@Tag(Suite.SYSTEM)
+@Tag(Suite.SLOW)
 class GatewayThroughChangesTest {
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     private Path directory;

@@ -2,7 +2,6 @@ package io.everbook.cli.doors;
 
 import io.everbook.api.DefineKey;
 import io.everbook.api.KeyRight;
-import io.everbook.cli.operate.NewKey;
 import io.everbook.cli.trial.Hosts;
 import io.everbook.cli.trial.SiteGroup;
 import io.everbook.cli.trial.TrialParts;
@@ -11,8 +10,16 @@ import io.everbook.cli.trial.Workspace;
 import io.everbook.client.ClientConfig;
 import io.everbook.embedded.EmbeddedExchange;
 import io.everbook.gateway.Gateway;
+import io.everbook.gateway.sandbox.DoorRig;
+import io.everbook.gateway.sandbox.FixLine;
+import io.everbook.gateway.sandbox.JsonLine;
+import io.everbook.gateway.sandbox.Line;
+import io.everbook.gateway.sandbox.Practice;
 import io.everbook.site.SiteBeginning;
 import io.everbook.site.SiteConfig;
+import io.everbook.site.access.NewKey;
+import io.everbook.testing.Suite;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
@@ -20,6 +27,7 @@ import java.util.Map;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+@Tag(Suite.SYSTEM)
 class ServedBecomesSitesTest extends DoorRig {
     @Test
     void shouldGoOnWithItsOrdersKeysAndFixNumbers() throws IOException {

@@ -21,9 +21,12 @@ import io.everbook.client.OutcomeListener;
 import io.everbook.protocol.OutcomeAnswerDecoder;
 import io.everbook.protocol.Side;
 import io.everbook.site.Participants;
+import io.everbook.testing.FreePorts;
+import io.everbook.testing.Suite;
 import org.agrona.IoUtil;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -45,10 +48,10 @@ import static org.assertj.core.api.Assertions.assertThat;
  * A site of one, with readers on threads of its process or in a process beside it, as its configuration and the
  * commands have them.
  */
+@Tag(Suite.SYSTEM)
 class SiteReadersTest {
-    private static final int PORT = 24_000;
-    private static final String MEMBER = "0,solo,127.0.0.1:24000,127.0.0.1:24001,127.0.0.1:24002,127.0.0.1:24003,"
-        + "127.0.0.1:24004,127.0.0.1:24005";
+    private static final int PORT = FreePorts.reserve(10);
+    private static final String MEMBER = "solo=0@127.0.0.1:" + PORT;
     private static final int INSTRUMENT = 7;
     private static final long PAUSE_NS = TimeUnit.MICROSECONDS.toNanos(200);
     private static final long LONG_NS = TimeUnit.SECONDS.toNanos(60);

@@ -7,6 +7,7 @@ import io.everbook.cli.ExitCode;
 import io.everbook.cli.trial.ChildProcess;
 import io.everbook.cli.trial.JavaCommand;
 import io.everbook.cli.trial.Waiting;
+import io.everbook.testing.Suite;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,9 +19,11 @@ import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag(Suite.SYSTEM)
 class LiveJournalTest {
     private static final long START_MS = 60_000;
 

@@ -1,5 +1,6 @@
 package io.everbook.cli.network;
 
+import io.everbook.testing.Suite;
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -11,7 +12,8 @@ import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-@Tag("command")
+@Tag(Suite.SYSTEM)
+@Tag(Suite.SLOW)
 class TunnelsTest {
     private static final String PORT = "9000";
     private VirtualNetwork network;
@@ -22,7 +24,7 @@ class TunnelsTest {
     void create() {
         final String reason =
             VirtualNetwork.unavailable() == null ? Tunnels.unavailable() : VirtualNetwork.unavailable();
-        assumeTrue(reason == null, () -> "NOT RUN: " + reason);
+        assumeTrue(reason == null, reason);
         network = VirtualNetwork.create(List.of("a", "b"), 1);
         echo = new HostProcess(network, "b", EchoMain.class, network.address("b"), PORT);
         probe = new HostProcess(network, "a", ProbeMain.class, network.address("a"), network.address("b"), PORT);

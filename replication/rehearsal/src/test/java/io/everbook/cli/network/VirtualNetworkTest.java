@@ -3,6 +3,8 @@ package io.everbook.cli.network;
 import io.everbook.api.EverbookException;
 import io.everbook.cli.SystemCommand;
 import io.everbook.cli.trial.Waiting;
+import io.everbook.testing.Suite;
+import io.everbook.testing.Timing;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -28,7 +30,8 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 /**
  * Real namespaces, real packets. One network for all tests. With the commands' tests, as {@code verify} runs on it.
  */
-@Tag("command")
+@Tag(Suite.SYSTEM)
+@Tag(Suite.SLOW)
 class VirtualNetworkTest {
     private static final long SEED = 20_261_107;
     private static final int PORT = 9_000;
@@ -42,7 +45,7 @@ class VirtualNetworkTest {
     @BeforeAll
     static void create() {
         final String reason = VirtualNetwork.unavailable();
-        assumeTrue(reason == null, () -> "NOT RUN: " + reason);
+        assumeTrue(reason == null, reason);
         network = VirtualNetwork.create(List.of("a", "b", "c"), SEED);
         echo = new HostProcess(network, "b", EchoMain.class, network.address("b"), Integer.toString(PORT));
         probe = new HostProcess(network, "a", ProbeMain.class,
@@ -119,8 +122,10 @@ class VirtualNetworkTest {
     @Test
     void shouldDelayEachWay() {
         network.faults().impose(LinkFault.delayed(Duration.ofMillis(20), Duration.ZERO), List.of(OUT, BACK));
+        final Timing timing = Timing.start();
         final long medianUs = Long.parseLong(probe.ask("rtt 9").split(" ")[0]);
-        assertThat(medianUs).isBetween(40_000L, 60_000L);
+        assertThat(medianUs).isGreaterThanOrEqualTo(40_000L);
+        timing.atMost("median round trip with 20 ms of delay each way, ms", medianUs / 1e3, 60);
     }
 
     @Test
@@ -168,7 +173,7 @@ class VirtualNetworkTest {
     @Test
     void shouldRefuseToSendWhatTheFirewallForbids() {
         final String reason = SendFaults.firewallUnavailable();
-        assumeTrue(reason == null, () -> "NOT RUN: " + reason);
+        assumeTrue(reason == null, reason);
         assertThatSendsAreRefusedUntilLifted(network.faults().sends().refuse("a", "b"));
     }
 

@@ -4,6 +4,8 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import io.everbook.cli.Everbook;
 import io.everbook.cli.ExitCode;
+import io.everbook.testing.RecordedData;
+import io.everbook.testing.Suite;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -16,11 +18,9 @@ import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-@Tag("command")
 class ReplayCommandTest {
     private static final long SEED = 20120621;
 
@@ -32,15 +32,13 @@ class ReplayCommandTest {
 
     @ParameterizedTest
     @CsvSource({"goog,book1,49482,62645", "msft,book50,1000,1303"})
+    @Tag(Suite.SLOW)
     void shouldEqualEveryVisibleLevelAndSweepOfARecordedDay(
         final String name, final String book, final int rows, final int commands) {
-        final Optional<Path> orders = RecordedData.file(name + "-2012-06-21-orders.csv.gz");
-        final Optional<Path> books = RecordedData.file(name + "-2012-06-21-" + book + ".csv.gz");
-        if (orders.isEmpty() || books.isEmpty()) {
-            return;
-        }
+        final Path orders = RecordedData.file(name + "-2012-06-21-orders.csv.gz");
+        final Path books = RecordedData.file(name + "-2012-06-21-" + book + ".csv.gz");
 
-        final JsonObject result = replay(ExitCode.DONE, "--orders", orders.get(), "--book", books.get());
+        final JsonObject result = replay(ExitCode.DONE, "--orders", orders, "--book", books);
 
         assertThat(result.get("rowsCompared").getAsInt()).isEqualTo(rows);
         assertThat(result.get("rowsEqual").getAsInt()).isEqualTo(rows);
@@ -57,14 +55,12 @@ class ReplayCommandTest {
         "swing-25,536944,10724,50b7bfdc4ce37e9b7bcf02fa95f412612892cbb699a63a28e082dff3f81f456e",
         "swing-40,536973,10710,ae019c433cac90444a55daa4af88737d9246b9aaa2d8c5b6ba222fa1d7295cf7",
         "flash-crash,537072,10643,d8ae043da894298494dd69d64455aff74a0fec0babf49601881404a5a631bfdd"})
+    @Tag(Suite.SLOW)
     void shouldReportAFlowAsThreeIndependentEnginesDo(
         final String scenario, final long reports, final long resting, final String sha256) {
-        final Optional<Path> flow = RecordedData.file("flow/" + scenario + ".csv.gz");
-        if (flow.isEmpty()) {
-            return;
-        }
+        final Path flow = RecordedData.file("flow/" + scenario + ".csv.gz");
 
-        final JsonObject result = replay(ExitCode.DONE, "--flow", flow.get());
+        final JsonObject result = replay(ExitCode.DONE, "--flow", flow);
 
         assertThat(result.get("sha256").getAsString()).isEqualTo(sha256);
         assertThat(result.get("messages").getAsInt()).isEqualTo(499_241);

@@ -4,16 +4,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.everbook.cli.SystemCommand;
+import io.everbook.testing.Suite;
+import io.everbook.testing.Timing;
+import org.junit.jupiter.api.Tag;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
+@Tag(Suite.SYSTEM)
 class ProcessorSharesTest {
     private static final String WHERE = "cat /proc/self/cgroup";
 
     @Test
     void shouldRunEachHostInAGroupOfItsOwnAndLeaveNoneBehind() {
         final String reason = ProcessorShares.unavailable();
-        assumeTrue(reason == null, () -> "NOT RUN: " + reason);
+        assumeTrue(reason == null, reason);
         final String group = "/everbook-" + ProcessHandle.current().pid() + "-a";
         final ProcessorShares shares = new ProcessorShares();
 
@@ -28,15 +32,16 @@ class ProcessorSharesTest {
     @Test
     void shouldLeaveAConfinedHostHalfOfTheProcessorsUntilItIsReleased() {
         final String reason = ProcessorShares.unavailable();
-        assumeTrue(reason == null, () -> "NOT RUN: " + reason);
+        assumeTrue(reason == null, reason);
         try (ProcessorShares shares = new ProcessorShares()) {
+            final Timing timing = Timing.start();
             shares.confine("b");
             final double confined = processorsTaken(shares);
             shares.release("b");
             final double free = processorsTaken(shares);
 
             assertThat(confined).isLessThan(Math.max(1, Runtime.getRuntime().availableProcessors() / 2) + 0.5);
-            assertThat(free).isGreaterThan(confined);
+            timing.atMost("processor time of a confined host over that of a released one", confined / free, 1);
         }
     }
 

@@ -6,6 +6,7 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import io.everbook.cli.ExitCode;
 import io.everbook.cli.network.VirtualNetwork;
+import io.everbook.testing.Suite;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
@@ -15,7 +16,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
-@Tag("command")
+@Tag(Suite.SYSTEM)
+@Tag(Suite.SLOW)
 class VerifyTest {
     private final StringWriter out = new StringWriter();
     private final StringWriter err = new StringWriter();
@@ -30,8 +32,9 @@ class VerifyTest {
         final JsonObject report = JsonParser.parseString(lines.get(lines.size() - 1)).getAsJsonObject();
 
         if (VirtualNetwork.unavailable() == null) {
-            assertThat(exitCode).as(() -> report + "\n" + err).isEqualTo(ExitCode.DONE);
-            assertThat(report.get("verdict").getAsString()).isEqualTo("VALID");
+            assertThat(report.get("correctness").getAsString()).as(() -> report + "\n" + err).isEqualTo("VALID");
+            assertThat(report.get("verdict")).isEqualTo(report.get("timing"));
+            assertThat(exitCode).isEqualTo(Verdict.valueOf(report.get("verdict").getAsString()).exitCode());
             assertThat(report.get("rpoRecords").getAsLong()).isZero();
             assertThat(report.getAsJsonObject("faults").size()).isPositive();
         } else {

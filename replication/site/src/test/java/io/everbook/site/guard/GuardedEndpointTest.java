@@ -9,6 +9,7 @@ import io.aeron.driver.ThreadingMode;
 import io.aeron.protocol.HeaderFlyweight;
 import io.aeron.protocol.SetupFlyweight;
 import io.everbook.site.Deadline;
+import io.everbook.testing.FreePorts;
 import org.agrona.collections.MutableInteger;
 import org.agrona.collections.MutableLong;
 import org.junit.jupiter.api.AfterEach;
@@ -28,7 +29,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * A stranger who asks a port for images, as fast as it can, beside an ordinary sender.
  */
 class GuardedEndpointTest {
-    private static final InetSocketAddress PORT = new InetSocketAddress("127.0.0.1", 21_798);
+    private static final InetSocketAddress PORT = new InetSocketAddress("127.0.0.1", FreePorts.reserve(1));
     private static final int STREAM = 20;
     private static final int SETUPS = 2_000;
     /** So many fit into the port's socket. */
@@ -75,8 +76,8 @@ class GuardedEndpointTest {
     private int imagesWithAnOrdinarySender() {
         try (Publication ordinary =
             aeron.addPublication("aeron:udp?term-length=64k|endpoint=127.0.0.1:" + PORT.getPort(), STREAM)) {
-            Deadline.await(5, () -> "a connection", ordinary::isConnected);
-            Deadline.await(5, () -> "its image", () -> subscription.imageBySessionId(ordinary.sessionId()) != null);
+            Deadline.await(30, () -> "a connection", ordinary::isConnected);
+            Deadline.await(30, () -> "its image", () -> subscription.imageBySessionId(ordinary.sessionId()) != null);
             return settled();
         }
     }

@@ -7,6 +7,7 @@ import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
 import io.aeron.logbuffer.FragmentHandler;
 import io.everbook.site.Deadline;
+import io.everbook.testing.FreePorts;
 import org.agrona.concurrent.CachedNanoClock;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
@@ -22,7 +23,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * A driver whose turns are counted. Its clock stands still meanwhile, so that no heartbeat or repeat comes between.
  */
 class IntakeTest {
-    private static final String CHANNEL = "aeron:udp?term-length=64k|endpoint=127.0.0.1:21799";
+    private static final String CHANNEL = "aeron:udp?term-length=64k|endpoint=" + FreePorts.endpoint();
     private static final int STREAM = 20;
     private static final int SENDERS = 4 * Intake.IMAGES_A_PACKET;
 

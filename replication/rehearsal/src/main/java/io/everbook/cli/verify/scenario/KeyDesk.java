@@ -4,9 +4,9 @@ import io.everbook.api.ChangeLogicVersion;
 import io.everbook.api.Command;
 import io.everbook.api.DefineKey;
 import io.everbook.api.RevokeKey;
-import io.everbook.cli.operate.NewKey;
 import io.everbook.cli.verify.stage.Stage;
 import io.everbook.engine.MatchingEngine;
+import io.everbook.site.access.NewKey;
 
 /**
  * The operator at work on the keys of a participant that trades meanwhile.

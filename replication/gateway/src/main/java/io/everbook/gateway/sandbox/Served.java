@@ -1,27 +1,29 @@
-package io.everbook.cli.doors;
+package io.everbook.gateway.sandbox;
 
 import io.everbook.api.Command;
-import io.everbook.cli.operate.NewKey;
 import io.everbook.embedded.EmbeddedConfig;
 import io.everbook.embedded.EmbeddedExchange;
 import io.everbook.embedded.Submitter;
 import io.everbook.gateway.Gateway;
 import io.everbook.gateway.GatewayConfig;
+import io.everbook.site.access.NewKey;
 import org.agrona.CloseHelper;
 
 import java.nio.file.Path;
+import java.util.function.Consumer;
 
 /**
  * An embedded exchange to practise on, with a gateway.
  */
-final class Served implements AutoCloseable {
+public final class Served implements AutoCloseable {
     private final EmbeddedExchange exchange;
     private final Gateway gateway;
     private final Submitter operator;
 
-    Served(final Path directory, final GatewayConfig doors) {
+    /** Opens or creates the exchange in the directory, and waits until its gateway is ready. */
+    public Served(final Path directory, final GatewayConfig doors, final Consumer<String> warnings) {
         exchange = EmbeddedExchange.open(EmbeddedConfig.builder().directory(directory).engine(Practice.engine())
-            .messages(message -> System.err.println("WARN " + message)).conclude());
+            .messages(warnings).conclude());
         Gateway started = null;
         try {
             final boolean isNew = exchange.book(1) == null;
@@ -32,27 +34,30 @@ final class Served implements AutoCloseable {
                 Practice.market().forEach(this::administer);
             }
             gateway.awaitReady();
-            doors.messages(message -> System.err.println("WARN " + message));
+            doors.messages(warnings);
         } catch (final RuntimeException ex) {
             CloseHelper.quietCloseAll(started, exchange);
             throw ex;
         }
     }
 
-    EmbeddedExchange exchange() {
+    /** Returns the exchange. */
+    public EmbeddedExchange exchange() {
         return exchange;
     }
 
-    Gateway gateway() {
+    /** Returns the gateway. */
+    public Gateway gateway() {
         return gateway;
     }
 
-    void administer(final Command<?> command) {
+    /** Submits a command as the operator, and throws if it is rejected. */
+    public void administer(final Command<?> command) {
         Practice.require(command, operator.submit(command).join().reason());
     }
 
     /** Gives the key by which the new trader signs. */
-    Signer addTrader(final int id) {
+    public Signer addTrader(final int id) {
         final NewKey key = NewKey.pair();
         Practice.trader(id).forEach(this::administer);
         administer(Practice.key(id, Practice.KEY, key));

@@ -1,4 +1,4 @@
-package io.everbook.cli.doors;
+package io.everbook.gateway.sandbox;
 
 import io.everbook.api.AdjustBalance;
 import io.everbook.api.ChangeInstrumentRules;
@@ -13,11 +13,11 @@ import io.everbook.api.DefineParticipant;
 import io.everbook.api.DefineSession;
 import io.everbook.api.EverbookException;
 import io.everbook.api.KeyRight;
-import io.everbook.cli.operate.NewKey;
 import io.everbook.engine.EngineConfig;
 import io.everbook.engine.MatchingEngine;
 import io.everbook.gateway.GatewayConfig;
 import io.everbook.protocol.Reason;
+import io.everbook.site.access.NewKey;
 
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -30,14 +30,14 @@ import java.util.Map;
  * An exchange to practise on: two instruments, and traders who own enough of everything. Each trader's number is that
  * of its participant, its session and its account.
  */
-final class Practice {
-    static final int OPERATOR = 1;
-    static final int FIRST_TRADER = 2;
-    static final Map<Integer, String> SYMBOLS = Map.of(1, "BTC/USDT", 2, "ETH/USDT");
+public final class Practice {
+    public static final int OPERATOR = 1;
+    public static final int FIRST_TRADER = 2;
+    public static final Map<Integer, String> SYMBOLS = Map.of(1, "BTC/USDT", 2, "ETH/USDT");
     /** The names of a trader's two keys: one that signs, and a password. */
-    static final String KEY = "api";
-    static final String PASSWORD = "fix";
-    static final long LOT = 1_000;
+    public static final String KEY = "api";
+    public static final String PASSWORD = "fix";
+    public static final long LOT = 1_000;
 
     private static final int USDT = 3;
     private static final long COIN = 100_000_000;
@@ -46,11 +46,13 @@ final class Practice {
     private Practice() {
     }
 
-    static EngineConfig engine() {
+    /** Returns the engine configuration, with spot risk checks. */
+    public static EngineConfig engine() {
         return EngineConfig.builder().spotRisk().conclude().amongSites();
     }
 
-    static List<Command<?>> market() {
+    /** Returns the commands that define the instruments at the newest logic version. */
+    public static List<Command<?>> market() {
         final List<Command<?>> commands = new ArrayList<>();
         for (int version = 2; version <= MatchingEngine.LOGIC_VERSION; version++) {
             commands.add(new ChangeLogicVersion().logicVersion(version));
@@ -65,7 +67,7 @@ final class Practice {
     }
 
     /** With a million of each coin and a hundred billion dollars. */
-    static List<Command<?>> trader(final int id) {
+    public static List<Command<?>> trader(final int id) {
         return List.of(new DefineParticipant().participant(id),
             new DefineSession().newSession(id).participant(id), new DefineAccount().account(id).participant(id),
             new ChangeSession().targetSession(id).account(id),
@@ -74,12 +76,14 @@ final class Practice {
             new AdjustBalance().account(id).asset(USDT).deposit(100_000_000_000L * DOLLAR));
     }
 
-    static DefineKey key(final int participant, final String name, final NewKey key) {
+    /** Returns the command that gives a participant a key for trading and drop copy. */
+    public static DefineKey key(final int participant, final String name, final NewKey key) {
         return new DefineKey().participant(participant).name(name).proof(key.known())
             .rights(KeyRight.TRADER, KeyRight.DROP_COPY);
     }
 
-    static GatewayConfig doors(final Path directory, final int fixPort, final int jsonPort) {
+    /** Returns a gateway configuration on loopback. Port 0 selects a free port. */
+    public static GatewayConfig doors(final Path directory, final int fixPort, final int jsonPort) {
         final InetAddress loopback = InetAddress.getLoopbackAddress();
         final GatewayConfig config = new GatewayConfig().directory(directory)
             .fix(new InetSocketAddress(loopback, fixPort)).json(new InetSocketAddress(loopback, jsonPort));
@@ -87,7 +91,8 @@ final class Practice {
         return config;
     }
 
-    static void require(final Command<?> command, final Reason outcome) {
+    /** Throws if the command was rejected. */
+    public static void require(final Command<?> command, final Reason outcome) {
         if (outcome != Reason.NONE) {
             throw new EverbookException(command.getClass().getSimpleName() + " was rejected: " + outcome);
         }

@@ -1,13 +1,15 @@
-package io.everbook.cli.doors;
+package io.everbook.gateway.fix;
 
 import io.everbook.api.BustTrade;
 import io.everbook.api.ChangeInstrumentState;
 import io.everbook.api.LogOutParticipant;
 import io.everbook.api.RevokeKey;
 import io.everbook.api.SetFees;
-import io.everbook.cli.operate.NewKey;
-import io.everbook.cli.trial.Waiting;
+import io.everbook.gateway.sandbox.DoorRig;
+import io.everbook.gateway.sandbox.FixLine;
+import io.everbook.gateway.sandbox.Practice;
 import io.everbook.protocol.InstrumentState;
+import io.everbook.site.access.NewKey;
 import org.junit.jupiter.api.Test;
 
 import java.util.Map;
@@ -135,21 +137,31 @@ class FixDoorTest extends DoorRig {
 
     @Test
     void shouldCancelForWhoHasLeftAndNotForWhoIsBackInTime() {
-        final FixLine first = line(ANN, "EVERBOOK").logOn(signers.get(ANN), "|9013=1000");
+        final FixLine first = line(ANN, "EVERBOOK").logOn(signers.get(ANN), "|9013=2000");
         expect(first, "35=A");
         expect(first.send("D", FixLine.order("stays", 1, "100")), "150=0");
         first.close();
-        final FixLine second = line(ANN, "EVERBOOK").next(3).logOn(signers.get(ANN), "|9013=1000");
+        final FixLine second = line(ANN, "EVERBOOK").next(3).logOn(signers.get(ANN), "|9013=2000");
         expect(second, "35=A|34=3");
 
-        assertThat(Waiting.holds(this::hasNoBids, 2_000)).isFalse();
+        assertThat(losesItsBidsWithin(3)).isFalse();
         second.close();
-        assertThat(Waiting.holds(this::hasNoBids, 5_000)).isTrue();
+        assertThat(losesItsBidsWithin(30)).isTrue();
+    }
+
+    private boolean losesItsBidsWithin(final long seconds) {
+        final long endNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
+        while (System.nanoTime() - endNs < 0) {
+            if (hasNoBids()) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Slowly: an address may ask for the book 240 times a minute. */
     private boolean hasNoBids() {
-        LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(100));
+        LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(250));
         final String depth = get("depth?symbol=BTCUSDT");
         assertThat(depth).contains("'bids'");
         return depth.contains("'bids':[]");

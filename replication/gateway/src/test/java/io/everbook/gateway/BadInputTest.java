@@ -1,11 +1,17 @@
-package io.everbook.cli.doors;
+package io.everbook.gateway;
 
 import io.everbook.api.CancelOrder;
 import io.everbook.api.Remark;
-import io.everbook.cli.SystemCommand;
 import io.everbook.embedded.Submitter;
+import io.everbook.gateway.sandbox.DoorRig;
+import io.everbook.gateway.sandbox.FixLine;
+import io.everbook.gateway.sandbox.JsonLine;
+import io.everbook.gateway.sandbox.Line;
+import io.everbook.testing.Suite;
+import io.everbook.testing.Tools;
 import io.netty.handler.ssl.JdkSslContext;
 import io.netty.handler.ssl.SslContextBuilder;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.io.EOFException;
@@ -121,10 +127,12 @@ class BadInputTest extends DoorRig {
     }
 
     @Test
+    @Tag(Suite.SYSTEM)
     void shouldSpeakTlsAtBothDoors() throws Exception {
+        Tools.assumeInstalled("openssl", "curl");
         final Path key = directory.resolve("key.pem");
         final Path certificate = directory.resolve("certificate.pem");
-        SystemCommand.run("openssl", "req", "-x509", "-newkey", "rsa:2048", "-nodes", "-subj", "/CN=gateway", "-addext",
+        Tools.run("openssl", "req", "-x509", "-newkey", "rsa:2048", "-nodes", "-subj", "/CN=gateway", "-addext",
             "subjectAltName=IP:127.0.0.1", "-keyout", key.toString(), "-out", certificate.toString());
         restart(doors().tls(certificate, key));
         final SSLContext trusting = ((JdkSslContext) SslContextBuilder.forClient().trustManager(certificate.toFile())
@@ -133,7 +141,7 @@ class BadInputTest extends DoorRig {
         final FixLine ann = closedLater(new FixLine(
             trusting.getSocketFactory().createSocket("127.0.0.1", served.gateway().fixPort()), ANN, "EVERBOOK"));
         expect(ann.logOn(signers.get(ANN), ""), "35=A");
-        assertThat(SystemCommand.run("curl", "-s", "--noproxy", "*", "--cacert", certificate.toString(),
+        assertThat(Tools.run("curl", "-s", "--noproxy", "*", "--cacert", certificate.toString(),
             "https://127.0.0.1:" + served.gateway().jsonPort() + "/api/v3/time")).contains("serverTime");
         assertThatThrownBy(() -> trader(BOB)).isInstanceOf(UncheckedIOException.class);
     }

@@ -1,4 +1,4 @@
-package io.everbook.cli.doors;
+package io.everbook.gateway.sandbox;
 
 import java.net.Socket;
 import java.time.Instant;
@@ -10,7 +10,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 /**
  * Speaks FIX and nothing more than it is told. Fields stand between bars.
  */
-final class FixLine extends Line {
+public final class FixLine extends Line {
     private static final DateTimeFormatter TIME =
         DateTimeFormatter.ofPattern("yyyyMMdd-HH:mm:ss.SSS").withZone(ZoneOffset.UTC);
     private static final String END = "\u0001";
@@ -19,50 +19,57 @@ final class FixLine extends Line {
     private final String target;
     private int next = 1;
 
-    FixLine(final Socket socket, final Object sender, final String target) {
+    /** Wraps a connected socket. The first message has sequence number 1. */
+    public FixLine(final Socket socket, final Object sender, final String target) {
         super(socket);
         this.sender = sender.toString();
         this.target = target;
     }
 
-    static String now() {
+    /** Returns the current time as a FIX timestamp. */
+    public static String now() {
         return TIME.format(Instant.now());
     }
 
-    static String order(final String name, final int side, final String price) {
+    /** Returns the fields of a good-till-cancel limit order for 0.001 BTC. */
+    public static String order(final String name, final int side, final String price) {
         return "11=" + name + "|55=BTC/USDT|54=" + side + "|60=" + now() + "|38=0.001|40=2|44=" + price + "|59=1";
     }
 
     /** The fields of a Logon that prove it. */
-    static String proof(
+    public static String proof(
         final Signer signer, final Object sender, final String target, final Object number, final String time) {
         final String signature = signer.sign(String.join(END, "A", sender.toString(), target, number.toString(), time));
         return "95=" + signature.length() + "|96=" + signature + "|553=" + Practice.KEY;
     }
 
     /** Its value in a message; null if it has none. */
-    static String field(final String message, final int tag) {
+    public static String field(final String message, final int tag) {
         final int at = message.indexOf("|" + tag + '=');
         return at < 0 ? null : message.substring(message.indexOf('=', at) + 1, message.indexOf('|', at + 1));
     }
 
-    FixLine next(final int number) {
+    /** Sets the sequence number of the next message. */
+    public FixLine next(final int number) {
         next = number;
         return this;
     }
 
-    FixLine logOn(final Signer signer, final String more) {
+    /** Sends a signed Logon, followed by the further fields in {@code more}. */
+    public FixLine logOn(final Signer signer, final String more) {
         final String time = now();
         write(frame("A", time, "98=0|108=30|" + proof(signer, sender, target, next, time) + more), true);
         return this;
     }
 
-    FixLine send(final String type, final String fields) {
+    /** Sends a message with the given MsgType and body fields. */
+    public FixLine send(final String type, final String fields) {
         write(frame(type, now(), fields), true);
         return this;
     }
 
-    byte[] frame(final String type, final String time, final String fields) {
+    /** Encodes a message and uses up its sequence number, without sending it. */
+    public byte[] frame(final String type, final String time, final String fields) {
         final String body = ("35=" + type + "|34=" + next++ + "|49=" + sender + "|52=" + time + "|56=" + target + '|'
             + (fields.isEmpty() ? "" : fields + '|')).replace('|', END.charAt(0));
         final String message = "8=FIX.4.4" + END + "9=" + body.length() + END + body;
@@ -70,7 +77,8 @@ final class FixLine extends Line {
             .getBytes(ISO_8859_1);
     }
 
-    String receive() {
+    /** Waits for the next message. */
+    public String receive() {
         final String begin = new String(read("8=FIX.4.4|9=".length()), ISO_8859_1);
         final String length = readUntil(END);
         return (begin + length + new String(read(Integer.parseInt(length.trim()) + "10=000|".length()), ISO_8859_1))

@@ -1,4 +1,4 @@
-package io.everbook.cli.doors;
+package io.everbook.gateway.sandbox;
 
 import org.agrona.CloseHelper;
 
@@ -15,15 +15,14 @@ import java.net.Socket;
 /**
  * A customer's socket to a door on this machine. One thread reads, one writes.
  */
-abstract class Line implements AutoCloseable {
+public abstract class Line implements AutoCloseable {
     private static final int PATIENCE_MS = 15_000;
 
-    final InputStream in;
-
     private final Socket socket;
+    private final InputStream in;
     private final OutputStream out;
 
-    Line(final Socket socket) {
+    protected Line(final Socket socket) {
         this.socket = socket;
         try {
             socket.setTcpNoDelay(true);
@@ -35,7 +34,8 @@ abstract class Line implements AutoCloseable {
         }
     }
 
-    static Socket connect(final int port) {
+    /** Connects to the port on loopback. */
+    public static Socket connect(final int port) {
         try {
             return new Socket(InetAddress.getLoopbackAddress(), port);
         } catch (final IOException ex) {
@@ -43,7 +43,8 @@ abstract class Line implements AutoCloseable {
         }
     }
 
-    final void write(final byte[] bytes, final boolean flushes) {
+    /** Writes bytes, and flushes them if asked to. */
+    public final void write(final byte[] bytes, final boolean flushes) {
         try {
             out.write(bytes);
             if (flushes) {
@@ -66,7 +67,8 @@ abstract class Line implements AutoCloseable {
         }
     }
 
-    final String readUntil(final String end) {
+    /** Reads up to and including the given text. */
+    public final String readUntil(final String end) {
         final StringBuilder text = new StringBuilder();
         do {
             text.append((char) read(1)[0]);

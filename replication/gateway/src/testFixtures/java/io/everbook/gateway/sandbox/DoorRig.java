@@ -1,4 +1,4 @@
-package io.everbook.cli.doors;
+package io.everbook.gateway.sandbox;
 
 import io.everbook.gateway.GatewayConfig;
 import org.junit.jupiter.api.AfterEach;
@@ -34,19 +34,22 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
  * An exchange to practise on with two traders, and their ways in. Every FIX message that comes is held against the
  * dictionary, as an initiator does.
  */
-abstract class DoorRig {
-    static final int ANN = 2;
-    static final int BOB = 3;
+public abstract class DoorRig {
+    protected static final int ANN = 2;
+    protected static final int BOB = 3;
 
     private static final HttpClient HTTP = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     private static final DataDictionary FIX44 = dictionary();
 
-    final Map<Integer, Signer> signers = new HashMap<>();
+    protected final Map<Integer, Signer> signers = new HashMap<>();
     @TempDir
-    Path directory;
-    Served served;
+    protected Path directory;
+    protected Served served;
 
     private final List<Line> lines = new ArrayList<>();
+
+    protected DoorRig() {
+    }
 
     private static DataDictionary dictionary() {
         try {
@@ -58,7 +61,7 @@ abstract class DoorRig {
 
     @BeforeEach
     void open() {
-        served = new Served(directory, doors());
+        served = new Served(directory, doors(), System.err::println);
         IntStream.of(ANN, BOB).forEach(id -> signers.put(id, served.addTrader(id)));
     }
 
@@ -68,32 +71,32 @@ abstract class DoorRig {
         served.close();
     }
 
-    GatewayConfig doors() {
+    protected GatewayConfig doors() {
         return Practice.doors(directory.resolve("gateway"), 0, 0);
     }
 
     /** Another gateway, which knows nothing but the journal. */
-    void restart(final GatewayConfig doors) {
+    protected void restart(final GatewayConfig doors) {
         close();
-        served = new Served(directory, doors);
+        served = new Served(directory, doors, System.err::println);
     }
 
-    <T extends Line> T closedLater(final T line) {
+    protected <T extends Line> T closedLater(final T line) {
         lines.add(line);
         return line;
     }
 
-    FixLine line(final Object sender, final String target) {
+    protected FixLine line(final Object sender, final String target) {
         return closedLater(new FixLine(Line.connect(served.gateway().fixPort()), sender, target));
     }
 
-    FixLine trader(final int id) {
+    protected FixLine trader(final int id) {
         final FixLine line = line(id, "EVERBOOK").logOn(signers.get(id), "");
         expect(line, "35=A|34=1");
         return line;
     }
 
-    static String expect(final FixLine line, final String fields) {
+    protected static String expect(final FixLine line, final String fields) {
         final String message = line.receive();
         assertThat(message).contains(Stream.of(fields.split("\\|")).map(field -> '|' + field + '|').toList());
         try {
@@ -105,46 +108,46 @@ abstract class DoorRig {
         return message;
     }
 
-    static void expectEnd(final FixLine line, final String reason) {
+    protected static void expectEnd(final FixLine line, final String reason) {
         assertThat(FixLine.field(expect(line, "35=5"), 58)).contains(reason);
         assertThatThrownBy(line::receive).hasCauseInstanceOf(IOException.class)
             .cause().isNotInstanceOf(SocketTimeoutException.class);
     }
 
     /** The status, and the body with single quotes. */
-    String call(final int trader, final String method, final String path, final String params) {
+    protected String call(final int trader, final String method, final String path, final String params) {
         final String query = params + (params.contains("timestamp") ? "" : "&timestamp=" + System.currentTimeMillis());
         return text(send(request(path + '?' + query + "&signature="
             + URLEncoder.encode(signers.get(trader).sign(query), UTF_8))
             .header("X-MBX-APIKEY", trader + ".api").method(method, HttpRequest.BodyPublishers.noBody())));
     }
 
-    String order(final int trader, final String params) {
+    protected String order(final int trader, final String params) {
         return call(trader, "POST", "order", "symbol=BTCUSDT&" + params);
     }
 
-    String get(final String path) {
+    protected String get(final String path) {
         return text(send(request(path)));
     }
 
-    HttpRequest.Builder request(final String path) {
+    protected HttpRequest.Builder request(final String path) {
         return HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + served.gateway().jsonPort() + "/api/v3/" + path))
             .timeout(Duration.ofSeconds(15));
     }
 
-    static HttpResponse<String> send(final HttpRequest.Builder request) {
+    protected static HttpResponse<String> send(final HttpRequest.Builder request) {
         return HTTP.sendAsync(request.build(), HttpResponse.BodyHandlers.ofString()).join();
     }
 
-    static String text(final HttpResponse<String> response) {
+    protected static String text(final HttpResponse<String> response) {
         return response.statusCode() + " " + response.body().replace('"', '\'');
     }
 
-    JsonLine socket(final String path) {
+    protected JsonLine socket(final String path) {
         return closedLater(new JsonLine(served.gateway().jsonPort(), path));
     }
 
-    static String next(final JsonLine line) {
+    protected static String next(final JsonLine line) {
         return line.receive().replace('"', '\'');
     }
 }

@@ -1,7 +1,9 @@
-package io.everbook.cli.doors;
+package io.everbook.gateway.json;
 
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
+import io.everbook.gateway.sandbox.DoorRig;
+import io.everbook.gateway.sandbox.JsonLine;
 import org.junit.jupiter.api.Test;
 
 import java.util.Map;

@@ -1,4 +1,4 @@
-package io.everbook.cli.doors;
+package io.everbook.gateway.sandbox;
 
 import java.io.EOFException;
 import java.io.IOException;
@@ -12,7 +12,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 /**
  * Speaks JSON over WebSocket, with frames whose mask is 0.
  */
-final class JsonLine extends Line {
+public final class JsonLine extends Line {
     private static final int TEXT = 0x81;
     private static final int CLOSE = 0x88;
     private static final int PING = 0x89;
@@ -20,7 +20,8 @@ final class JsonLine extends Line {
     private static final int MASKED = 0x80;
     private static final int LONGER = 126;
 
-    JsonLine(final int port, final String path) {
+    /** Connects to the port on loopback and upgrades to WebSocket. */
+    public JsonLine(final int port, final String path) {
         super(connect(port));
         write(("GET " + path + " HTTP/1.1\r\nHost: gateway\r\nUpgrade: websocket\r\nConnection: Upgrade\r\n"
             + "Sec-WebSocket-Key: AAAAAAAAAAAAAAAAAAAAAA==\r\nSec-WebSocket-Version: 13\r\n\r\n").getBytes(UTF_8),
@@ -32,7 +33,8 @@ final class JsonLine extends Line {
         }
     }
 
-    static JsonLine loggedOn(final int port, final int session, final Signer signer) {
+    /** Connects to the WebSocket API and logs the session on. */
+    public static JsonLine loggedOn(final int port, final int session, final Signer signer) {
         final JsonLine line = new JsonLine(port, "/ws-api/v3?returnRateLimits=false");
         final String params = "apiKey=" + session + '.' + Practice.KEY + "&timestamp=" + System.currentTimeMillis();
         line.send(request("0", "session.logon", params + "&signature=" + signer.sign(params)), true);
@@ -45,18 +47,20 @@ final class JsonLine extends Line {
     }
 
     /** Of parameters that are written as in a URL. */
-    static String request(final String id, final String method, final String params) {
+    public static String request(final String id, final String method, final String params) {
         return "{\"id\":\"" + id + "\",\"method\":\"" + method + "\",\"params\":{" + Stream.of(params.split("&"))
             .map(each -> '"' + each.substring(0, each.indexOf('=')) + "\":\"" + each.substring(each.indexOf('=') + 1))
             .collect(Collectors.joining("\",")) + "\"}}";
     }
 
-    static String order(final String name, final int side, final String price) {
+    /** Returns a request for a limit order for 0.001 BTC. Side 1 buys. */
+    public static String order(final String name, final int side, final String price) {
         return request(name, "order.place", "symbol=BTCUSDT&side=" + (side == 1 ? "BUY" : "SELL") + "&type=LIMIT&price="
             + price + "&quantity=0.001&newClientOrderId=" + name + "&timestamp=" + System.currentTimeMillis());
     }
 
-    void send(final String text, final boolean flushes) {
+    /** Sends a text frame. */
+    public void send(final String text, final boolean flushes) {
         send(TEXT, text.getBytes(UTF_8), flushes);
     }
 
@@ -71,7 +75,7 @@ final class JsonLine extends Line {
     }
 
     /** Throws with the reason where the gateway closes. */
-    String receive() {
+    public String receive() {
         while (true) {
             final byte[] head = read(2);
             final byte[] bytes = read(head[1] < LONGER ? head[1] : head[1] == LONGER

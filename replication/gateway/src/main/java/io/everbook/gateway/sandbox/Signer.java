@@ -1,7 +1,7 @@
-package io.everbook.cli.doors;
+package io.everbook.gateway.sandbox;
 
-import io.everbook.cli.operate.NewKey;
 import io.everbook.client.Credentials;
+import io.everbook.site.access.NewKey;
 
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
@@ -14,19 +14,22 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 /**
  * A customer's private key, as its programs use it.
  */
-final class Signer {
+public final class Signer {
     private final byte[] encoded;
 
-    Signer(final NewKey key) {
+    /** Uses the private half of an Ed25519 key pair. */
+    public Signer(final NewKey key) {
         encoded = Credentials.pkcs8(key.own());
     }
 
-    String pem() {
+    /** Returns the private key in PEM format. */
+    public String pem() {
         return "-----BEGIN PRIVATE KEY-----\n" + Base64.getEncoder().encodeToString(encoded)
             + "\n-----END PRIVATE KEY-----\n";
     }
 
-    String sign(final String text) {
+    /** Returns the signature of the text in Base64. */
+    public String sign(final String text) {
         try {
             final Signature signature = Signature.getInstance("Ed25519");
             signature.initSign(KeyFactory.getInstance("Ed25519").generatePrivate(new PKCS8EncodedKeySpec(encoded)));

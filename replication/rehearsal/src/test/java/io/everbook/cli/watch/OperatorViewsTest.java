@@ -1,6 +1,5 @@
 package io.everbook.cli.watch;
 
-import com.google.gson.JsonParser;
 import io.everbook.cli.Everbook;
 import io.everbook.cli.SystemCommand;
 import io.everbook.cli.trial.ChildProcess;
@@ -10,13 +9,14 @@ import io.everbook.cli.trial.Waiting;
 import io.everbook.cli.trial.Workspace;
 import io.everbook.cli.verify.client.Market;
 import io.everbook.console.Console;
-import io.everbook.site.CommandStage;
+import io.everbook.testing.Suite;
+import io.everbook.testing.Tools;
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -26,14 +26,12 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-/** A console beside three real sites under order flow. Chromium and promtool take {@code -Deverbook.tools=true}. */
-class ConsoleTest {
+/** What an operator sees of three real sites under order flow: the commands' tables, and the page in a browser. */
+@Tag(Suite.SYSTEM)
+class OperatorViewsTest {
     private static final Path ROOT = Path.of(System.getProperty("everbook.root"));
     private static final List<String> SITES = List.of("aws-tokyo", "azure-singapore", "onprem-equinix");
     private static final long TIMEOUT_MS = 120_000;
@@ -48,9 +46,6 @@ class ConsoleTest {
         watched = new Watched(SITES, Market.orderly(1, DeepBook::new),
             TrialParts.real().with(Map.of("readers", "market-data")), workspace);
         console = watched.console(0);
-        assertThat(get("/health/ready")).startsWith("503 aws-tokyo: no answer");
-        assertThat(get("/health/live")).isEqualTo("200 live\n");
-        assertThat(value("everbook_leader_present")).isZero();
         watched.start();
     }
 
@@ -68,40 +63,6 @@ class ConsoleTest {
     }
 
     @Test
-    void shouldMeasureEverySiteAndEveryStage() {
-        final String leader = "site=\"" + watched.leader().name() + '"';
-        Waiting.until(() -> value("everbook_command_stage_seconds_count{" + leader + ",stage=\"answer\"}") >= 2,
-            TIMEOUT_MS, () -> get("/metrics"));
-        for (final CommandStage stage : CommandStage.values()) {
-            final String labels = "{" + leader + ",stage=\"" + stage.label() + "\"}";
-            assertThat(value("everbook_command_stage_seconds_sum" + labels)
-                / value("everbook_command_stage_seconds_count" + labels)).as(labels).isStrictlyBetween(0.0, 60.0);
-        }
-        assertThat(value("everbook_members_spare")).isOne();
-        assertThat(value("everbook_site_leader{" + leader + "}")).isOne();
-        for (final String site : SITES) {
-            Stream.of("records_total", "disk_free_bytes", "journal_files", "aeron_bytes_sent_total",
-                "jvm_heap_used_bytes", "site_ready").map(name -> "everbook_" + name + "{site=\"" + site + "\"}")
-                .forEach(metric -> assertThat(value(metric)).as(metric).isPositive());
-        }
-    }
-
-    @Test
-    void shouldCountAnElectionWhileTheLeaderPauses() {
-        final SiteProcess paused = watched.leader();
-        final double before = lostAlive(paused);
-
-        SystemCommand.run("kill", "-STOP", Long.toString(paused.pid()));
-        try {
-            Waiting.until(() -> watched.leader() != paused, TIMEOUT_MS, () -> "another leader");
-        } finally {
-            SystemCommand.run("kill", "-CONT", Long.toString(paused.pid()));
-        }
-
-        Waiting.until(() -> lostAlive(paused) > before, TIMEOUT_MS, () -> "the pause to be counted");
-    }
-
-    @Test
     void shouldPrintTablesOfRunningSites() {
         final SiteProcess leader = watched.leader();
 
@@ -114,33 +75,8 @@ class ConsoleTest {
     }
 
     @Test
-    void shouldSayWhatIsWrongWithARequestOrAPort() {
-        assertThat(get("/state?instrument=x")).startsWith("400 ").contains("instrument=NUMBER");
-        assertThat(get("/../etc/passwd")).startsWith("404 ").contains("/health/ready");
-        assertThatThrownBy(() -> watched.console(console.port())).hasMessageContaining("can't listen at");
-    }
-
-    @Test
-    void shouldServeEveryMetricThatAlertsAndDashboardUse() throws IOException {
-        final String served = get("/metrics");
-        final String used = Files.readString(ROOT.resolve("monitoring/alerts.yml"))
-            + JsonParser.parseString(Files.readString(ROOT.resolve("monitoring/dashboard.json")));
-        assertThat(Pattern.compile("everbook_(?!gateway|standby|round_trip|reader)\\w+").matcher(used).results()
-            .map(name -> name.group())).isNotEmpty().allMatch(name -> served.contains('\n' + name));
-    }
-
-    @Test
-    @EnabledIfSystemProperty(named = "everbook.tools", matches = "true")
-    void shouldPassPromtool() {
-        SystemCommand.feed(get("/metrics").substring("200 ".length()), "promtool", "check", "metrics");
-        assertThat(
-            SystemCommand.run("promtool", "test", "rules", ROOT.resolve("monitoring/alerts-test.yml").toString()))
-            .contains("SUCCESS");
-    }
-
-    @Test
-    @EnabledIfSystemProperty(named = "everbook.tools", matches = "true")
     void shouldShowAFailoverInABrowser() throws IOException {
+        Tools.assumeInstalled("node", "npm", "chromium");
         final SiteProcess leader = watched.leader();
         final Path place = browser();
         final Map<String, Runnable> deeds = Map.of("KILL", leader::kill, "START", leader::start);
@@ -180,16 +116,7 @@ class ConsoleTest {
         return workspace.configuration(site.name());
     }
 
-    private static double lostAlive(final SiteProcess site) {
-        return value("everbook_terms_lost_alive_total{site=\"" + site.name() + "\"}");
-    }
-
     private static String get(final String path) {
         return Consoles.get(console.port(), path);
-    }
-
-    private static double value(final String metric) {
-        return get("/metrics").lines().filter(line -> line.startsWith(metric + ' ')).findFirst()
-            .map(line -> Double.parseDouble(line.substring(metric.length()))).orElse(Double.NaN);
     }
 }

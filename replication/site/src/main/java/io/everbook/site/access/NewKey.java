@@ -1,0 +1,46 @@
+package io.everbook.site.access;
+
+import io.everbook.api.EverbookException;
+import io.everbook.client.Credentials;
+
+import java.security.GeneralSecurityException;
+import java.security.Key;
+import java.security.KeyPair;
+import java.security.KeyPairGenerator;
+import java.security.SecureRandom;
+import java.util.HexFormat;
+
+/**
+ * What a participant proves itself by, fresh from the machine's source of randomness.
+ *
+ * @param own   what it keeps to itself.
+ * @param known what the sites know it by.
+ */
+public record NewKey(String own, String known) {
+    private static final int KEY_LENGTH = 32;
+    private static final int SECRET_LENGTH = 16;
+
+    /** {@return a pair of Ed25519} */
+    public static NewKey pair() {
+        try {
+            final KeyPair pair = KeyPairGenerator.getInstance("Ed25519").generateKeyPair();
+            return new NewKey(Credentials.KEY + hex(pair.getPrivate()), Credentials.KEY + hex(pair.getPublic()));
+        } catch (final GeneralSecurityException ex) {
+            throw new EverbookException("this Java runtime lacks Ed25519; use one that has it", ex);
+        }
+    }
+
+    /** {@return a secret and its slow digest} */
+    public static NewKey secret() {
+        final byte[] bytes = new byte[SECRET_LENGTH];
+        new SecureRandom().nextBytes(bytes);
+        final String text = HexFormat.of().formatHex(bytes);
+        return new NewKey(text, SecretDigest.slow(text));
+    }
+
+    /** An encoded key ends with the key itself. */
+    private static String hex(final Key key) {
+        final byte[] encoded = key.getEncoded();
+        return HexFormat.of().formatHex(encoded, encoded.length - KEY_LENGTH, encoded.length);
+    }
+}

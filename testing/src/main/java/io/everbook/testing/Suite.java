@@ -1,0 +1,31 @@
+package io.everbook.testing;
+
+/**
+ * The JUnit tags that assign a test to a suite. A test without a tag belongs to the fast suite, {@code mvn verify}.
+ * The profiles in the root POM select tests by these tags.
+ */
+public final class Suite {
+    /**
+     * The test starts site or gateway processes, or needs root or a tool other than the JDK. It runs with
+     * {@code -Psystem} and {@code -Pfull}.
+     */
+    public static final String SYSTEM = "system";
+    /** The test takes too long to run for every change. It runs only with {@code -Pfull}. */
+    public static final String SLOW = "slow";
+    /** The one system test that the fast suite runs: a failover of three real sites. */
+    public static final String SMOKE = "smoke";
+
+    private Suite() {
+    }
+
+    /**
+     * Chooses the size of a seeded random test.
+     *
+     * @param quick the size in the fast and system suites.
+     * @param full  the size with {@code -Pfull}.
+     * @return the size for this run.
+     */
+    public static int size(final int quick, final int full) {
+        return Boolean.getBoolean("everbook.full") ? full : quick;
+    }
+}
