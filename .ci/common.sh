@@ -1,0 +1,151 @@
+# shellcheck shell=bash
+# Shared by .ci/run and .ci/nightly: the tools, the counting of checks, and the closing line.
+set -euo pipefail
+cd "$(dirname "${BASH_SOURCE[0]}")/.."
+
+data=${EVERBOOK_DATA:-$PWD/../shared/data}
+work=$(mktemp -d)
+trap 'rm -rf "$work"' EXIT
+passed=0
+failures=()
+skips=()
+
+section() {
+    printf '\n=== %s  [%d:%02d]\n' "$1" $((SECONDS / 60)) $((SECONDS % 60))
+}
+
+# Runs a command as one check. A failure does not stop the checks that follow.
+check() {
+    local name=$1
+    shift
+    section "$name"
+    if "$@"; then
+        passed=$((passed + 1))
+    else
+        failures+=("$name")
+        echo "FAILED: $name"
+    fi
+}
+
+skip() {
+    skips+=("$1: $2")
+}
+
+# Runs a check if the file that it needs is there, and counts it as skipped otherwise.
+check_with() {
+    local file=$1
+    shift
+    if [[ -r $file ]]; then
+        check "$@"
+    else
+        skip "$1" "$file is missing"
+    fi
+}
+
+finish() {
+    section "result"
+    [[ ${#skips[@]} -eq 0 ]] || printf 'SKIPPED: %s\n' "${skips[@]}"
+    [[ ${#failures[@]} -eq 0 ]] || printf 'FAILED: %s\n' "${failures[@]}"
+    printf '%d passed, %d failed, %d skipped\n' "$passed" "${#failures[@]}" "${#skips[@]}"
+    exit $((${#failures[@]} > 0))
+}
+
+as_root() {
+    if [[ $(id -u) -eq 0 ]]; then
+        "$@"
+    else
+        sudo "$@"
+    fi
+}
+
+install_tools() {
+    local packages=()
+    command -v javac >/dev/null || [[ -x ${JAVA_HOME:-}/bin/javac ]] || packages+=(openjdk-17-jdk-headless)
+    command -v mvn >/dev/null || packages+=(maven)
+    command -v nsenter >/dev/null || packages+=(util-linux)
+    command -v ip >/dev/null || [[ -x /sbin/ip ]] || packages+=(iproute2)
+    command -v nft >/dev/null || [[ -x /usr/sbin/nft ]] || packages+=(nftables)
+    command -v wg >/dev/null || packages+=(wireguard-tools)
+    command -v curl >/dev/null || packages+=(curl)
+    command -v openssl >/dev/null || packages+=(openssl)
+    command -v chromium >/dev/null || packages+=(chromium)
+    command -v promtool >/dev/null || packages+=(prometheus)
+    command -v jq >/dev/null || packages+=(jq)
+    command -v npm >/dev/null || packages+=(npm)
+    command -v mkfs.ext4 >/dev/null || [[ -x /sbin/mkfs.ext4 ]] || packages+=(e2fsprogs)
+    if [[ ${#packages[@]} -gt 0 ]]; then
+        as_root apt-get -q update
+        as_root apt-get -q install -y --no-install-recommends "${packages[@]}"
+    fi
+}
+
+# The home of a JDK of that major version, if one is installed where Debian or a hosted runner puts it.
+jdk() {
+    local version=$1 named home
+    named=JAVA_HOME_${version}_X64
+    for home in "${!named:-}" /usr/lib/jvm/*"$version"*; do
+        if [[ -x $home/bin/javac ]] && grep -qs "^JAVA_VERSION=\"$version" "$home/release"; then
+            echo "$home"
+            return
+        fi
+    done
+}
+
+prepare() {
+    section "tools"
+    install_tools
+    jdk17=$(jdk 17)
+    jdk25=$(jdk 25)
+    export JAVA_HOME=${jdk17:-${JAVA_HOME:-$(dirname "$(dirname "$(readlink -f "$(command -v javac)")")")}}
+    mvn -version
+}
+
+# Runs "mvn verify" with further options, lists the ten slowest classes, and counts the tests that skipped themselves.
+# The whole output stays in $work/maven.log.
+maven_tests() {
+    local status=0 line
+    find . -path '*/target/surefire-reports/*' -delete
+    mvn -B -ntp verify "$@" 2>&1 | tee "$work/maven.log" || status=$?
+    echo "The ten slowest test classes:"
+    sed -n 's/.*Time elapsed: \([0-9.,]*\) s.* -- in \(.*\)/\1 s \2/p' "$work/maven.log" | sort -rn | sed -n 1,10p
+    while IFS= read -r line; do
+        skips+=("$line")
+    done < <(skipped_tests)
+    return $status
+}
+
+skipped_tests() {
+    find . -path '*/target/surefire-reports/TEST-*.xml' -exec awk -F'"' '
+        /<testcase / { test = $4 "." $2 }
+        /<skipped/ {
+            reason = $0
+            if (!sub(/.*message="/, "", reason)) sub(/.*CDATA\[/, "", reason)
+            sub(/" *(type=.*|\/>)$/, "", reason)
+            print test ": " reason
+        }' {} +
+}
+
+# Runs a command of Everbook as root within a time limit in seconds, and leaves its JSON report in $work/report.
+# The exit code is ignored, because it combines correctness and timing; the callers judge the report.
+report_of() {
+    local seconds=$1
+    shift
+    as_root timeout "$seconds" env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" \
+        ${EVERBOOK_RELEASED:+"EVERBOOK_RELEASED=$EVERBOOK_RELEASED"} ./everbook "$@" --json | tail -n 1 >"$work/report" || true
+    cat "$work/report"
+}
+
+# Succeeds if the last report satisfies a jq condition.
+report_shows() {
+    [[ -s $work/report ]] && jq -e "$1" "$work/report" >/dev/null
+}
+
+# Random faults for some minutes from a seed. Fails on any safety violation and on an outage above 5 s; never retries.
+random_faults() {
+    local line
+    report_of $(($1 * 300 + 600)) verify --minutes "$1" --seed "$2"
+    while IFS= read -r line; do
+        skips+=("random faults: $line")
+    done < <(jq -r '.figures // {} | to_entries[] | select(.key | test("^NOT? ")) | "\(.key): \(.value)"' "$work/report")
+    report_shows '.correctness == "VALID" and .longestOutageMs <= 5000 and .faultsInFlight > 0'
+}
