@@ -23,7 +23,7 @@ class CrashProofTest {
 
     @Test
     void shouldLoseNothingAcknowledgedAndRecoverTheUninterruptedState() throws Exception {
-        final long seed = Long.getLong("everbook.seed", System.nanoTime());
+        final long seed = Suite.seed();
         final CrashProof proof = new CrashProof(directory, seed, Sabotage.NONE, System.out);
 
         proof.run(14, 2);

@@ -8,6 +8,7 @@ import io.everbook.protocol.DropCopyRefusedDecoder;
 import io.everbook.protocol.ExecutionReportDecoder;
 import io.everbook.protocol.MessageHeaderDecoder;
 import io.everbook.protocol.ReportedOrderDecoder;
+import io.everbook.testing.Suite;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -35,7 +36,7 @@ class DropCopyAfterRetentionTest {
     @TempDir
     Path directory;
 
-    private final long seed = Long.getLong("everbook.seed", System.nanoTime());
+    private final long seed = Suite.seed();
     private MarketHours whole;
     private MarketHours kept;
     private long first;

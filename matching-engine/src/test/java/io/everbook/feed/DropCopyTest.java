@@ -10,6 +10,7 @@ import io.everbook.protocol.EndReason;
 import io.everbook.protocol.ExecType;
 import io.everbook.protocol.ExecutionReportDecoder;
 import io.everbook.protocol.QueryResult;
+import io.everbook.testing.Suite;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -39,7 +40,7 @@ class DropCopyTest {
     @TempDir
     Path directory;
 
-    private final long seed = Long.getLong("everbook.seed", System.nanoTime());
+    private final long seed = Suite.seed();
     private final Random random = new Random(seed);
     private final List<String> lines = new ArrayList<>();
     private final List<JournalReader> readers = new ArrayList<>();

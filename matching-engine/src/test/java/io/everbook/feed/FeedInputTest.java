@@ -5,6 +5,7 @@ import io.everbook.protocol.FeedChannel;
 import io.everbook.protocol.FeedPacketEncoder;
 import io.everbook.protocol.FeedSnapshotPacketEncoder;
 import io.everbook.protocol.MessageHeaderEncoder;
+import io.everbook.testing.Suite;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
@@ -24,7 +25,7 @@ class FeedInputTest {
     @TempDir
     Path directory;
 
-    private final long seed = Long.getLong("everbook.seed", System.nanoTime());
+    private final long seed = Suite.seed();
     private final Random random = new Random(seed);
     private final List<byte[]> messages = new ArrayList<>();
     private final MarketDataReceiver receiver = receiver();

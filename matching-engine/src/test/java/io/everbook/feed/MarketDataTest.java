@@ -10,6 +10,7 @@ import io.everbook.protocol.FeedPacketDecoder;
 import io.everbook.protocol.MessageHeaderDecoder;
 import io.everbook.protocol.Side;
 import io.everbook.protocol.StateReason;
+import io.everbook.testing.Suite;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
@@ -37,7 +38,7 @@ class MarketDataTest {
     Path directory;
 
     private final List<Follower> followers = new ArrayList<>();
-    private final long seed = Long.getLong("everbook.seed", System.nanoTime());
+    private final long seed = Suite.seed();
     private LossyNetwork network = LossyNetwork.perfect();
     private FeedMarket market;
     private MarketDataPublisher publisher;

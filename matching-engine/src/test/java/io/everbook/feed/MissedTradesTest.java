@@ -9,6 +9,7 @@ import io.everbook.protocol.FeedTradeDecoder;
 import io.everbook.protocol.MissedTradeDecoder;
 import io.everbook.protocol.MissedTradesRequestDecoder;
 import io.everbook.protocol.Side;
+import io.everbook.testing.Suite;
 import org.agrona.DirectBuffer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -34,7 +35,7 @@ class MissedTradesTest {
     @TempDir
     Path directory;
 
-    private final long seed = Long.getLong("everbook.seed", System.nanoTime());
+    private final long seed = Suite.seed();
     private final LossyNetwork network = new LossyNetwork(seed, 10, 10, 300_000);
     private final Tape tape = new Tape();
     private final Tape whole = new Tape();
@@ -160,8 +161,10 @@ class MissedTradesTest {
     @Test
     void shouldFetchWhatWasToldBeforeItStartedAndRefuseWhatIsStillToCome() {
         open(null);
-        market.run(6);
-        settle();
+        for (int round = 0; round < 10 && whole.live.size() <= 100; round++) {
+            market.run(6);
+            settle();
+        }
         tape.forgetFetches();
         tape.fetches++;
         tape.receiver.fetchTrades(1, market.sequence());

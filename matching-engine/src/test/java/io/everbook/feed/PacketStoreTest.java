@@ -1,5 +1,6 @@
 package io.everbook.feed;
 
+import io.everbook.testing.Suite;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -16,7 +17,7 @@ class PacketStoreTest {
     private static final int CAPACITY = 1 << 13;
     private static final int SHORTEST = 64;
 
-    private final long seed = Long.getLong("everbook.seed", System.nanoTime());
+    private final long seed = Suite.seed();
     private final Random random = new Random(seed);
     private final PacketStore store = new PacketStore(CAPACITY);
     private final List<byte[]> packets = new ArrayList<>();

@@ -12,6 +12,7 @@ import io.everbook.protocol.NewOrderListDecoder;
 import io.everbook.protocol.NewSpecialOrderDecoder;
 import io.everbook.protocol.ReportedOrderDecoder;
 import io.everbook.protocol.Side;
+import io.everbook.testing.Suite;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -38,7 +39,7 @@ class ReportedOrdersTest {
     @TempDir
     Path directory;
 
-    private final long seed = Long.getLong("everbook.seed", System.nanoTime());
+    private final long seed = Suite.seed();
     private final Map<Long, Standing> standings = new HashMap<>();
     private final Map<ExecType, Integer> met = new EnumMap<>(ExecType.class);
     private final ExecutionReportDecoder report = new ExecutionReportDecoder();

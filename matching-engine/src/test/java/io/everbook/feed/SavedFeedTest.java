@@ -3,6 +3,7 @@ package io.everbook.feed;
 import io.everbook.api.EverbookException;
 import io.everbook.journal.JournalReader;
 import io.everbook.protocol.FeedChannel;
+import io.everbook.testing.Suite;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterEach;
@@ -27,7 +28,7 @@ class SavedFeedTest {
     Path directory;
 
     private final List<String> live = new ArrayList<>();
-    private final long seed = Long.getLong("everbook.seed", System.nanoTime());
+    private final long seed = Suite.seed();
     private Path file;
     private FeedMarket market;
     private JournalReader reader;

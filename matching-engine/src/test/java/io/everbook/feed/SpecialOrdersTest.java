@@ -10,6 +10,7 @@ import io.everbook.protocol.FeedAuctionDecoder;
 import io.everbook.protocol.FeedChannel;
 import io.everbook.protocol.FeedTradeDecoder;
 import io.everbook.protocol.Side;
+import io.everbook.testing.Suite;
 import org.agrona.DirectBuffer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -32,7 +33,7 @@ class SpecialOrdersTest {
     @TempDir
     Path directory;
 
-    private final long seed = Long.getLong("everbook.seed", System.nanoTime());
+    private final long seed = Suite.seed();
     private final Random random = new Random(seed);
     private final SpecialMarket market = new SpecialMarket(seed);
     private final MarketDataReceiver[] receivers = new MarketDataReceiver[3];

@@ -1,5 +1,6 @@
 package io.everbook.journal;
 
+import io.everbook.testing.Suite;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -36,7 +37,7 @@ class TornTailTest {
     @ParameterizedTest
     @ValueSource(longs = {1, 400, 3_000})
     void shouldKeepWhatWasForcedWhateverPagesAreThere(final long intervalMs) throws IOException {
-        final long seed = Long.getLong("everbook.seed", System.nanoTime());
+        final long seed = Suite.seed();
         System.out.println("torn tail: seed " + seed + ", interval " + intervalMs);
         records.intervalNs(TimeUnit.MILLISECONDS.toNanos(intervalMs));
         final Path atForce = directory.resolve("forced");
@@ -54,7 +55,7 @@ class TornTailTest {
     /** What one cut left is what the next one tears. */
     @Test
     void shouldKeepAsMuchAfterEveryFurtherCut() throws IOException {
-        final long seed = Long.getLong("everbook.seed", System.nanoTime());
+        final long seed = Suite.seed();
         System.out.println("torn again and again: seed " + seed);
         records.intervalNs(TimeUnit.SECONDS.toNanos(2));
         final SplittableRandom random = new SplittableRandom(seed);

@@ -1,5 +1,6 @@
 package io.everbook.outcome;
 
+import io.everbook.testing.Suite;
 import net.openhft.chronicle.values.Values;
 import org.junit.jupiter.api.Test;
 
@@ -9,7 +10,7 @@ import java.util.Random;
 import static org.assertj.core.api.Assertions.assertThat;
 
 class NotionalTest {
-    private final long seed = Long.getLong("everbook.seed", System.nanoTime());
+    private final long seed = Suite.seed();
     private final Random random = new Random(seed);
     private final OrderValue order = Values.newHeapInstance(OrderValue.class);
 

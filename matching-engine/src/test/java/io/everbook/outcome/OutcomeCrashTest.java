@@ -27,7 +27,7 @@ class OutcomeCrashTest {
     @TempDir
     Path directory;
 
-    private final long seed = Long.getLong("everbook.seed", System.nanoTime());
+    private final long seed = Suite.seed();
     private final Random random = new Random(seed);
     private Process process;
 

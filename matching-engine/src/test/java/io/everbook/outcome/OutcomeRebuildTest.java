@@ -37,7 +37,7 @@ class OutcomeRebuildTest {
     @TempDir
     Path directory;
 
-    private final long seed = Long.getLong("everbook.seed", System.nanoTime());
+    private final long seed = Suite.seed();
     private StoreRig rig;
 
     @BeforeEach

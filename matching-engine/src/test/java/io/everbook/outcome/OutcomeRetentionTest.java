@@ -10,6 +10,7 @@ import io.everbook.journal.RegisteredReaders;
 import io.everbook.protocol.OrderAnswerDecoder;
 import io.everbook.protocol.OutcomeAnswerDecoder;
 import io.everbook.protocol.QueryResult;
+import io.everbook.testing.Suite;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -32,7 +33,7 @@ class OutcomeRetentionTest {
     @TempDir
     Path directory;
 
-    private final long seed = Long.getLong("everbook.seed", System.nanoTime());
+    private final long seed = Suite.seed();
     private final AtomicLong clock = new AtomicLong(10 * HOUR_NS);
     private StoreRig rig;
     private OutcomeConfig config;

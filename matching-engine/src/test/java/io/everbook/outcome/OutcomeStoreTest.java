@@ -6,6 +6,7 @@ import io.everbook.embedded.EmbeddedExchange;
 import io.everbook.engine.EngineConfig;
 import io.everbook.engine.rules.Rule;
 import io.everbook.protocol.OutcomeStatus;
+import io.everbook.testing.Suite;
 import org.agrona.concurrent.AgentRunner;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -23,7 +24,7 @@ class OutcomeStoreTest {
     @TempDir
     Path directory;
 
-    private final long seed = Long.getLong("everbook.seed", System.nanoTime());
+    private final long seed = Suite.seed();
     private StoreRig rig;
 
     @BeforeEach

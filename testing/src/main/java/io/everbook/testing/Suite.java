@@ -19,6 +19,16 @@ public final class Suite {
     }
 
     /**
+     * Chooses the seed of a random test. It is fixed in the fast and system suites, so that they fail only because of
+     * a change, and new in every run with {@code -Pfull}. {@code -Deverbook.seed} overrides both.
+     *
+     * @return the seed for this run.
+     */
+    public static long seed() {
+        return Long.getLong("everbook.seed", Boolean.getBoolean("everbook.full") ? System.nanoTime() : 1);
+    }
+
+    /**
      * Chooses the size of a seeded random test.
      *
      * @param quick the size in the fast and system suites.

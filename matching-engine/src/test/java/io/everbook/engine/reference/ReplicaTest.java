@@ -31,7 +31,7 @@ class ReplicaTest {
         List.of("-XX:-TieredCompilation", "-XX:+UseZGC", "-Duser.language=tr", "-Duser.country=TR",
             "-Dfile.encoding=ISO-8859-9"));
 
-    private final long seed = Long.getLong("everbook.seed", System.nanoTime());
+    private final long seed = Suite.seed();
 
     @TempDir
     private Path directory;

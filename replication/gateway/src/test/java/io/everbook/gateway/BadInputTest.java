@@ -105,7 +105,7 @@ class BadInputTest extends DoorRig {
 
     @Test
     void shouldSurviveAnyMemoThatATraderWrites() {
-        final long seed = Long.getLong("everbook.seed", System.nanoTime());
+        final long seed = Suite.seed();
         final Random random = new Random(seed);
         final String[] tags = {"35", "11", "41", "54", "55", "58", "103", "530", "37", "9000", "9001", "9003", "9005"};
         final String[] values = {"", "D", "F", "q", "H", "A", "j", "1", "-1", "9".repeat(18), "\u00ff", "=\u0001="};

@@ -5,6 +5,7 @@ import io.everbook.feed.ReceiverState;
 import io.everbook.journal.RegisteredReaders;
 import io.everbook.protocol.FeedChannel;
 import io.everbook.site.ReaderKind;
+import io.everbook.testing.Suite;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -30,7 +31,7 @@ class MarketDataOverAeronTest {
     @TempDir
     Path directory;
 
-    private final long seed = Long.getLong("everbook.seed", System.nanoTime());
+    private final long seed = Suite.seed();
     private PublishRig rig;
 
     @BeforeEach
@@ -153,9 +154,12 @@ class MarketDataOverAeronTest {
         rig.settle(stopped);
 
         follow(living, 60);
-        final long askedBefore = askedFor(living);
-        follow(living, 20);
-        assertThat(askedFor(living) - askedBefore).as("asked for, once the stopped are left behind").isLessThan(10);
+        // The driver drops a stopped subscriber after a timeout. Until then, the others have to ask for every batch.
+        PublishRig.until(() -> {
+            final long askedBefore = askedFor(living);
+            follow(living, 20);
+            return askedFor(living) - askedBefore < 10;
+        });
         requireTheEnginesBook(living[1]);
         for (final MarketDataSubscriber each : living) {
             assertThat(each.receiver().counts().snapshots()).isEqualTo(1);

@@ -11,6 +11,7 @@ import io.everbook.protocol.OutcomeAnswerDecoder;
 import io.everbook.protocol.OutcomeQueryEncoder;
 import io.everbook.protocol.QueryResult;
 import io.everbook.site.ReaderKind;
+import io.everbook.testing.Suite;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterEach;
@@ -39,7 +40,7 @@ class ReadersTest {
     @TempDir
     Path directory;
 
-    private final long seed = Long.getLong("everbook.seed", System.nanoTime());
+    private final long seed = Suite.seed();
     private final UnsafeBuffer query =
         new UnsafeBuffer(new byte[MessageHeaderEncoder.ENCODED_LENGTH + OutcomeQueryEncoder.BLOCK_LENGTH]);
     private final List<QueryResult> told = new ArrayList<>();
