@@ -7,6 +7,9 @@ import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.library.Architectures.LayeredArchitecture;
 import io.everbook.journal.JournalCompare;
 
+import java.util.Arrays;
+import java.util.List;
+
 import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
@@ -20,6 +23,11 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 @AnalyzeClasses(packages = "io.everbook", importOptions = ProductClasses.class)
 class ModulesTest {
+    /** From the top down. The root package holds both entry points and value types, so it has no place here. */
+    private static final List<String> SITE_LAYERS = List.of(
+        "lifecycle", "promotion", "health", "service", "recovery", "inquiry", "consensus", "log", "driver", "state",
+        "idle", "replication", "protocol", "generation", "access", "validation");
+
     @ArchTest
     static final LayeredArchitecture PACKAGES_POINT_ONE_WAY = layeredArchitecture()
         .consideringOnlyDependenciesInLayers()
@@ -78,6 +86,17 @@ class ModulesTest {
     @ArchTest
     static final ArchRule NO_PACKAGES_KNOW_EACH_OTHER_IN_A_CIRCLE =
         slices().matching("io.everbook.(*)..").should().beFreeOfCycles();
+
+    @ArchTest
+    void shouldLetSitePackagesDependOnlyOnLowerLayers(final JavaClasses all) {
+        final String[] layers = SITE_LAYERS.stream().map(name -> "io.everbook.site." + name + "..")
+            .toArray(String[]::new);
+        classes().that().resideInAPackage("io.everbook.site.*..").should().resideInAnyPackage(layers).check(all);
+        for (int i = 1; i < layers.length; i++) {
+            noClasses().that().resideInAnyPackage(Arrays.copyOfRange(layers, i, layers.length))
+                .should().dependOnClassesThat().resideInAPackage(layers[i - 1]).check(all);
+        }
+    }
 
     @ArchTest
     void shouldHaveReadClassesOfEveryModule(final JavaClasses all) {

@@ -7,6 +7,7 @@ import com.tngtech.archunit.core.domain.JavaField;
 import com.tngtech.archunit.core.domain.JavaMember;
 import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
+import io.everbook.site.Internal;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -66,7 +67,7 @@ class SignaturesTest {
     }
 
     private static boolean isPublic(final JavaClass type) {
-        return type.getModifiers().contains(JavaModifier.PUBLIC)
+        return type.getModifiers().contains(JavaModifier.PUBLIC) && !type.isAnnotatedWith(Internal.class)
             && type.getEnclosingClass().map(SignaturesTest::isPublic).orElse(true);
     }
 
@@ -74,6 +75,7 @@ class SignaturesTest {
     private static boolean isOffered(final JavaClass type, final JavaMember member) {
         final Set<JavaModifier> modifiers = member.getModifiers();
         return (member.getOwner().equals(type) || !isPublic(member.getOwner()))
+            && !member.isAnnotatedWith(Internal.class)
             && !modifiers.contains(JavaModifier.SYNTHETIC) && !modifiers.contains(JavaModifier.BRIDGE)
             && (modifiers.contains(JavaModifier.PUBLIC)
                 || modifiers.contains(JavaModifier.PROTECTED) && !type.getModifiers().contains(JavaModifier.FINAL));

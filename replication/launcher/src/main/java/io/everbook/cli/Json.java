@@ -4,7 +4,7 @@ import com.google.gson.Gson;
 import com.google.gson.GsonBuilder;
 import com.google.gson.JsonPrimitive;
 import com.google.gson.JsonSerializer;
-import io.everbook.site.guard.PlainText;
+import io.everbook.site.validation.PlainText;
 
 /**
  * Writes JSON that every reader takes for what was meant: most read numbers as doubles, so a whole number that 53 bits

@@ -4,7 +4,7 @@ import io.everbook.api.KeyRight;
 import io.everbook.api.ParticipantKey;
 import io.everbook.engine.Genesis;
 import io.everbook.site.access.Claim;
-import io.everbook.site.access.Doorkeeper;
+import io.everbook.site.access.CredentialVerifier;
 import io.everbook.site.access.KeyFile;
 import io.everbook.site.access.Keyring;
 import io.everbook.site.generation.Generation;
@@ -22,10 +22,10 @@ final class ReaderDoor {
     /** In place of a firm: none. */
     static final int NO_FIRM = -1;
 
-    private static final Doorkeeper.Verdict NOBODY = new Doorkeeper.Verdict(null, null);
+    private static final CredentialVerifier.Verdict NOBODY = new CredentialVerifier.Verdict(null, null);
 
     private final ReadersConfig config;
-    private final Doorkeeper keeper;
+    private final CredentialVerifier keeper;
     private final ToIntFunction<ParticipantKey> firms;
 
     private ReaderDoor(final ReadersConfig config, final ToIntFunction<ParticipantKey> firms) {
@@ -53,8 +53,8 @@ final class ReaderDoor {
         });
     }
 
-    private static Doorkeeper keeper(final ReadersConfig config) {
-        return new Doorkeeper(claim -> Math.max(0, config.authenticator().applyAsInt(claim.credentials())),
+    private static CredentialVerifier keeper(final ReadersConfig config) {
+        return new CredentialVerifier(claim -> Math.max(0, config.authenticator().applyAsInt(claim.credentials())),
             new KeyFile(config.site())::read, Runnable::run);
     }
 
@@ -67,7 +67,7 @@ final class ReaderDoor {
             && (address.generation() <= 0 || address.generation() <= Generation.read(config.site()).number());
     }
 
-    Doorkeeper.Verdict check(final String source, final ReturnAddress address) {
+    CredentialVerifier.Verdict check(final String source, final ReturnAddress address) {
         return keeper == null ? NOBODY
             : keeper.request(Claim.of(address.credentials()), source, address.channel(), timeNs()).join();
     }

@@ -8,7 +8,7 @@ import io.everbook.outcome.OutcomeStore;
 import io.everbook.site.IpOnlyResolver;
 import io.everbook.site.OutcomeLimits;
 import io.everbook.site.ReaderKind;
-import io.everbook.site.guard.GuardedEndpoint;
+import io.everbook.site.validation.GuardedEndpoint;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.AgentRunner;

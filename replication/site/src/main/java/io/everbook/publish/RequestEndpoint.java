@@ -6,10 +6,10 @@ import io.aeron.Subscription;
 import io.aeron.logbuffer.FragmentHandler;
 import io.aeron.logbuffer.FrameDescriptor;
 import io.aeron.logbuffer.Header;
-import io.everbook.site.access.Doorkeeper;
+import io.everbook.site.access.CredentialVerifier;
 import io.everbook.site.access.Keyring;
-import io.everbook.site.guard.Allowance;
-import io.everbook.site.guard.Refusals;
+import io.everbook.site.validation.Refusals;
+import io.everbook.site.validation.TokenBucket;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 
@@ -31,7 +31,7 @@ final class RequestEndpoint implements AutoCloseable {
     private static final int FRAGMENT_LIMIT = 8;
 
     private final FragmentHandler onFragment = this::onFragment;
-    private final Allowance newcomers = new Allowance(ASKERS_MAX, NEW_PER_SECOND);
+    private final TokenBucket newcomers = new TokenBucket(ASKERS_MAX, NEW_PER_SECOND);
     private final ReturnAddress address = new ReturnAddress();
     private final List<Subscription> subscriptions = new ArrayList<>();
     private final List<Asker> askers = new ArrayList<>();
@@ -128,7 +128,7 @@ final class RequestEndpoint implements AutoCloseable {
     private Asker add(
         final String source, final DirectBuffer buffer, final int offset, final int addressLength) {
         final Keyring keyring = door.keyring();
-        final Doorkeeper.Verdict verdict = door.check(source, address);
+        final CredentialVerifier.Verdict verdict = door.check(source, address);
         if (verdict.refusal() != null) {
             refusals.add(verdict.refusal(), source);
         }

@@ -4,7 +4,7 @@ import io.everbook.protocol.MessageHeaderDecoder;
 import io.everbook.protocol.MessageHeaderEncoder;
 import io.everbook.protocol.ReturnAddressDecoder;
 import io.everbook.protocol.ReturnAddressEncoder;
-import io.everbook.site.guard.MessageShape;
+import io.everbook.site.validation.MessageShape;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 

@@ -1,6 +1,7 @@
 package io.everbook.site;
 
 import io.everbook.client.Credentials;
+import io.everbook.site.driver.SiteDriver;
 
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -9,7 +10,8 @@ import java.util.stream.Collectors;
 /**
  * What the configurations of all sites have in common: renders it for {@link SiteConfig#agreement()}.
  */
-final class Agreement {
+@Internal
+public final class Agreement {
     private static final int LENGTH_MAX = 60_000;
 
     private Agreement() {
@@ -38,29 +40,43 @@ final class Agreement {
     }
 
     /**
-     * What an asker is told: all, where a site is answered. Others aren't told what a secret could be guessed from.
+     * {@return the settings to report; only sites get the fingerprints of secrets}
      *
      * @param config          of this site.
      * @param responseChannel that the answer goes to.
      */
-    static String toldTo(final SiteConfig config, final String responseChannel) {
+    public static String toldTo(final SiteConfig config, final String responseChannel) {
         final String told = config.agreement() + config.known().list().told();
         return isAtSite(config, responseChannel) ? told
             : told.lines().filter(line -> !isSecret(line)).collect(Collectors.joining("\n", "", "\n"));
     }
 
-    /** Whether a channel leads to the machine of a site. */
-    static boolean isAtSite(final SiteConfig config, final String channel) {
+    /**
+     * {@return whether a channel leads to the machine of a site}
+     *
+     * @param config  that lists the sites.
+     * @param channel an Aeron URI.
+     */
+    public static boolean isAtSite(final SiteConfig config, final String channel) {
         final String endpoint = Credentials.endpoint(channel);
         return config.sites().stream().anyMatch(member -> endpoint.startsWith(member.inquiryHost() + ':'));
     }
 
-    static boolean isSecret(final String line) {
+    /**
+     * {@return whether a setting holds the fingerprint of a secret}
+     *
+     * @param line of an agreement.
+     */
+    public static boolean isSecret(final String line) {
         return line.startsWith("auth") || line.startsWith("cluster.secret");
     }
 
-    /** In the upper half of what decides records, as standbys must; in the lower of all but secrets and sites. */
-    static long hash(final String agreement) {
+    /**
+     * {@return a hash: the upper half of settings that affect records, the lower of all but secrets and sites}
+     *
+     * @param agreement as rendered.
+     */
+    public static long hash(final String agreement) {
         final List<String> deciding =
             agreement.lines().filter(line -> line.startsWith("engine.") || line.startsWith("quarantine")).toList();
         final List<String> open =

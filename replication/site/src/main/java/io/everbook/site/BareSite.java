@@ -5,6 +5,12 @@ import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.service.ClusteredService;
 import io.aeron.cluster.service.ClusteredServiceContainer;
 import io.everbook.embedded.StopPoints;
+import io.everbook.site.consensus.Nomination;
+import io.everbook.site.consensus.Pauses;
+import io.everbook.site.lifecycle.SiteContexts;
+import io.everbook.site.log.ArchiveTail;
+import io.everbook.site.service.SiteResources;
+import io.everbook.site.state.SiteParts;
 import org.agrona.CloseHelper;
 
 /**
@@ -15,13 +21,13 @@ import org.agrona.CloseHelper;
  * ever be run on it.
  */
 public final class BareSite implements AutoCloseable {
-    private final SiteGround ground;
+    private final SiteResources ground;
     private Archive archive;
     private ConsensusModule consensusModule;
     private ClusteredServiceContainer container;
 
     private BareSite(final SiteConfig config, final Halt halt) {
-        ground = new SiteGround(config, SiteParts.real(StopPoints.NONE, halt, System.out), () -> halt.halt(0));
+        ground = new SiteResources(config, SiteParts.real(StopPoints.NONE, halt, System.out), () -> halt.halt(0));
     }
 
     /**

@@ -36,24 +36,46 @@ public final class ClusterSecret {
         this(secret, "");
     }
 
-    /** While the secret turns over a second one, unless empty, is accepted and never shown. */
-    ClusterSecret(final String secret, final String also) {
+    /**
+     * Creates a secret that is being rotated.
+     *
+     * @param secret presented and accepted.
+     * @param also   accepted but never presented; empty for none.
+     */
+    @Internal
+    public ClusterSecret(final String secret, final String also) {
         credentials = ("site:" + secret).getBytes(StandardCharsets.US_ASCII);
         this.also = also.isEmpty() ? null : new ClusterSecret(also);
     }
 
-    /** Whether these are the credentials of a site, compared in constant time. */
-    boolean opens(final byte[] encodedCredentials) {
+    /**
+     * {@return whether these are the credentials of a site, compared in constant time}
+     *
+     * @param encodedCredentials as received.
+     */
+    @Internal
+    public boolean opens(final byte[] encodedCredentials) {
         return MessageDigest.isEqual(credentials, encodedCredentials) || also != null && also.opens(encodedCredentials);
     }
 
-    /** Whether a proof is what {@link #forRequest} makes of these bytes, by either secret. */
-    boolean proves(final byte[] message, final byte[] proof) {
+    /**
+     * {@return whether the proof is what {@link #forRequest} makes of the message, with either secret}
+     *
+     * @param message as received.
+     * @param proof   sent with it.
+     */
+    @Internal
+    public boolean proves(final byte[] message, final byte[] proof) {
         return MessageDigest.isEqual(forRequest(message), proof) || also != null && also.proves(message, proof);
     }
 
-    /** What a request shows in place of the secret: good for the one channel that it is answered at. */
-    byte[] forRequest(final byte[] responseChannel) {
+    /**
+     * {@return the proof that a request presents instead of the secret}
+     *
+     * @param responseChannel the only channel for which the proof is valid.
+     */
+    @Internal
+    public byte[] forRequest(final byte[] responseChannel) {
         return macs.get().doFinal(responseChannel);
     }
 
@@ -78,12 +100,15 @@ public final class ClusterSecret {
         return config.clusterSecret().forRequest(message);
     }
 
-    /** For whole messages. */
-    Stamp stamp() {
+    /** {@return a signer and verifier of whole messages} */
+    @Internal
+    public Stamp stamp() {
         return new Stamp(this::forRequest, this::proves);
     }
 
-    CredentialsSupplier supplier() {
+    /** {@return the credentials with which a site connects to its peers} */
+    @Internal
+    public CredentialsSupplier supplier() {
         return new CredentialsSupplier() {
             @Override
             public byte[] encodedCredentials() {
@@ -97,11 +122,15 @@ public final class ClusterSecret {
         };
     }
 
-    Authenticator authenticator() {
+    /** {@return an authenticator that accepts only sites} */
+    @Internal
+    public Authenticator authenticator() {
         return new SiteAuthenticator();
     }
 
-    AuthorisationService authorisation() {
+    /** {@return an authorisation service that permits only sites} */
+    @Internal
+    public AuthorisationService authorisation() {
         return (protocolId, actionId, type, encodedPrincipal) -> Arrays.equals(PRINCIPAL, encodedPrincipal);
     }
 

@@ -42,11 +42,19 @@ public enum CommandStage {
         return status.figures().getOrDefault(sumFigure(), 0L);
     }
 
-    String figure(final int bucket) {
+    /**
+     * {@return the name of a histogram bucket's metric}
+     *
+     * @param bucket its index.
+     */
+    @Internal
+    public String figure(final int bucket) {
         return label() + (bucket < BOUNDS_US.size() ? "UpTo" + BOUNDS_US.get(bucket) + "Us" : "Longer");
     }
 
-    String sumFigure() {
+    /** {@return the name of the metric that sums this stage's durations} */
+    @Internal
+    public String sumFigure() {
         return label() + "SumNs";
     }
 

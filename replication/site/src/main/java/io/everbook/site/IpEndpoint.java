@@ -51,7 +51,13 @@ public final class IpEndpoint {
             && Integer.parseInt(matcher.group("port")) <= MAX_PORT;
     }
 
-    static String host(final String endpoint) {
+    /**
+     * {@return the address part of an endpoint}
+     *
+     * @param endpoint as address:port.
+     */
+    @Internal
+    public static String host(final String endpoint) {
         return match("endpoint", endpoint).group("host");
     }
 

@@ -5,9 +5,10 @@ import io.aeron.security.SessionProxy;
 import io.everbook.api.ParticipantKey;
 import io.everbook.engine.Genesis;
 import io.everbook.site.access.Claim;
-import io.everbook.site.access.Doorkeeper;
+import io.everbook.site.access.CredentialVerifier;
 import io.everbook.site.access.Principal;
-import io.everbook.site.guard.Refusals;
+import io.everbook.site.state.SiteState;
+import io.everbook.site.validation.Refusals;
 
 import java.security.SecureRandom;
 import java.util.LinkedHashMap;
@@ -31,7 +32,7 @@ public final class ParticipantAuthenticator implements Authenticator {
     private static final int CHALLENGE_LENGTH = 32;
 
     private final SecureRandom random = new SecureRandom();
-    private final Doorkeeper keeper;
+    private final CredentialVerifier keeper;
     private final SiteState state;
     private final Map<Long, Logon> pending = new LinkedHashMap<>();
     private final Refusals refusals;
@@ -43,7 +44,7 @@ public final class ParticipantAuthenticator implements Authenticator {
         private String source;
         private byte[] challenge;
         private boolean isAnswered;
-        private CompletableFuture<Doorkeeper.Verdict> check;
+        private CompletableFuture<CredentialVerifier.Verdict> check;
 
         Logon(final byte[] credentials) {
             claim = Claim.of(credentials);
@@ -51,7 +52,8 @@ public final class ParticipantAuthenticator implements Authenticator {
     }
 
     /** Knows those who come, and shows them in. */
-    interface Doorman {
+    @Internal
+    public interface Doorman {
         /** Knows nobody. */
         Doorman NONE = new Doorman() {
             @Override
@@ -65,10 +67,18 @@ public final class ParticipantAuthenticator implements Authenticator {
             }
         };
 
-        /** From where a connection logs on, as address:port; empty if that isn't known. */
+        /**
+         * {@return the source of a logon as address:port, or an empty string if it is unknown}
+         *
+         * @param connection the cluster session's id.
+         */
         String sourceOf(long connection);
 
-        /** What comes for this connection by its stream is to be heard from now on. */
+        /**
+         * Accepts messages for a connection from its stream from now on.
+         *
+         * @param connection the cluster session's id.
+         */
         void opening(long connection);
     }
 
@@ -88,11 +98,13 @@ public final class ParticipantAuthenticator implements Authenticator {
      *
      * @param participants  known.
      * @param clusterSecret by which sites prove themselves.
+     * @param state         supplies the keys and quotas.
      * @param refusals      counted here.
      * @param doorman       of the cluster's connections.
      * @param checks        runs the checks.
      */
-    ParticipantAuthenticator(
+    @Internal
+    public ParticipantAuthenticator(
         final Participants participants,
         final ClusterSecret clusterSecret,
         final SiteState state,
@@ -102,7 +114,7 @@ public final class ParticipantAuthenticator implements Authenticator {
         this.state = state;
         this.refusals = refusals;
         this.doorman = doorman;
-        keeper = new Doorkeeper(
+        keeper = new CredentialVerifier(
             claim -> clusterSecret.opens(claim.credentials()) ? Genesis.SITES : participants.authenticate(claim),
             state::keyring, checks);
     }
@@ -163,11 +175,11 @@ public final class ParticipantAuthenticator implements Authenticator {
     }
 
     private void answer(final SessionProxy session, final Logon logon, final long timeNs) {
-        if (logon.check == null || logon.check.getNow(null) == Doorkeeper.Verdict.LATER) {
+        if (logon.check == null || logon.check.getNow(null) == CredentialVerifier.Verdict.LATER) {
             logon.check = keeper.logon(logon.claim, logon.source, timeNs);
         }
-        final Doorkeeper.Verdict verdict = logon.check.getNow(Doorkeeper.Verdict.LATER);
-        if (verdict == Doorkeeper.Verdict.LATER) {
+        final CredentialVerifier.Verdict verdict = logon.check.getNow(CredentialVerifier.Verdict.LATER);
+        if (verdict == CredentialVerifier.Verdict.LATER) {
             return;
         }
         if (!state.standing().isOpen() && verdict.key() != null && verdict.key().participant() != Genesis.SITES) {

@@ -76,7 +76,13 @@ public final class Participants {
         return authenticate(Claim.of(credentials));
     }
 
-    int authenticate(final Claim claim) {
+    /**
+     * {@return the participant's id, or {@code NOBODY} if the credentials are wrong}
+     *
+     * @param claim presented at logon.
+     */
+    @Internal
+    public int authenticate(final Claim claim) {
         return claim.isProvedBy(proofs.getOrDefault(claim.participant(), Proofs.NONE)) ? claim.participant() : NOBODY;
     }
 

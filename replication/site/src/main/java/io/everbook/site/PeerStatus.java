@@ -2,8 +2,12 @@ package io.everbook.site;
 
 import io.everbook.protocol.MessageHeaderDecoder;
 import io.everbook.protocol.SiteStatusDecoder;
-import io.everbook.site.courier.Beacon;
 import io.everbook.site.generation.Obstacle;
+import io.everbook.site.replication.Beacon;
+import io.everbook.site.state.KnownSites;
+import io.everbook.site.state.RoleProbe;
+import io.everbook.site.state.Roster;
+import io.everbook.site.state.SiteFigures;
 import org.agrona.DirectBuffer;
 
 import java.nio.charset.StandardCharsets;
@@ -57,13 +61,27 @@ public record PeerStatus(
     String notReady,
     String configuration,
     Map<String, Long> figures) {
-    static final String GENERATION = "generation";
-    static final String MEMBERS = "generationMembers";
-    static final String HEIR = "heir";
-    static final String OBSTACLE = "promotionObstacle";
-    static final String PROVEN = "promotionProvenMs";
-    static final String STANDBY = "standby";
-    static final String REOPENING = "reopening";
+    /** Metric: the generation's number. */
+    @Internal
+    public static final String GENERATION = "generation";
+    /** Metric: the generation's members, as a bit mask. */
+    @Internal
+    public static final String MEMBERS = "generationMembers";
+    /** Metric: the designated standby. */
+    @Internal
+    public static final String HEIR = "heir";
+    /** Metric: what prevents a promotion. */
+    @Internal
+    public static final String OBSTACLE = "promotionObstacle";
+    /** Metric: when a promotion was last rehearsed successfully. */
+    @Internal
+    public static final String PROVEN = "promotionProvenMs";
+    /** Metric: whether the site is a standby. */
+    @Internal
+    public static final String STANDBY = "standby";
+    /** Metric: whether instruments wait to be reopened. */
+    @Internal
+    public static final String REOPENING = "reopening";
 
     /**
      * A status without figures, as sites of the first release send it.
@@ -169,7 +187,15 @@ public record PeerStatus(
         return counts;
     }
 
-    static PeerStatus decode(final DirectBuffer buffer, final int offset, final int length) {
+    /**
+     * {@return the status in a message}
+     *
+     * @param buffer that holds it.
+     * @param offset of its header.
+     * @param length in bytes.
+     */
+    @Internal
+    public static PeerStatus decode(final DirectBuffer buffer, final int offset, final int length) {
         final SiteStatusDecoder status =
             new SiteStatusDecoder().wrapAndApplyHeader(buffer, offset, new MessageHeaderDecoder());
         final byte[] name = new byte[status.siteNameLength()];

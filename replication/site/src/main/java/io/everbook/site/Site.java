@@ -2,6 +2,13 @@ package io.everbook.site;
 
 import io.everbook.api.EverbookException;
 import io.everbook.embedded.StopPoints;
+import io.everbook.site.lifecycle.JitWarmUp;
+import io.everbook.site.lifecycle.MemberRuntime;
+import io.everbook.site.lifecycle.SiteRoleAgent;
+import io.everbook.site.lifecycle.TunnelCheck;
+import io.everbook.site.service.KeyFileAgent;
+import io.everbook.site.service.SiteResources;
+import io.everbook.site.state.SiteParts;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.EpochNanoClock;
 
@@ -19,12 +26,12 @@ import java.util.concurrent.CountDownLatch;
  */
 public final class Site implements AutoCloseable {
     private final CountDownLatch ended = new CountDownLatch(1);
-    private final SiteGround ground;
-    private final Duties duties;
+    private final SiteResources ground;
+    private final SiteRoleAgent duties;
 
     private Site(final SiteConfig config, final SiteParts parts) {
-        ground = new SiteGround(config, parts, ended::countDown);
-        duties = new Duties(ground);
+        ground = new SiteResources(config, parts, ended::countDown);
+        duties = new SiteRoleAgent(ground);
     }
 
     /**
@@ -141,7 +148,7 @@ public final class Site implements AutoCloseable {
      * @return nanoseconds, about.
      */
     public long promisedGapNs() {
-        final Membership membership = duties.membership();
+        final MemberRuntime membership = duties.membership();
         return membership == null ? ground.config.timers().gapNs() : membership.promisedGapNs();
     }
 
@@ -177,7 +184,7 @@ public final class Site implements AutoCloseable {
     private void warmUp() {
         if (ground.warmsUp()) {
             ground.reporter.say("role=STARTING warming up");
-            final long commands = DryRun.run(ground.config, ground.config.warmUpNs());
+            final long commands = JitWarmUp.run(ground.config, ground.config.warmUpNs());
             ground.reporter.say("role=STARTING warmed up by " + commands + " commands");
         }
     }

@@ -7,6 +7,8 @@ import io.everbook.journal.JournalConfig;
 import io.everbook.journal.JournalWriter;
 import io.everbook.site.generation.Generation;
 import io.everbook.site.generation.SyncedFile;
+import io.everbook.site.state.Roster;
+import io.everbook.site.state.SiteDirectory;
 
 import java.io.IOException;
 import java.nio.file.Files;

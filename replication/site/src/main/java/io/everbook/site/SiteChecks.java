@@ -1,6 +1,7 @@
 package io.everbook.site;
 
 import io.everbook.api.EverbookException;
+import io.everbook.site.state.KnownSites;
 
 import java.util.List;
 import java.util.concurrent.TimeUnit;

@@ -50,7 +50,8 @@ public final class SiteClock implements ClusterClock {
      *
      * @return nanoseconds since the epoch.
      */
-    long readNs() {
+    @Internal
+    public long readNs() {
         return steady.read();
     }
 
@@ -59,7 +60,8 @@ public final class SiteClock implements ClusterClock {
      *
      * @return nanoseconds since the epoch.
      */
-    long wallNs() {
+    @Internal
+    public long wallNs() {
         return wall.nanoTime();
     }
 }

@@ -4,6 +4,7 @@ import io.everbook.api.EverbookException;
 import io.everbook.embedded.Retention;
 import io.everbook.engine.EngineConfig;
 import io.everbook.journal.JournalCycle;
+import io.everbook.site.state.KnownSites;
 
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -12,9 +13,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/**
- * The settings of one site: fluent until {@link #conclude()}, fixed from then on. Sites compare {@link #agreement()}.
- */
+/** The settings of one site: fluent until {@link #conclude()}, then fixed. Sites compare {@link #agreement()}. */
 public final class SiteConfig {
     /** The longest message, in bytes, that is handed to the engine; what is longer is cut to it. */
     public static final int MAX_MESSAGE_LENGTH = 1_032;
@@ -171,7 +170,9 @@ public final class SiteConfig {
         return known == null ? KnownSites.configured(this) : known.list().sites();
     }
 
-    KnownSites known() {
+    /** {@return the saved list of sites} */
+    @Internal
+    public KnownSites known() {
         return known;
     }
 
@@ -283,7 +284,9 @@ public final class SiteConfig {
         return this;
     }
 
-    ClusterSecret clusterSecret() {
+    /** {@return the secret that the sites share} */
+    @Internal
+    public ClusterSecret clusterSecret() {
         return clusterSecret;
     }
 
@@ -332,7 +335,6 @@ public final class SiteConfig {
 
     /**
      * Does what {@link #divergenceIntervalMs} does.
-     *
      * @param milliseconds as there.
      * @return this.
      * @deprecated its name tells no unit.
@@ -362,7 +364,6 @@ public final class SiteConfig {
 
     /**
      * Does what {@link #idleUs} does.
-     *
      * @param microseconds as there.
      * @return this.
      * @deprecated its name tells no unit.
@@ -388,7 +389,9 @@ public final class SiteConfig {
         return idleNs;
     }
 
-    long warmUpNs() {
+    /** {@return the duration of the warm-up} */
+    @Internal
+    public long warmUpNs() {
         return warmUpNs;
     }
 
@@ -480,10 +483,7 @@ public final class SiteConfig {
         return this;
     }
 
-    /**
-     * {@return what sites compare, one {@code key=value} a line in a fixed order, secrets as short fingerprints; null
-     * before {@link #conclude()}}
-     */
+    /** {@return what sites compare: ordered {@code key=value} lines, secrets as fingerprints; null until concluded} */
     public String agreement() {
         return agreement;
     }

@@ -5,7 +5,7 @@ import io.everbook.protocol.MessageHeaderDecoder;
 import io.everbook.protocol.MessageHeaderEncoder;
 import io.everbook.protocol.SiteListDecoder;
 import io.everbook.protocol.SiteListEncoder;
-import io.everbook.site.guard.MessageShape;
+import io.everbook.site.validation.MessageShape;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 
@@ -29,7 +29,9 @@ public record SiteList(int number, List<SiteMember> sites) {
     /** Once the rules are of this logic version, no site runs a build that knows of no lists. */
     public static final int LOGIC_VERSION = 6;
 
-    static final MessageShape SHAPE = MessageShape.of(SiteListDecoder.class);
+    /** The layout against which a received list is validated. */
+    @Internal
+    public static final MessageShape SHAPE = MessageShape.of(SiteListDecoder.class);
 
     /** With its header and its stamp it fills a packet. */
     private static final int LENGTH_MAX = 1_300;
@@ -118,7 +120,14 @@ public record SiteList(int number, List<SiteMember> sites) {
             .number(number).pad1(0).putSites(text, 0, text.length).limit();
     }
 
-    static SiteList decode(final DirectBuffer buffer, final int offset) {
+    /**
+     * {@return the list in a message}
+     *
+     * @param buffer that holds it.
+     * @param offset of its header.
+     */
+    @Internal
+    public static SiteList decode(final DirectBuffer buffer, final int offset) {
         final SiteListDecoder list =
             new SiteListDecoder().wrapAndApplyHeader(buffer, offset, new MessageHeaderDecoder());
         final byte[] text = new byte[list.sitesLength()];
@@ -126,21 +135,35 @@ public record SiteList(int number, List<SiteMember> sites) {
         return new SiteList(list.number(), SiteMember.parseAll(new String(text, UTF_8)));
     }
 
-    /** Whatever its addresses are. */
-    boolean has(final SiteMember site) {
+    /**
+     * {@return whether a site of this name and id is listed}
+     *
+     * @param site whose addresses are ignored.
+     */
+    @Internal
+    public boolean has(final SiteMember site) {
         return find(site.name()).filter(listed -> listed.id() == site.id()).isPresent();
     }
 
-    /** The line that a status has behind the agreement; none for a configuration's, as older builds expect. */
-    String told() {
+    /** {@return the line after the agreement in a status; empty for a configured list, as older builds expect} */
+    @Internal
+    public String told() {
         return number == 0 ? "" : TOLD + render() + '\n';
     }
 
-    String render() {
+    /** {@return the list as one line of text} */
+    @Internal
+    public String render() {
         return number + " " + SiteMember.renderAll(sites);
     }
 
-    static SiteList parse(final String text) {
+    /**
+     * {@return the list that a line describes}
+     *
+     * @param text as {@link #render} writes it.
+     */
+    @Internal
+    public static SiteList parse(final String text) {
         final String[] parts = text.split(" ", 2);
         return new SiteList(SiteProperties.number("a list of sites", parts[0]),
             SiteMember.parseAll(parts.length > 1 ? parts[1] : ""));

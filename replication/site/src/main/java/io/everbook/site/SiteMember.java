@@ -90,12 +90,26 @@ public record SiteMember(
         }
     }
 
-    static SiteMember find(final List<SiteMember> members, final int id) {
+    /**
+     * {@return the site with an id; throws if there is none}
+     *
+     * @param members to search.
+     * @param id      to find.
+     */
+    @Internal
+    public static SiteMember find(final List<SiteMember> members, final int id) {
         return members.stream().filter(each -> each.id == id).findFirst().orElseThrow(
             () -> new EverbookException("site.member=" + id + " is not among cluster.members " + members));
     }
 
-    static SiteMember find(final List<SiteMember> members, final String name) {
+    /**
+     * {@return the site with a name; throws if there is none}
+     *
+     * @param members to search.
+     * @param name    to find.
+     */
+    @Internal
+    public static SiteMember find(final List<SiteMember> members, final String name) {
         return members.stream().filter(each -> each.name.equals(name)).findFirst().orElseThrow(
             () -> new EverbookException("there is no site " + name + " among cluster.members"));
     }
@@ -143,15 +157,21 @@ public record SiteMember(
         return Stream.of(ingress, consensus, log, catchup, archive, inquiry);
     }
 
-    String renderForConsensus() {
+    /** {@return this member in the syntax of Aeron's member list} */
+    @Internal
+    public String renderForConsensus() {
         return id + "," + ingress + "," + consensus + "," + log + "," + catchup + "," + archive;
     }
 
-    String archiveHost() {
+    /** {@return the IP address of the archive port} */
+    @Internal
+    public String archiveHost() {
         return IpEndpoint.host(archive);
     }
 
-    String inquiryHost() {
+    /** {@return the IP address of the inquiry port} */
+    @Internal
+    public String inquiryHost() {
         return IpEndpoint.host(inquiry);
     }
 }

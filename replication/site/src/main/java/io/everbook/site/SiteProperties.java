@@ -44,7 +44,8 @@ import java.util.function.Consumer;
  *
  * <p>A key that isn't listed is refused, since a setting that goes unread is worse than one that is missing.
  */
-final class SiteProperties {
+@Internal
+public final class SiteProperties {
     private static final String SECRET = "cluster.secret";
     private static final String SECRET_FILE = "cluster.secretFile";
     private static final String SECRET_ALSO = "cluster.secretAlso";
@@ -77,7 +78,12 @@ final class SiteProperties {
         return SavedText.properties("the configuration", file);
     }
 
-    static SiteConfig of(final Properties properties) {
+    /**
+     * {@return a configuration that is not yet concluded}
+     *
+     * @param properties its settings.
+     */
+    public static SiteConfig of(final Properties properties) {
         return of(properties, engine -> { });
     }
 
@@ -214,7 +220,13 @@ final class SiteProperties {
         return Boolean.parseBoolean(value);
     }
 
-    static int number(final String key, final String value) {
+    /**
+     * {@return a setting's value as an integer}
+     *
+     * @param key   named in the error message.
+     * @param value to parse.
+     */
+    public static int number(final String key, final String value) {
         try {
             return Integer.parseInt(value);
         } catch (final NumberFormatException ex) {

@@ -2,6 +2,7 @@ package io.everbook.site;
 
 import io.everbook.api.EverbookException;
 import io.everbook.journal.JournalReader;
+import io.everbook.site.state.SiteDirectory;
 
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,6 +1,11 @@
 package io.everbook.site;
 
+import io.everbook.site.driver.SiteDriver;
 import io.everbook.site.generation.Generation;
+import io.everbook.site.health.ClockSkew;
+import io.everbook.site.lifecycle.TunnelCheck;
+import io.everbook.site.recovery.Comparison;
+import io.everbook.site.state.Roster;
 
 import java.util.List;
 

@@ -3,6 +3,9 @@ package io.everbook.site;
 import io.everbook.api.EverbookException;
 import io.everbook.api.EverbookException.Category;
 import io.everbook.site.generation.Generation;
+import io.everbook.site.state.KnownSites;
+import io.everbook.site.state.Roster;
+import io.everbook.site.state.SiteDirectory;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -18,8 +21,8 @@ import java.util.stream.Stream;
  *
  * <p>As long as the log is whole on its peer, from its first byte, the site starts as an empty member that waits for a
  * leader, catches up with its log, and computes journal and state anew. Where the peer has deleted the log's beginning,
- * the site first copies the rest of the log with the newest snapshot ({@link LogSeed}), and then the journal's records
- * up to that ({@link MissingRecords}), which is computed anew. Here the peer is asked for its sequence and chain, which
+ * the site first copies the rest of the log with the newest snapshot ({@code LogSeed}), and then the journal's records
+ * up to that ({@code MissingRecords}), which is computed anew. Here the peer is asked for its sequence and chain, which
  * the site is held to when it comes to that sequence, and for where its log begins. Until the site has caught up it
  * starts only where a leader answers, since it lost what it had acknowledged and whom it had voted for.
  *
@@ -42,15 +45,30 @@ public final class SiteSeed {
      * @param logStart where the peer's log begins.
      * @param logEnd   up to where it is committed.
      */
-    record Promise(String peer, long sequence, long chain, long logStart, long logEnd, int generation) {
-        static final Promise NONE = new Promise("", 0, 0, 0, 0, 0);
+    @Internal
+    public record Promise(String peer, long sequence, long chain, long logStart, long logEnd, int generation) {
+        /** For a site that was not seeded. */
+        @Internal
+        public static final Promise NONE = new Promise("", 0, 0, 0, 0, 0);
 
-        /** A later generation may have other records at its sequence. */
-        Promise in(final Generation now) {
+        /**
+         * {@return this, or {@link #NONE} in another generation, whose records can differ}
+         *
+         * @param now the current generation.
+         */
+        @Internal
+        public Promise in(final Generation now) {
             return generation == now.number() ? this : NONE;
         }
 
-        void require(final long atSequence, final long atChain) {
+        /**
+         * Throws if the record at the promised sequence has another checksum.
+         *
+         * @param atSequence of a record.
+         * @param atChain    its chained checksum.
+         */
+        @Internal
+        public void require(final long atSequence, final long atChain) {
             if (atSequence == sequence && atChain != chain) {
                 throw new EverbookException(Category.FATAL,
                     "the site was seeded from " + peer + ", and at sequence " + sequence
@@ -131,7 +149,13 @@ public final class SiteSeed {
         }
     }
 
-    static Promise read(final Path directory) {
+    /**
+     * {@return what the seed promised, or {@link Promise#NONE}}
+     *
+     * @param directory of the site.
+     */
+    @Internal
+    public static Promise read(final Path directory) {
         final Path file = directory.resolve(FILE);
         try {
             if (!Files.exists(file)) {

@@ -27,13 +27,29 @@ import io.everbook.protocol.SiteDecreeDecoder;
 import io.everbook.protocol.SiteReportDecoder;
 import io.everbook.site.access.Principal;
 import io.everbook.site.generation.Generation;
+import io.everbook.site.health.DivergenceWatch;
+import io.everbook.site.log.LogSnapshots;
+import io.everbook.site.log.LogState;
+import io.everbook.site.log.ServiceSnapshot;
+import io.everbook.site.service.ClusterSide;
+import io.everbook.site.service.ConnectionEnforcer;
+import io.everbook.site.service.DueTimer;
+import io.everbook.site.service.EgressPublisher;
+import io.everbook.site.service.LeaderMoves;
+import io.everbook.site.service.RecordEgress;
+import io.everbook.site.service.SiteRecords;
+import io.everbook.site.service.SiteStateUpdater;
+import io.everbook.site.service.Terms;
+import io.everbook.site.state.ClientStream;
+import io.everbook.site.state.CommandTimes;
+import io.everbook.site.state.FailureLog;
+import io.everbook.site.state.SiteState;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
 
@@ -80,8 +96,8 @@ public final class SiteService implements ClusteredService {
     private EgressPublisher.Egress streams;
     private EgressPublisher egress;
     private RecordEgress followers;
-    private Bouncer bouncer;
-    private Outlook outlook;
+    private ConnectionEnforcer bouncer;
+    private SiteStateUpdater outlook;
     private Cluster cluster;
     private LongSupplier committed;
     private SiteState.Hashed hashed;
@@ -100,7 +116,8 @@ public final class SiteService implements ClusteredService {
      * @param side       of the cluster, that the service uses.
      * @param halt       what ends the process.
      */
-    SiteService(
+    @Internal
+    public SiteService(
         final SiteRecords.Factory factory,
         final SiteState state,
         final StopPoints stopPoints,
@@ -124,20 +141,6 @@ public final class SiteService implements ClusteredService {
         state.figures().add("sitesDiffering", divergence::differing);
     }
 
-    /**
-     * What a service uses of its cluster beside the log.
-     *
-     * @param committed makes what tells up to which position the log is committed; it may tell less than it is.
-     * @param egress    makes what answers the connections.
-     */
-    record ClusterSide(
-        Function<Cluster, LongSupplier> committed, Function<Cluster, EgressPublisher.Egress> egress) {
-        static ClusterSide of(final SiteConfig config) {
-            return new ClusterSide(cluster -> new RoleProbe(cluster.aeron().countersReader())::commitPosition,
-                cluster -> new EgressStreams(cluster, SiteContexts.ingressChannel(config), config.self().ingress()));
-        }
-    }
-
     @Override
     public void onStart(final Cluster startedCluster, final Image snapshotImage) {
         try {
@@ -149,13 +152,13 @@ public final class SiteService implements ClusteredService {
                 nextConnection = snapshot.nextConnection();
                 snapshots.isDue(cluster.time());
             }
-            outlook = new Outlook(records, state);
+            outlook = new SiteStateUpdater(records, state);
             committed = side.committed().apply(cluster);
             streams = side.egress().apply(cluster);
             followers = new RecordEgress(streams);
             egress = new EgressPublisher(streams, this::listenerOf);
             cluster.clientSessions().forEach(this::lookAtRights);
-            bouncer = new Bouncer(cluster, records, state, this::silence);
+            bouncer = new ConnectionEnforcer(cluster, records, state, this::silence);
             noteHash(cluster.time());
             tellClients();
             tell();

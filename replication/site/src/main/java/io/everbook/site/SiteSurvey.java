@@ -4,6 +4,8 @@ import io.aeron.Aeron;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
 import io.everbook.api.EverbookException;
+import io.everbook.site.inquiry.StatusInquiry;
+import io.everbook.site.state.KnownSites;
 import org.agrona.CloseHelper;
 
 import java.util.List;

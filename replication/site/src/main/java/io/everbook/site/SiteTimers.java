@@ -63,8 +63,9 @@ public final class SiteTimers {
         return new SiteTimers(merged, profile == TimerProfile.AUTO);
     }
 
-    /** Whether these are only the shortest limits, to be widened where the machines ask for it. */
-    boolean isFitted() {
+    /** {@return whether these are minimum timeouts, which grow on slow machines} */
+    @Internal
+    public boolean isFitted() {
         return isFitted;
     }
 
@@ -74,7 +75,8 @@ public final class SiteTimers {
      * @param factor by which they grow, yet not beyond those of {@link TimerProfile#WAN}.
      * @return the timers.
      */
-    SiteTimers widened(final double factor) {
+    @Internal
+    public SiteTimers widened(final double factor) {
         final Map<String, Long> wide = new LinkedHashMap<>(milliseconds);
         for (final String name : List.of("heartbeatTimeout", "electionTimeout", "canvassTimeout")) {
             wide.compute(name, (key, own) -> Math.max(own, Math.min(Math.round(factor * own), widest(key))));
@@ -82,8 +84,9 @@ public final class SiteTimers {
         return new SiteTimers(wide, isFitted);
     }
 
-    /** The widest limits that may come into force. */
-    SiteTimers widest() {
+    /** {@return the longest timeouts that can come into force} */
+    @Internal
+    public SiteTimers widest() {
         return isFitted ? widened(Long.MAX_VALUE) : this;
     }
 

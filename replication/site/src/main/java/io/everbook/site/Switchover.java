@@ -7,6 +7,10 @@ import io.aeron.logbuffer.Header;
 import io.everbook.api.EverbookException;
 import io.everbook.protocol.LeaderMovingDecoder;
 import io.everbook.protocol.MessageHeaderDecoder;
+import io.everbook.site.inquiry.StatusInquiry;
+import io.everbook.site.inquiry.SystemSession;
+import io.everbook.site.service.LeaderMoves;
+import io.everbook.site.state.Roster;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 

@@ -87,11 +87,23 @@ public enum TimerProfile {
         return maxPauseNs(SiteTimers.of(this, Map.of()));
     }
 
-    static long maxRoundTripNs(final SiteTimers timers) {
+    /**
+     * {@return the longest tolerated round trip between members}
+     *
+     * @param timers in force.
+     */
+    @Internal
+    public static long maxRoundTripNs(final SiteTimers timers) {
         return timers.electionTimeoutNs() / ROUND_TRIPS_A_BALLOT;
     }
 
-    static long maxPauseNs(final SiteTimers timers) {
+    /**
+     * {@return the longest pause of a leader that causes no election}
+     *
+     * @param timers in force.
+     */
+    @Internal
+    public static long maxPauseNs(final SiteTimers timers) {
         return timers.heartbeatTimeoutNs() - 2 * timers.heartbeatIntervalNs() - maxRoundTripNs(timers);
     }
 
@@ -102,7 +114,8 @@ public enum TimerProfile {
      * @param pauseNs     measured at a site, nanoseconds.
      * @return the profile, null if none is.
      */
-    static TimerProfile safeFor(final long roundTripNs, final long pauseNs) {
+    @Internal
+    public static TimerProfile safeFor(final long roundTripNs, final long pauseNs) {
         for (final TimerProfile profile : values()) {
             if (roundTripNs <= profile.maxRoundTripNs() && pauseNs <= profile.maxPauseNs()) {
                 return profile;
@@ -124,7 +137,13 @@ public enum TimerProfile {
         return milliseconds;
     }
 
-    static long millis(final long nanoseconds) {
+    /**
+     * {@return a duration in whole milliseconds}
+     *
+     * @param nanoseconds the duration.
+     */
+    @Internal
+    public static long millis(final long nanoseconds) {
         return TimeUnit.NANOSECONDS.toMillis(nanoseconds);
     }
 }

@@ -12,9 +12,9 @@ import java.util.function.Consumer;
  */
 final class Commentary {
     private final Consumer<String> lines;
-    private final Onlooker sites;
+    private final ReplacementStatusPoller sites;
 
-    Commentary(final Consumer<String> lines, final Onlooker sites) {
+    Commentary(final Consumer<String> lines, final ReplacementStatusPoller sites) {
         this.lines = lines;
         this.sites = sites;
     }

@@ -1,8 +1,8 @@
 package io.everbook.standby;
 
 import io.everbook.protocol.StandbyAction;
+import io.everbook.site.generation.AdminRequest;
 import io.everbook.site.generation.Mandate;
-import io.everbook.site.generation.Order;
 
 import java.util.List;
 import java.util.function.ToIntFunction;
@@ -77,8 +77,8 @@ public final class Promotion {
         return !isPlanned && !isForced;
     }
 
-    Order order(final ToIntFunction<String> bits) {
-        return new Order(isPlanned ? StandbyAction.MOVE : StandbyAction.PROMOTE,
+    AdminRequest order(final ToIntFunction<String> bits) {
+        return new AdminRequest(isPlanned ? StandbyAction.MOVE : StandbyAction.PROMOTE,
             members.stream().distinct().mapToInt(bits).sum(), isForced, keepsTrading, mandate);
     }
 }

@@ -8,8 +8,8 @@ import io.everbook.site.SiteConfig;
 import io.everbook.site.SiteList;
 import io.everbook.site.SiteMember;
 import io.everbook.site.SiteRules;
-import io.everbook.site.generation.Order;
-import io.everbook.site.guard.PlainText;
+import io.everbook.site.generation.AdminRequest;
+import io.everbook.site.validation.PlainText;
 
 import java.time.Duration;
 import java.util.List;
@@ -34,7 +34,7 @@ public final class Replacement {
     private Credentials person;
     private Duration wait = Duration.ofMinutes(10);
     private Consumer<String> progress = line -> { };
-    private Onlooker sites;
+    private ReplacementStatusPoller sites;
     private Commentary told;
 
     /**
@@ -99,7 +99,7 @@ public final class Replacement {
      * @throws EverbookException if a step can't be taken, saying why; the exchange runs on as the last step left it.
      */
     public List<SiteMember> run(final SiteChange change) {
-        try (Onlooker onlooker = new Onlooker(config, host)) {
+        try (ReplacementStatusPoller onlooker = new ReplacementStatusPoller(config, host)) {
             sites = onlooker;
             told = new Commentary(progress, sites);
             final Plan plan = plan(change);
@@ -167,16 +167,17 @@ public final class Replacement {
             require(!members.isEmpty(), "an only member can't move: have another one come in its place");
             publish(sites.listed(), members);
             final PromotionReport report = ask(members.stream().filter(before::has).findFirst()
-                .orElse(members.all().get(0)), new Order(StandbyAction.MOVE, members.bits(), false, false,
+                .orElse(members.all().get(0)), new AdminRequest(StandbyAction.MOVE, members.bits(), false, false,
                 change.mandate()));
             told.handedOver(plan, before, members, report.lastSequence());
             sites.sees(() -> sites.members().isSameAs(members), PATIENCE);
         }
     }
 
-    private PromotionReport ask(final SiteMember site, final Order order) {
+    private PromotionReport ask(final SiteMember site, final AdminRequest order) {
         try (SiteOrders orders = new SiteOrders(config, host, person)) {
-            final CompletableFuture<Order.Answer> answer = CompletableFuture.supplyAsync(() -> orders.ask(site, order));
+            final CompletableFuture<AdminRequest.Answer> answer =
+                CompletableFuture.supplyAsync(() -> orders.ask(site, order));
             sites.sees(answer::isDone, Duration.ofDays(1));
             require(answer.join().isDone(), PlainText.of(answer.join().text()));
             return PromotionReport.parse(answer.join().text());

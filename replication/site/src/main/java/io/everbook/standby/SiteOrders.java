@@ -17,9 +17,9 @@ import io.everbook.site.IpOnlyResolver;
 import io.everbook.site.SiteConfig;
 import io.everbook.site.SiteList;
 import io.everbook.site.SiteMember;
-import io.everbook.site.generation.Order;
+import io.everbook.site.generation.AdminRequest;
 import io.everbook.site.generation.Stamp;
-import io.everbook.site.guard.MessageShape;
+import io.everbook.site.validation.MessageShape;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
@@ -57,7 +57,7 @@ final class SiteOrders implements AutoCloseable {
     private final SiteConfig config;
     private final String host;
     private final Credentials person;
-    private Order.Answer answer;
+    private AdminRequest.Answer answer;
     private long correlationId;
 
     /** The person is null where the log is to name none. */
@@ -68,17 +68,17 @@ final class SiteOrders implements AutoCloseable {
     }
 
     /** Waits for what comes of it; where no answer does, says what is known. */
-    Order.Answer ask(final SiteMember site, final Order order) {
+    AdminRequest.Answer ask(final SiteMember site, final AdminRequest order) {
         answer = null;
         correlationId = new SecureRandom().nextLong();
         try (Subscription answers = aeron.addSubscription("aeron:udp?endpoint=" + host + ":0", RESPONSE_STREAM);
             ExclusivePublication to = toward(site)) {
             if (!holds(() -> send(to, answers.tryResolveChannelEndpointPort(), site, order), REACH_NS)) {
-                return new Order.Answer(false, site.name() + " can't be reached: nothing was done");
+                return new AdminRequest.Answer(false, site.name() + " can't be reached: nothing was done");
             }
             final boolean isAnswered = holds(answers::isConnected, 2 * REACH_NS)
                 && holds(() -> answers.poll(assembler, Byte.MAX_VALUE) > 0 && answer != null, ANSWER_NS);
-            return isAnswered ? answer : new Order.Answer(false, site.name() + " doesn't answer: it has another"
+            return isAnswered ? answer : new AdminRequest.Answer(false, site.name() + " doesn't answer: it has another"
                 + " secret, can't reach " + host + ", or has ended. It may have acted: see status");
         }
     }
@@ -100,7 +100,7 @@ final class SiteOrders implements AutoCloseable {
     }
 
     private boolean send(
-        final ExclusivePublication to, final String answerAt, final SiteMember site, final Order order) {
+        final ExclusivePublication to, final String answerAt, final SiteMember site, final AdminRequest order) {
         if (answerAt == null || !to.isConnected()) {
             return false;
         }
@@ -132,7 +132,7 @@ final class SiteOrders implements AutoCloseable {
             .correlationId() == correlationId) {
             final byte[] text = new byte[message.textLength()];
             message.getText(text, 0, text.length);
-            answer = new Order.Answer(message.done() == 1, new String(text, UTF_8));
+            answer = new AdminRequest.Answer(message.done() == 1, new String(text, UTF_8));
         }
     }
 

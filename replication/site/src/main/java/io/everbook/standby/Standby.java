@@ -9,9 +9,9 @@ import io.everbook.site.Site;
 import io.everbook.site.SiteConfig;
 import io.everbook.site.SiteMember;
 import io.everbook.site.SiteStatuses;
+import io.everbook.site.generation.AdminRequest;
 import io.everbook.site.generation.Mandate;
-import io.everbook.site.generation.Order;
-import io.everbook.site.guard.PlainText;
+import io.everbook.site.validation.PlainText;
 
 import java.util.Comparator;
 import java.util.List;
@@ -93,7 +93,7 @@ public final class Standby {
      * @return what was kept.
      */
     public PromotionReport promote(final Promotion promotion) {
-        final Order order = promotion.order(this::bit);
+        final AdminRequest order = promotion.order(this::bit);
         final boolean isOwn = config.standbys().isStandby() || !promotion.isForTheHeir();
         return PromotionReport.parse(ask(site != null ? site : isOwn ? config.self() : heir(), order));
     }
@@ -106,7 +106,7 @@ public final class Standby {
      * @param force  true if the one that has it is gone for good.
      */
     public void passRight(final String to, final String reason, final boolean force) {
-        final Order order = new Order(StandbyAction.PASS_RIGHT, bit(to), force, false, mandate(reason));
+        final AdminRequest order = new AdminRequest(StandbyAction.PASS_RIGHT, bit(to), force, false, mandate(reason));
         ask(site != null ? site : force ? find(to) : heir(), order);
     }
 
@@ -118,7 +118,7 @@ public final class Standby {
      * @return the members that waited.
      */
     public List<String> override(final String reason) {
-        final Order order = new Order(StandbyAction.OVERRIDE, 0, false, false, mandate(reason));
+        final AdminRequest order = new AdminRequest(StandbyAction.OVERRIDE, 0, false, false, mandate(reason));
         final List<String> waiting = statuses().filter(each -> each.notReady().startsWith("OUTAGE"))
             .map(PeerStatus::name).toList();
         if (waiting.isEmpty()) {
@@ -135,9 +135,9 @@ public final class Standby {
         return new Mandate("", reason);
     }
 
-    private String ask(final SiteMember whom, final Order order) {
+    private String ask(final SiteMember whom, final AdminRequest order) {
         try (SiteOrders orders = new SiteOrders(config, host, person)) {
-            final Order.Answer answer = orders.ask(whom, order);
+            final AdminRequest.Answer answer = orders.ask(whom, order);
             if (!answer.isDone()) {
                 throw new EverbookException(PlainText.of(answer.text()));
             }

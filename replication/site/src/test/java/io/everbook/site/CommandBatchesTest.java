@@ -1,7 +1,5 @@
 package io.everbook.site;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import io.everbook.api.Command;
 import io.everbook.api.CommandBatchWriter;
 import io.everbook.api.DefineParticipant;
@@ -17,14 +15,18 @@ import io.everbook.protocol.CommandRefusedDecoder;
 import io.everbook.protocol.LogonEncoder;
 import io.everbook.protocol.MessageHeaderEncoder;
 import io.everbook.protocol.Reason;
-import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
+import io.everbook.site.service.EgressPublisher;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * A site takes the commands of one message as if each had come alone.

@@ -1,6 +1,7 @@
 package io.everbook.site;
 
 import io.everbook.engine.MatchingEngine;
+import io.everbook.site.recovery.ComparisonTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

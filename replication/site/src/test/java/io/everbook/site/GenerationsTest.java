@@ -2,8 +2,9 @@ package io.everbook.site;
 
 import io.everbook.api.Epoch;
 import io.everbook.site.generation.Generation;
+import io.everbook.site.generation.GenerationState;
 import io.everbook.site.generation.Mandate;
-import io.everbook.site.generation.Standing;
+import io.everbook.site.state.SiteDirectory;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -46,7 +47,7 @@ class GenerationsTest {
     @CsvSource({"35, true, 99, true", "35, true, 100, false", "35, false, 99, false", "67, true, 99, false"})
     void shouldTakeTheLastRecordsBeforeTheNextMoveAndNoOthers(
         final int next, final boolean isPlanned, final long sequence, final boolean takes) {
-        final Standing standing = new Standing();
+        final GenerationState standing = new GenerationState();
         assertThat(standing.goesOnBehind(sequence)).isTrue();
         standing.hear(new Generation(next, 8, 100, -7, isPlanned, false, Mandate.NONE));
         assertThat(standing.goesOnBehind(sequence)).isEqualTo(takes);

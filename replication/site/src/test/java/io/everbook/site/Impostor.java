@@ -12,14 +12,15 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /** Says one thing to a site's consensus module, every 5 ms, as a member that is gone would have. */
-final class Impostor implements AutoCloseable {
+public final class Impostor implements AutoCloseable {
     private final MediaDriver driver;
     private final Aeron aeron;
     private final ExclusivePublication publication;
     private Thread thread;
     private volatile boolean closed;
 
-    Impostor(final TestCluster sites, final int to) {
+    /** Starts a driver of its own that sends to the given member. */
+    public Impostor(final TestCluster sites, final int to) {
         driver = MediaDriver.launch(new MediaDriver.Context()
             .aeronDirectoryName(sites.aeronDirectory("impostor"))
             .dirDeleteOnStart(true)
@@ -33,7 +34,7 @@ final class Impostor implements AutoCloseable {
     }
 
     /** The whole of the buffer, until it is closed. */
-    void say(final DirectBuffer message) {
+    public void say(final DirectBuffer message) {
         thread = new Thread(() -> {
             while (!closed) {
                 publication.offer(message);

@@ -3,6 +3,16 @@ package io.everbook.site;
 import io.aeron.cluster.service.ClientSession;
 import io.aeron.cluster.service.Cluster;
 import io.everbook.embedded.StopPoints;
+import io.everbook.site.health.DivergenceWatch;
+import io.everbook.site.log.LogSnapshots;
+import io.everbook.site.service.ClusterSide;
+import io.everbook.site.service.LeaderMoves;
+import io.everbook.site.service.SiteRecords;
+import io.everbook.site.state.FailureLog;
+import io.everbook.site.state.Roster;
+import io.everbook.site.state.SiteDirectory;
+import io.everbook.site.state.SiteParts;
+import io.everbook.site.state.SiteState;
 import org.agrona.DirectBuffer;
 
 import java.lang.reflect.Proxy;
@@ -16,16 +26,16 @@ import java.util.concurrent.TimeUnit;
 /**
  * A leader with a real engine and journal, and no cluster around it: the test is the log.
  */
-final class LoneLeader implements AutoCloseable {
+public final class LoneLeader implements AutoCloseable {
     private static final long CONNECTION = 7;
 
     /** What it sent, by message. */
-    final List<byte[]> egress = new ArrayList<>();
+    public final List<byte[]> egress = new ArrayList<>();
     /** Until when it had timers set. */
-    final List<Long> timers = new ArrayList<>();
+    public final List<Long> timers = new ArrayList<>();
     /** By which ids, as {@link #timers}. */
-    final List<Long> timerIds = new ArrayList<>();
-    final List<Integer> halts = new ArrayList<>();
+    public final List<Long> timerIds = new ArrayList<>();
+    public final List<Integer> halts = new ArrayList<>();
     private final SiteDirectory files;
     private final SiteService service;
     private final ClientSession client;
@@ -34,7 +44,7 @@ final class LoneLeader implements AutoCloseable {
     private long position;
 
     /** Starts it: the log has brought a term, and the connection of a participant. */
-    LoneLeader(final Path directory, final int participant, final StopPoints stopPoints) {
+    public LoneLeader(final Path directory, final int participant, final StopPoints stopPoints) {
         final SiteConfig config = SiteConfigTest.load("site.dir", directory.toString());
         files = SiteDirectory.open(config.directory());
         final SiteParts parts = SiteParts.real(stopPoints, halts::add, System.out);
@@ -45,7 +55,7 @@ final class LoneLeader implements AutoCloseable {
             new DivergenceWatch(config, Roster.of(config), what -> { }, SiteSeed.Promise.NONE),
             new LogSnapshots(new SnapshotRule(0, 2), files.cluster(), files.journal()),
             new LeaderMoves(new SiteClock(), () -> { }),
-            new SiteService.ClusterSide(cluster -> () -> position, cluster -> this::sent), halts::add);
+            new ClusterSide(cluster -> () -> position, cluster -> this::sent), halts::add);
         client = client(participant);
         service.onStart(cluster(), null);
         beginTerm();
@@ -53,18 +63,18 @@ final class LoneLeader implements AutoCloseable {
     }
 
     /** The log brings a term. */
-    void beginTerm() {
+    public void beginTerm() {
         service.onNewLeadershipTermEvent(terms++, 0, ++time, 0, 0, 0, TimeUnit.NANOSECONDS, 0);
     }
 
     /** The log brings a timer. */
-    void fire(final long timeNs) {
+    public void fire(final long timeNs) {
         time = timeNs;
         service.onTimerEvent(1, timeNs);
     }
 
     /** The log brings a message. */
-    void bring(final DirectBuffer message, final int offset, final int length) {
+    public void bring(final DirectBuffer message, final int offset, final int length) {
         position += 1_000;
         service.onSessionMessage(client, ++time, message, offset, length, null);
     }

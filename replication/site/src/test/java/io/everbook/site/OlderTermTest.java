@@ -18,7 +18,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 /**
  * The claim that Aeron Cluster 1.51.0 acknowledges what only the leader holds, when a member reports an older term (its
  * pull request 2147): true. Here a former leader comes back with a tail that nobody else has, and canvasses; the third
- * site is stopped. Without {@link TermGuard} the command is acknowledged, and would be lost with the leader.
+ * site is stopped. Without {@code TermGuard} the command is acknowledged, and would be lost with the leader.
  */
 @Tag(Suite.SYSTEM)
 class OlderTermTest {

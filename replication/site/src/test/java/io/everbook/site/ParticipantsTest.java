@@ -4,7 +4,9 @@ import io.aeron.security.SessionProxy;
 import io.everbook.api.EverbookException;
 import io.everbook.client.Credentials;
 import io.everbook.site.access.Principal;
-import io.everbook.site.guard.Refusals;
+import io.everbook.site.consensus.SessionSourceTracker;
+import io.everbook.site.state.SiteState;
+import io.everbook.site.validation.Refusals;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -165,12 +167,12 @@ class ParticipantsTest {
 
     @Test
     void shouldKnowFromWhereAConnectionComesWhateverTheClientSaysOfItself() {
-        final Matcher source = Introductions.source(
+        final Matcher source = SessionSourceTracker.source(
             "sourceIdentity=10.0.0.9:9 sessionId=9 sourceIdentity=10.0.0.1:4000 sessionId=-7");
 
         assertThat(source.group(1)).isEqualTo("10.0.0.1:4000");
         assertThat(source.group(2)).isEqualTo("-7");
-        assertThatThrownBy(() -> Introductions.source("from 10.0.0.1")).isInstanceOf(EverbookException.class);
+        assertThatThrownBy(() -> SessionSourceTracker.source("from 10.0.0.1")).isInstanceOf(EverbookException.class);
     }
 
     @Test

@@ -2,6 +2,8 @@ package io.everbook.site;
 
 import io.everbook.api.EverbookException;
 import io.everbook.engine.MatchingEngine;
+import io.everbook.site.recovery.Comparison;
+import io.everbook.site.recovery.ComparisonTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -18,7 +20,8 @@ import java.util.Properties;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-class SiteConfigTest {
+/** Parsing and validation of a site's settings. */
+public class SiteConfigTest {
     private static final String MEMBERS = "0,alpha,10.0.0.1:1,10.0.0.1:2,10.0.0.1:3,10.0.0.1:4,10.0.0.1:5,10.0.0.1:6;"
         + "1,beta,[fd00::2]:1,[fd00::2]:2,[fd00::2]:3,[fd00::2]:4,[fd00::2]:5,[fd00::2]:6;"
         + "2,gamma,10.0.0.3:1,10.0.0.3:2,10.0.0.3:3,10.0.0.3:4,10.0.0.3:5,10.0.0.3:6";
@@ -177,7 +180,8 @@ class SiteConfigTest {
         assertThatThrownBy(() -> load("site.dir", "/x").name("other")).isInstanceOf(EverbookException.class);
     }
 
-    static SiteConfig load(final String key, final String value) {
+    /** Loads a valid configuration with one setting replaced. */
+    public static SiteConfig load(final String key, final String value) {
         return SiteProperties.of(properties(key, value)).conclude();
     }
 

@@ -5,6 +5,14 @@ import io.aeron.cluster.service.ClientSession;
 import io.aeron.cluster.service.Cluster;
 import io.everbook.api.EverbookException;
 import io.everbook.embedded.StopPoints;
+import io.everbook.site.health.DivergenceWatch;
+import io.everbook.site.log.LogSnapshots;
+import io.everbook.site.service.ClusterSide;
+import io.everbook.site.service.EgressStreams;
+import io.everbook.site.service.LeaderMoves;
+import io.everbook.site.state.FailureLog;
+import io.everbook.site.state.Roster;
+import io.everbook.site.state.SiteState;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -45,7 +53,7 @@ class SiteServiceTest {
             new DivergenceWatch(new SiteConfig(), Roster.of(new SiteConfig()), what -> { }, SiteSeed.Promise.NONE),
             new LogSnapshots(SnapshotRule.DEFAULT, failures, failures),
             new LeaderMoves(new SiteClock(), () -> { }),
-            new SiteService.ClusterSide(cluster -> () -> 0, cluster -> new EgressStreams(cluster, "", "")),
+            new ClusterSide(cluster -> () -> 0, cluster -> new EgressStreams(cluster, "", "")),
             halts::add);
         service.onStart(cluster, null);
     }

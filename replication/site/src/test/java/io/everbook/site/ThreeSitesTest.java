@@ -6,6 +6,7 @@ import io.aeron.cluster.codecs.AdminResponseCode;
 import io.aeron.security.AuthenticationException;
 import io.everbook.protocol.EventHeaderDecoder;
 import io.everbook.protocol.MessageHeaderDecoder;
+import io.everbook.site.inquiry.InquiryProbe;
 import io.everbook.testing.Suite;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Tag;

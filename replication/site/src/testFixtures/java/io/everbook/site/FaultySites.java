@@ -1,16 +1,18 @@
 package io.everbook.site;
 
+import io.aeron.ExclusivePublication;
+import io.aeron.Image;
 import io.aeron.cluster.service.ClientSession;
 import io.aeron.cluster.service.Cluster;
 import io.aeron.cluster.service.ClusteredService;
-import io.aeron.ExclusivePublication;
-import io.aeron.Image;
 import io.aeron.logbuffer.Header;
 import io.everbook.api.MassCancel;
 import io.everbook.embedded.StopPoints;
 import io.everbook.engine.FaultyEngine;
 import io.everbook.engine.PlantedEngine;
 import io.everbook.journal.SkippingJournal;
+import io.everbook.site.state.Safeguards;
+import io.everbook.site.state.SiteParts;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.EpochNanoClock;
 import org.agrona.concurrent.UnsafeBuffer;

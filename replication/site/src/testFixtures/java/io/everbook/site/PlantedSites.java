@@ -5,9 +5,11 @@ import io.everbook.embedded.StopPoints;
 import io.everbook.engine.EngineConfig;
 import io.everbook.engine.MatchingEngine;
 import io.everbook.engine.SnapshotSource;
+import io.everbook.site.state.SiteParts;
+import org.agrona.concurrent.EpochNanoClock;
+
 import java.util.function.BiFunction;
 import java.util.function.Function;
-import org.agrona.concurrent.EpochNanoClock;
 
 /**
  * Sites with another engine than the real one.

@@ -1,5 +1,6 @@
 package io.everbook.site;
 
+import io.everbook.site.lifecycle.JitWarmUp;
 import org.agrona.IoUtil;
 
 import java.io.File;
@@ -28,7 +29,7 @@ final class SharedClasses {
 
     /** Loads what a site does. */
     public static void main(final String[] args) {
-        DryRun.run(new SiteConfig().directory(Path.of(args[0])).aeronDirectory(args[0] + "/aeron"), TRADING_NS);
+        JitWarmUp.run(new SiteConfig().directory(Path.of(args[0])).aeronDirectory(args[0] + "/aeron"), TRADING_NS);
     }
 
     /** In place of the class path. */

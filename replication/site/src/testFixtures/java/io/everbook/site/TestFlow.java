@@ -22,7 +22,7 @@ public final class TestFlow {
     public static final int TRADER = 10;
     static final int OPERATOR = 1;
     static final int INSTRUMENT = 7;
-    static final List<Integer> ALL = List.of(0, 1, 2);
+    public static final List<Integer> ALL = List.of(0, 1, 2);
 
     private TestFlow() {
     }
@@ -44,7 +44,8 @@ public final class TestFlow {
         }
     }
 
-    static List<byte[]> trade(
+    /** Logs on as a trader, submits orders and returns the events received. */
+    public static List<byte[]> trade(
         final TestCluster sites, final String name, final long firstNumber, final int orders) {
         try (BareClient trader = new BareClient(sites, name, "2:trader")) {
             trader.logon(TRADER);
@@ -77,7 +78,8 @@ public final class TestFlow {
         }
     }
 
-    static List<Path> directories(final TestCluster sites, final List<Integer> which) {
+    /** The data directories of the given members. */
+    public static List<Path> directories(final TestCluster sites, final List<Integer> which) {
         return which.stream().map(sites::directory).toList();
     }
 }

@@ -6,6 +6,7 @@ import io.everbook.embedded.StopPoints;
 import io.everbook.engine.EngineConfig;
 import io.everbook.engine.PlantedEngine;
 import io.everbook.journal.JournalWriter;
+import io.everbook.site.state.SiteParts;
 import org.agrona.concurrent.EpochNanoClock;
 import org.agrona.concurrent.SystemEpochNanoClock;
 

@@ -4,7 +4,7 @@ import io.everbook.api.KeyRight;
 import io.everbook.api.ParticipantKey;
 import io.everbook.engine.VenueView;
 import io.everbook.gateway.venue.Venue;
-import io.everbook.site.access.Doorkeeper;
+import io.everbook.site.access.CredentialVerifier;
 import io.everbook.site.access.LogonBrake;
 import io.everbook.site.access.Networks;
 import io.everbook.site.access.Proofs;
@@ -27,8 +27,8 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 public final class Customers {
     private static final String WRONG = "unknown key, wrong proof, or a key that doesn't open this";
 
-    private final Executor signatures = Doorkeeper.thread("gateway-signatures");
-    private final Executor secrets = Doorkeeper.thread("gateway-secrets");
+    private final Executor signatures = CredentialVerifier.thread("gateway-signatures");
+    private final Executor secrets = CredentialVerifier.thread("gateway-secrets");
     private final LogonBrake signatureBrake = new LogonBrake(100, 20);
     private final LogonBrake secretBrake = new LogonBrake(10, 1);
     private final Map<String, Proofs> proofs = new HashMap<>();

@@ -1,7 +1,7 @@
 package io.everbook.cli.operate;
 
 import io.everbook.api.EverbookException;
-import io.everbook.site.guard.PlainText;
+import io.everbook.site.validation.PlainText;
 
 import java.util.List;
 import java.util.regex.Matcher;

@@ -1,7 +1,7 @@
 package io.everbook.cli.replay;
 
 import io.everbook.api.EverbookException;
-import io.everbook.site.guard.PlainText;
+import io.everbook.site.validation.PlainText;
 import org.apache.commons.csv.CSVParser;
 import org.apache.commons.csv.CSVRecord;
 

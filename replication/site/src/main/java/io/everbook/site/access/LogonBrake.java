@@ -1,6 +1,6 @@
 package io.everbook.site.access;
 
-import io.everbook.site.guard.Allowance;
+import io.everbook.site.validation.TokenBucket;
 
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -13,11 +13,11 @@ public final class LogonBrake {
 
     private final int atOnce;
     private final int perSecond;
-    private final Map<String, Allowance> failures = new LinkedHashMap<>(16, 0.75f, true) {
+    private final Map<String, TokenBucket> failures = new LinkedHashMap<>(16, 0.75f, true) {
         private static final long serialVersionUID = 1;
 
         @Override
-        protected boolean removeEldestEntry(final Map.Entry<String, Allowance> eldest) {
+        protected boolean removeEldestEntry(final Map.Entry<String, TokenBucket> eldest) {
             return size() > ADDRESSES;
         }
     };
@@ -30,12 +30,12 @@ public final class LogonBrake {
 
     /** Whether a logon from address:port may be looked at now; if not, later. */
     public synchronized boolean allows(final String source, final long nowNs) {
-        final Allowance left = failures.get(Networks.address(source));
+        final TokenBucket left = failures.get(Networks.address(source));
         return left == null || left.isLeft(nowNs);
     }
 
     /** Counts a failure. */
     public synchronized void failed(final String source, final long nowNs) {
-        failures.computeIfAbsent(Networks.address(source), first -> new Allowance(atOnce, perSecond)).take(nowNs);
+        failures.computeIfAbsent(Networks.address(source), first -> new TokenBucket(atOnce, perSecond)).take(nowNs);
     }
 }

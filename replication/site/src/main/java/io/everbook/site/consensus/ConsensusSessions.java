@@ -1,0 +1,157 @@
+package io.everbook.site.consensus;
+
+import io.aeron.Aeron;
+import io.aeron.cluster.ClusterClientSession;
+import io.aeron.cluster.ConsensusModule;
+import io.aeron.cluster.client.ClusterException;
+import io.aeron.exceptions.AeronException.Category;
+import io.aeron.exceptions.RegistrationException;
+import io.everbook.site.validation.Speakers;
+import org.agrona.ExpandableArrayBuffer;
+import org.agrona.LangUtil;
+import org.agrona.MutableDirectBuffer;
+
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.List;
+import java.util.function.IntSupplier;
+
+/**
+ * Connects a new leader's consensus module to the clients while the exchange goes on.
+ *
+ * <p>Aeron Cluster opens a channel to every client before it ends the election ({@code
+ * SessionManager.prepareSessionsForNewTerm}), and waits for the media driver each time: 0.3 s for a hundred clients,
+ * in which nothing is decided, and the followers take the new leader for lost. So the module finds no clients at that
+ * moment. It gets them back right after, and their channels a few at a time, first of those that sent something last:
+ * who left without a word waits for longest.
+ *
+ * <p>Like {@link ConsensusMembers}, made of the module's own fields and methods, and for its thread alone, but for
+ * {@link #attachTo}.
+ */
+public final class ConsensusSessions {
+    private static final int AT_ONCE = 8;
+    private static final Comparator<ClusterClientSession> LAST_ACTIVE_FIRST =
+        Comparator.comparing(ClusterClientSession::timeOfLastActivityNs, Comparator.reverseOrder());
+
+    private final SessionSourceTracker introductions;
+    private final ConsensusLimit limit;
+    private final MutableDirectBuffer label = new ExpandableArrayBuffer();
+    private final List<ClusterClientSession> aside = new ArrayList<>();
+    private final Deque<ClusterClientSession> waiting = new ArrayDeque<>();
+    private final List<ClusterClientSession> connecting = new ArrayList<>();
+    private volatile List<ClusterClientSession> all = new ArrayList<>();
+    private ConsensusModule.Context context;
+    private Method connect;
+    private Method isConnected;
+    private Method openedAt;
+    private Method open;
+    private Method tellOfLeader;
+
+    /** Creates the view; {@code maxConnections} supplies the connection limit in force. */
+    public ConsensusSessions(final Speakers speakers, final IntSupplier maxConnections) {
+        introductions = new SessionSourceTracker(speakers);
+        limit = new ConsensusLimit(maxConnections);
+    }
+
+    @SuppressWarnings("unchecked") // of ClusterSession, which nobody outside may name
+    void attachTo(final Object conductor, final ConsensusModule.Context itsContext)
+        throws ReflectiveOperationException {
+        context = itsContext;
+        final Class<?> session = Class.forName("io.aeron.cluster.ClusterSession");
+        connect = method(session, "asyncConnect", Aeron.class, MutableDirectBuffer.class, int.class);
+        isConnected = method(session, "isResponsePublicationConnected", Aeron.class, long.class);
+        openedAt = method(session, "openedLogPosition");
+        open = method(session, "open", long.class);
+        tellOfLeader = method(session, "hasNewLeaderEventPending", boolean.class);
+        final Object manager = ConsensusMembers.read(conductor, "sessionManager");
+        all = (List<ClusterClientSession>) ConsensusMembers.read(manager, "sessions");
+        introductions.attachTo(manager, all);
+        limit.attachTo(manager);
+    }
+
+    private static Method method(final Class<?> owner, final String name, final Class<?>... parameters)
+        throws NoSuchMethodException {
+        final Method method = owner.getDeclaredMethod(name, parameters);
+        method.setAccessible(true);
+        return method;
+    }
+
+    /** Who speaks for each of them. */
+    public SessionSourceTracker introductions() {
+        return introductions;
+    }
+
+    /** The module is about to become the leader. */
+    void setAside() {
+        aside.addAll(all);
+        all.clear();
+    }
+
+    /**
+     * The election is over, or begins anew.
+     *
+     * @param leads whether this site leads.
+     * @param nowNs of the cluster's clock.
+     */
+    void putBack(final boolean leads, final long nowNs) {
+        waiting.clear();
+        connecting.clear();
+        all.addAll(0, aside);
+        if (leads) {
+            aside.stream().filter(ClusterClientSession::isOpen).sorted(LAST_ACTIVE_FIRST).forEach(waiting::add);
+            waiting.forEach(session -> {
+                session.timeOfLastActivityNs(nowNs);
+                call(tellOfLeader, session, true);
+            });
+        }
+        aside.clear();
+        introductions.forget();
+    }
+
+    /** Goes on connecting; to be called again and again while this site leads. */
+    void connect(final long nowNs) {
+        introductions.tell();
+        limit.apply();
+        while (connecting.size() < AT_ONCE && !waiting.isEmpty()) {
+            final ClusterClientSession session = waiting.pop();
+            if (session.isOpen()) {
+                call(connect, session, context.aeron(), label, context.clusterId());
+                connecting.add(session);
+            }
+        }
+        if (!connecting.isEmpty()) {
+            connecting.removeIf(session -> !session.isOpen() || isDone(session, nowNs));
+        }
+    }
+
+    /** The module means a client that is about to log on, and has it wait for that; so it is opened again. */
+    private boolean isDone(final ClusterClientSession session, final long nowNs) {
+        try {
+            call(isConnected, session, context.aeron(), nowNs);
+        } catch (final RegistrationException ex) {
+            context.countedErrorHandler().onError(new ClusterException(
+                "connection " + session.id() + " can't be told of its new leader: " + ex.getMessage(), Category.WARN));
+            return true;
+        }
+        final boolean done = !session.isOpen();
+        if (done) {
+            call(open, session, call(openedAt, session));
+        }
+        return done;
+    }
+
+    private static Object call(final Method method, final ClusterClientSession session, final Object... arguments) {
+        try {
+            return method.invoke(session, arguments);
+        } catch (final InvocationTargetException ex) {
+            LangUtil.rethrowUnchecked(ex.getCause());
+        } catch (final IllegalAccessException ex) {
+            LangUtil.rethrowUnchecked(ex);
+        }
+        return null;
+    }
+}

@@ -1,0 +1,77 @@
+package io.everbook.site.consensus;
+
+import io.aeron.Aeron;
+import io.aeron.FragmentAssembler;
+import io.aeron.archive.client.AeronArchive;
+import io.aeron.cluster.codecs.MessageHeaderDecoder;
+import io.aeron.cluster.codecs.NewLeadershipTermDecoder;
+import io.aeron.logbuffer.FragmentHandler;
+import io.aeron.logbuffer.Header;
+import org.agrona.DirectBuffer;
+import org.agrona.UnsafeApi;
+
+import java.io.PrintStream;
+
+/**
+ * Keeps a late word of a leader from cutting off of this site's log what may be committed.
+ *
+ * <p>A new leader tells the members again and again where its term begins, and who canvasses cuts its log there. Aeron
+ * Cluster 1.51.0 does so whenever the message comes ({@code Election.onNewLeadershipTerm}). Where the log has overtaken
+ * it, a follower records the term, has it committed, loses its leader, reads the message, and cuts the whole term off;
+ * two that do so elect a leader without it. Reproduced by {@code LateTermTest}. So nothing is cut for the term that the
+ * log is of, nor for one before the newest that this site has heard of. Consensus module's thread.
+ */
+final class CutGuard implements FragmentHandler {
+    private final MessageHeaderDecoder messageHeader = new MessageHeaderDecoder();
+    private final NewLeadershipTermDecoder told = new NewLeadershipTermDecoder();
+    private final ConsensusMembers members;
+    private final FragmentHandler module;
+    private final PrintStream errors;
+    private long newest = Aeron.NULL_VALUE;
+    private long warnedOf = Aeron.NULL_VALUE;
+
+    CutGuard(final ConsensusMembers members, final FragmentHandler module, final PrintStream errors) {
+        this.members = members;
+        this.module = module;
+        this.errors = errors;
+    }
+
+    /** Stands before what reads the other members' messages, which must not have begun to. */
+    static void attachTo(final Object conductor, final ConsensusMembers members) throws ReflectiveOperationException {
+        final Object assembler =
+            ConsensusMembers.read(ConsensusMembers.read(conductor, "consensusAdapter"), "fragmentAssembler");
+        final FragmentHandler module = (FragmentHandler) ConsensusMembers.read(assembler, "delegate");
+        UnsafeApi.putReferenceVolatile(assembler,
+            UnsafeApi.objectFieldOffset(FragmentAssembler.class.getDeclaredField("delegate")),
+            new CutGuard(members, module, System.err));
+    }
+
+    @Override
+    public void onFragment(final DirectBuffer buffer, final int offset, final int length, final Header header) {
+        if (messageHeader.wrap(buffer, offset).templateId() == NewLeadershipTermDecoder.TEMPLATE_ID) {
+            newest = Math.max(newest, told.wrapAndApplyHeader(buffer, offset, messageHeader).leadershipTermId());
+            if (isLate() && cuts()) {
+                warn();
+                return;
+            }
+        }
+        module.onFragment(buffer, offset, length, header);
+    }
+
+    private boolean isLate() {
+        return told.leadershipTermId() == told.logLeadershipTermId() || told.leadershipTermId() < newest;
+    }
+
+    private boolean cuts() {
+        return told.nextTermBaseLogPosition() != AeronArchive.NULL_POSITION
+            && told.nextTermBaseLogPosition() < members.own().logPosition();
+    }
+
+    private void warn() {
+        if (warnedOf != told.leadershipTermId()) {
+            warnedOf = told.leadershipTermId();
+            errors.println("WARN member " + told.leaderMemberId() + " told too late that term " + warnedOf
+                + " begins: the log isn't cut at " + told.nextTermBaseLogPosition());
+        }
+    }
+}

@@ -1,0 +1,163 @@
+package io.everbook.site.consensus;
+
+import io.aeron.cluster.ConsensusModule;
+import io.aeron.cluster.ElectionState;
+import io.aeron.cluster.service.Cluster;
+import io.aeron.cluster.service.ClusterClock;
+import io.everbook.site.SiteClock;
+import io.everbook.site.log.LogSnapshots;
+import org.agrona.concurrent.status.AtomicCounter;
+
+import java.util.concurrent.TimeUnit;
+
+/**
+ * The clock as the consensus module reads it at the beginning of every duty cycle and after every report of a member,
+ * which is the place to tell it, on its own thread, what depends on where its election stands: who alone may ask for
+ * votes, how {@link ElectionTimeouts patient} it is, and which members a leader may count.
+ *
+ * <p>For as long as processes are starting, it learns nothing of the machine.
+ */
+public final class ElectionClock implements ClusterClock {
+    static final long WARMING_UP_NS = TimeUnit.SECONDS.toNanos(10);
+    /** After an election. */
+    private static final long CLIENTS_COME_NS = TimeUnit.MILLISECONDS.toNanos(300);
+
+    private final SiteClock clock;
+    private final Nomination nomination;
+    private final ConsensusMembers members;
+    private final ConsensusSessions sessions;
+    private final PreVoteCheck canvass;
+    private final HeartbeatIntervalTracker hearing;
+    private final ElectionCourse course = new ElectionCourse(System.err);
+    private final ElectionTimeouts patience;
+    private final TermGuard terms;
+    private final CatchupCompletion level;
+    private final StalledRecording stalled;
+    private final TimerFit fit;
+    private final Pauses pauses;
+    private final LogSnapshots snapshots;
+    private final ConsensusModule.Context context;
+    private final Thread launcher = Thread.currentThread();
+    private long state = -1;
+    private long electingNs = System.nanoTime();
+    private boolean returned;
+
+    /** Creates the clock of the consensus module that {@code context} configures. */
+    public ElectionClock(
+        final SiteClock clock,
+        final Nomination nomination,
+        final ConsensusMembers members,
+        final ConsensusSessions sessions,
+        final TimerFit fit,
+        final Pauses pauses,
+        final LogSnapshots snapshots,
+        final ConsensusModule.Context context) {
+        this.clock = clock;
+        this.nomination = nomination;
+        this.members = members;
+        this.sessions = sessions;
+        canvass = new PreVoteCheck(members, fit);
+        hearing = new HeartbeatIntervalTracker(members, fit);
+        patience = new ElectionTimeouts(members, fit, context);
+        terms = new TermGuard(members);
+        level = new CatchupCompletion(members);
+        stalled = new StalledRecording(members, fit, System.err);
+        this.fit = fit;
+        this.pauses = pauses;
+        this.snapshots = snapshots;
+        this.context = context;
+    }
+
+    /** The first election is that of a new generation. */
+    public void founds() {
+        patience.founds();
+    }
+
+    @Override
+    public TimeUnit timeUnit() {
+        return clock.timeUnit();
+    }
+
+    @Override
+    public long time() {
+        final AtomicCounter election = context.electionStateCounter();
+        if (Thread.currentThread() != launcher && election != null && !election.isClosed()) {
+            final long now = election.getPlain();
+            onState(now);
+            if (now == ElectionState.CLOSED.code()) {
+                pauses.running(System.nanoTime());
+                fit.onTime(clock.timeNanos());
+                snapshots.enter(context);
+            } else {
+                pauses.busy();
+            }
+        }
+        return clock.time();
+    }
+
+    private void onState(final long now) {
+        final long nowNs = System.nanoTime();
+        final boolean quorum = canvass.isQuorum(nowNs, now == ElectionState.CANVASS.code());
+        context.appointedLeaderId(nomination.appointed(nowNs, quorum, context.electionTimeoutNs()));
+        final boolean isSettled = now == ElectionState.CLOSED.code();
+        hearing.listen(isSettled, leads());
+        if (now != state) {
+            enter(now);
+        }
+        patience.apply(now, quorum, clock.timeNanos());
+        electingNs = isSettled ? electingNs : nowNs;
+        if (nowNs - electingNs < CLIENTS_COME_NS) {
+            members.hurry();
+        }
+        if (isSettled && leads()) {
+            terms.apply();
+            level.apply(clock.timeNanos());
+            stalled.apply(clock.timeNanos());
+            sessions.connect(clock.timeNanos());
+        }
+    }
+
+    private void enter(final long now) {
+        if (state >= 0 && state != ElectionState.CLOSED.code()) {
+            course.left(state, System.nanoTime());
+        } else {
+            course.begin(System.nanoTime());
+            returned = false;
+        }
+        returned |= now == ElectionState.FOLLOWER_CATCHUP.code();
+        patience.moved(state, now);
+        if (now == ElectionState.LEADER_READY.code() && patience.isStarted()) {
+            sessions.setAside();
+        } else {
+            sessions.putBack(now == ElectionState.CLOSED.code() && leads(), clock.timeNanos());
+        }
+        if (now == ElectionState.CLOSED.code()) {
+            onElected();
+        }
+        state = now;
+    }
+
+    /**
+     * The followers of a new leader have yet to join its log. Who returns to a leader that has had its say doesn't wait
+     * for that: if it is lost just then, the votes are needed.
+     */
+    private void onElected() {
+        final long nowNs = clock.timeNanos();
+        final long joinedNs = nowNs + patience.joiningNs();
+        nomination.elected(members.leader());
+        if (leads()) {
+            members.heard(joinedNs);
+        } else {
+            members.leaderHeard(returned ? nowNs : joinedNs);
+        }
+        hearing.countFrom(patience.isStarted() ? joinedNs : nowNs + WARMING_UP_NS);
+        if (patience.isStarted()) {
+            course.end(System.nanoTime(), fit.inForce().gapNs() - fit.inForce().heartbeatTimeoutNs());
+        }
+        patience.elected(nowNs);
+    }
+
+    private boolean leads() {
+        return context.clusterNodeRoleCounter().getPlain() == Cluster.Role.LEADER.code();
+    }
+}

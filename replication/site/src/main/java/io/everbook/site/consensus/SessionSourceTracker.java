@@ -1,0 +1,135 @@
+package io.everbook.site.consensus;
+
+import io.aeron.ChannelUri;
+import io.aeron.CommonContext;
+import io.aeron.cluster.ClusterClientSession;
+import io.everbook.api.EverbookException;
+import io.everbook.api.EverbookException.Category;
+import io.everbook.site.IpEndpoint;
+import io.everbook.site.ParticipantAuthenticator;
+import io.everbook.site.validation.Speakers;
+import org.agrona.LangUtil;
+import org.agrona.collections.LongHashSet;
+
+import java.lang.reflect.Method;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Tells the guard of the ports who speaks for each connection of the cluster, as the consensus module knows it: by
+ * which stream it logged on here, or, where a new leader finds it in the log, at which address it is answered.
+ *
+ * <p>For the consensus module's thread alone, but for {@link #attachTo}.
+ */
+public final class SessionSourceTracker implements ParticipantAuthenticator.Doorman {
+    /** Behind whatever a client says of itself. */
+    private static final Pattern SOURCE = Pattern.compile("sourceIdentity=(\\S+) sessionId=(-?\\d+)$");
+    private static final int SPARE = 256;
+
+    private final Speakers speakers;
+    private Method channel;
+    private volatile List<ClusterClientSession> open;
+    private volatile Collection<ClusterClientSession> pending;
+    private boolean isTold;
+
+    /** Whoever spoke to the generation before speaks no more. */
+    SessionSourceTracker(final Speakers speakers) {
+        this.speakers = speakers;
+        speakers.begin(Map.of());
+    }
+
+    /**
+     * Finds the connections in the consensus module.
+     *
+     * @param sessionManager of the module.
+     * @param sessions       the open ones.
+     */
+    @SuppressWarnings("unchecked") // of ClusterSession, which nobody outside may name
+    void attachTo(final Object sessionManager, final List<ClusterClientSession> sessions)
+        throws ReflectiveOperationException {
+        channel = Class.forName("io.aeron.cluster.ClusterSession").getDeclaredMethod("responseChannel");
+        channel.setAccessible(true);
+        pending = (Collection<ClusterClientSession>) ConsensusMembers.read(sessionManager, "pendingUserSessions");
+        open = sessions;
+    }
+
+    /** An election has begun or ended. */
+    void forget() {
+        isTold = false;
+    }
+
+    /** This site leads, and is about to hear the clients. */
+    void tell() {
+        if (!isTold && open != null) {
+            final Map<Long, InetAddress> addresses = new HashMap<>();
+            open.forEach(session -> addresses.put(session.id(), address(session)));
+            speakers.begin(addresses);
+            isTold = true;
+        }
+    }
+
+    @Override
+    public void opening(final long connection) {
+        if (open != null && speakers.size() > 2 * (open.size() + pending.size()) + SPARE) {
+            final LongHashSet known = new LongHashSet();
+            open.forEach(session -> known.add(session.id()));
+            pending.forEach(session -> known.add(session.id()));
+            speakers.keep(known::contains);
+        }
+        final Matcher source = source(connection);
+        speakers.open(connection, source == null ? null : Integer.valueOf(source.group(2)));
+    }
+
+    @Override
+    public String sourceOf(final long connection) {
+        final Matcher source = source(connection);
+        return source == null ? "" : source.group(1);
+    }
+
+    /** The module notes it for its counters. */
+    private Matcher source(final long connection) {
+        final Collection<ClusterClientSession> newcomers = pending == null ? List.of() : pending;
+        for (final ClusterClientSession session : newcomers) {
+            if (session.id() == connection) {
+                return source(info(session));
+            }
+        }
+        return null;
+    }
+
+    /** Whoever speaks first would be believed if a release of Aeron that words it otherwise went unnoticed. */
+    public static Matcher source(final String info) {
+        final Matcher matcher = SOURCE.matcher(info);
+        if (!matcher.find()) {
+            throw new EverbookException(Category.FATAL, "this release of Aeron Cluster doesn't tell from where a "
+                + "connection comes, but '" + info + "'; put the release of Everbook's pom on the class path");
+        }
+        return matcher;
+    }
+
+    private static String info(final ClusterClientSession session) {
+        try {
+            return (String) ConsensusMembers.read(session, "sessionInfo");
+        } catch (final ReflectiveOperationException ex) {
+            LangUtil.rethrowUnchecked(ex);
+            return "";
+        }
+    }
+
+    private InetAddress address(final ClusterClientSession session) {
+        try {
+            final String endpoint = ChannelUri.parse((String) channel.invoke(session))
+                .get(CommonContext.ENDPOINT_PARAM_NAME, "");
+            return IpEndpoint.isEndpoint(endpoint) ? InetAddress.getByName(IpEndpoint.host(endpoint)) : null;
+        } catch (final ReflectiveOperationException | UnknownHostException ex) {
+            LangUtil.rethrowUnchecked(ex);
+            return null;
+        }
+    }
+}

@@ -1,0 +1,102 @@
+package io.everbook.site.driver;
+
+import io.aeron.driver.DataPacketDispatcher;
+import io.aeron.driver.MediaDriver;
+import io.aeron.driver.media.ReceiveDestinationTransport;
+import io.aeron.driver.media.UdpChannel;
+import io.aeron.protocol.DataHeaderFlyweight;
+import io.aeron.protocol.SetupFlyweight;
+import io.everbook.site.idle.SocketSleeper;
+import io.everbook.site.idle.ThreadWaker;
+import io.everbook.site.replication.Courier;
+import io.everbook.site.validation.ConsensusStream;
+import io.everbook.site.validation.GuardedEndpoint;
+import io.everbook.site.validation.Speakers;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.agrona.concurrent.status.AtomicCounter;
+
+import java.net.InetSocketAddress;
+import java.util.Optional;
+
+import static io.aeron.cluster.ConsensusModule.Configuration.CONSENSUS_STREAM_ID_DEFAULT;
+import static io.aeron.cluster.ConsensusModule.Configuration.LOG_STREAM_ID_DEFAULT;
+import static io.aeron.cluster.client.AeronCluster.Configuration.INGRESS_STREAM_ID_DEFAULT;
+
+/**
+ * Receives streams, and has each of its sockets wake the driver. The driver's thread.
+ */
+class WakingReceiver extends GuardedEndpoint {
+    private final Optional<SocketSleeper> sleeper;
+
+    WakingReceiver(
+        final Speakers speakers,
+        final UdpChannel channel,
+        final DataPacketDispatcher dispatcher,
+        final AtomicCounter status,
+        final MediaDriver.Context context) {
+        super(speakers, channel, dispatcher, status, context);
+        sleeper = SocketSleeper.of(context);
+    }
+
+    @Override
+    public void openChannel() {
+        super.openChannel();
+        if (!hasDestinationControl()) {
+            sleeper.ifPresent(driver -> driver.listen(receiveDatagramChannel));
+        }
+    }
+
+    @Override
+    public int addDestination(final ReceiveDestinationTransport transport) {
+        sleeper.ifPresent(driver -> driver.listen(transport.receiveDatagramChannel()));
+        return super.addDestination(transport);
+    }
+
+    @Override
+    public void removeDestination(final int transportIndex) {
+        sleeper.ifPresent(driver -> driver.forget(destination(transportIndex).receiveDatagramChannel()));
+        super.removeDestination(transportIndex);
+    }
+
+    @Override
+    public void close() {
+        super.close();
+        sleeper.ifPresent(SocketSleeper::release);
+    }
+
+    @Override
+    public int onDataPacket(
+        final DataHeaderFlyweight header,
+        final UnsafeBuffer buffer,
+        final int length,
+        final InetSocketAddress source,
+        final int transport) {
+        if (!DataHeaderFlyweight.isHeartbeat(buffer, length)) {
+            sleeper.ifPresent(driver -> driver.onNews(readers(header.streamId())));
+        }
+        return super.onDataPacket(header, buffer, length, source, transport);
+    }
+
+    /** The log is recorded before anybody else may read it. */
+    private static int readers(final int stream) {
+        return switch (ConsensusStream.plain(stream)) {
+            case INGRESS_STREAM_ID_DEFAULT, CONSENSUS_STREAM_ID_DEFAULT -> ThreadWaker.CONSENSUS;
+            case LOG_STREAM_ID_DEFAULT -> ThreadWaker.ARCHIVE;
+            case Courier.BEACONS -> ThreadWaker.COURIER;
+            case Courier.RECORDS -> ThreadWaker.DUTIES;
+            default -> ThreadWaker.ALL;
+        };
+    }
+
+    /** A stream begins. */
+    @Override
+    public void onSetupMessage(
+        final SetupFlyweight header,
+        final UnsafeBuffer buffer,
+        final int length,
+        final InetSocketAddress source,
+        final int transport) {
+        sleeper.ifPresent(driver -> driver.onNews(ThreadWaker.ALL));
+        super.onSetupMessage(header, buffer, length, source, transport);
+    }
+}

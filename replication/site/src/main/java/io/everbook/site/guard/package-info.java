@@ -1,4 +1,0 @@
-/**
- * Measures what comes from outside before it is believed.
- */
-package io.everbook.site.guard;

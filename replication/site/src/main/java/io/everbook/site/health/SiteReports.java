@@ -1,0 +1,63 @@
+package io.everbook.site.health;
+
+import io.everbook.site.SiteConfig;
+import io.everbook.site.inquiry.SystemSession;
+import io.everbook.site.state.SiteState;
+
+import java.util.List;
+
+/**
+ * Reports to the log what this site holds, so that all can compare (design rule 11), and which policies it has, one
+ * with each report in turn. What no report told yet is told at the interval; a site that has nothing to tell keeps
+ * silent. Reports can be lost: whenever there is anything new, all policies are told again. One thread.
+ */
+final class SiteReports {
+    private final SiteConfig config;
+    private final SiteState state;
+    private final SystemSession session;
+    private final List<Integer> policies;
+    private long nextNs = System.nanoTime();
+    private long reportedWork = -1;
+    private long reportedHash = -1;
+    private int policiesLeft;
+    private int turn;
+    private boolean connected;
+
+    SiteReports(final SiteConfig config, final SiteState state, final SystemSession session) {
+        this.config = config;
+        this.state = state;
+        this.session = session;
+        policies = config.engine().policyHashes();
+    }
+
+    /**
+     * Keeps the connection, and reports what is due.
+     *
+     * @param nowNs         of the monotonic clock.
+     * @param isLeaderKnown whether there is a leader to connect to.
+     * @param isMoving      whether the leadership moves, which a report would disturb.
+     */
+    void poll(final long nowNs, final boolean isLeaderKnown, final boolean isMoving) {
+        final boolean newly = !connected;
+        connected = session.poll(nowNs, isLeaderKnown);
+        final boolean news = newly || config.divergenceIntervalNs() > 0 && isNews();
+        final boolean due = newly || (news || policiesLeft > 0) && nowNs - nextNs >= 0;
+        if (connected && !isMoving && due && session.report(state.read(), state, policy())) {
+            reportedWork = state.lastWork();
+            reportedHash = state.hashed().sequence();
+            nextNs = nowNs + config.divergenceIntervalNs();
+            policiesLeft = (news ? policies.size() : policiesLeft) - 1;
+            turn++;
+        } else if (newly) {
+            connected = false;
+        }
+    }
+
+    private boolean isNews() {
+        return state.lastWork() != reportedWork || state.hashed().sequence() != reportedHash;
+    }
+
+    private int policy() {
+        return policies.isEmpty() ? 0 : policies.get(turn % policies.size());
+    }
+}

@@ -1,0 +1,269 @@
+package io.everbook.site.health;
+
+import io.aeron.Aeron;
+import io.aeron.archive.client.AeronArchive;
+import io.everbook.site.PeerStatus;
+import io.everbook.site.SiteClock;
+import io.everbook.site.SiteConfig;
+import io.everbook.site.SiteMember;
+import io.everbook.site.consensus.Nomination;
+import io.everbook.site.consensus.Pauses;
+import io.everbook.site.consensus.TimerFit;
+import io.everbook.site.driver.InquiryClient;
+import io.everbook.site.driver.ReceiverSigns;
+import io.everbook.site.driver.StreamIds;
+import io.everbook.site.inquiry.StatusInquiry;
+import io.everbook.site.inquiry.SystemSession;
+import io.everbook.site.log.LogPurge;
+import io.everbook.site.log.LogRecording;
+import io.everbook.site.log.LogSnapshots;
+import io.everbook.site.recovery.LogReach;
+import io.everbook.site.service.LeaderMoves;
+import io.everbook.site.state.DeletedLog;
+import io.everbook.site.state.RoleProbe;
+import io.everbook.site.state.Roster;
+import io.everbook.site.state.SiteState;
+import org.agrona.CloseHelper;
+import org.agrona.concurrent.Agent;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Watches this site beside its peers, on a thread that the engine's never waits for: asks them for their status, so as
+ * to tell whether this site is ready, and reports to the log what it holds, so that all can compare (design rule 11).
+ *
+ * <p>A site is ready when it leads, or follows and has, since its start, held all that the leader then had; and its
+ * clock is near its peers' (rule 5). Not being ready changes nothing but what the site says.
+ */
+public final class SiteWatch implements Agent {
+    private static final long ASK_INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
+    private static final long ASK_SOON_NS = TimeUnit.MILLISECONDS.toNanos(200);
+    private static final long ASK_AT_ONCE_NS = TimeUnit.MILLISECONDS.toNanos(50);
+    private static final int SILENT_QUESTIONS = 5;
+    private static final long PURGE_DELAY_NS = TimeUnit.SECONDS.toNanos(2);
+
+    private final Map<Long, Long> askedNs = new HashMap<>();
+    private final Map<Integer, Integer> unanswered = new HashMap<>();
+    private final ClockSkew skew = new ClockSkew();
+    private final SiteConfig config;
+    private final SiteState state;
+    private final SiteClock clock;
+    private final Runnable caughtUp;
+    private final Aeron aeron;
+    private final RoleProbe probe;
+    private final StatusInquiry peers;
+    private final List<SiteMember> others;
+    private final SystemSession session;
+    private final SiteReports reports;
+    private final PeerViews views = new PeerViews();
+    private final TimerFit fit;
+    private final LogRecording recording;
+    private final LogReach reach;
+    private final LeaderMover mover;
+    private final Pauses pauses;
+    private final GrayWatch gray;
+    private final ClientWatch clients;
+    private final CommitWait commits;
+    private final LogSnapshots snapshots;
+    private final LogPurge purge;
+    private long nextAskNs = System.nanoTime();
+    private long lastAskNs = nextAskNs;
+    private int turn;
+    private long leaderLogStart;
+    private long purgedAt;
+    private long purgeDueNs;
+    private volatile long clockAheadNs;
+
+    /** The parts of a member that the watch reads and maintains. */
+    public record Monitored(
+        AeronArchive.Context archive, ReceiverSigns receivers, LogSnapshots snapshots, TimerFit fit,
+        DeletedLog deletedLog) {
+    }
+
+    /** Connects to the site's driver; {@code caughtUp} runs when the member has caught up. */
+    public SiteWatch(
+        final SiteConfig config,
+        final SiteState state,
+        final SiteClock clock,
+        final Runnable caughtUp,
+        final LeaderMoves moves,
+        final Nomination nomination,
+        final Pauses pauses,
+        final Monitored monitored) {
+        this.caughtUp = caughtUp;
+        this.config = config;
+        this.state = state;
+        this.clock = clock;
+        final Roster roster = Roster.of(config, state.standing().generation());
+        others = roster.peers();
+        aeron = InquiryClient.connect(config, "watch");
+        probe = new RoleProbe(aeron.countersReader());
+        peers = new StatusInquiry(aeron, config.self().inquiryHost(), StreamIds.PEER_STATUS, others, this::onAnswer);
+        session = new SystemSession(config, roster, aeron);
+        reports = new SiteReports(config, state, session);
+        recording = new LogRecording(aeron, monitored.archive());
+        reach = new LogReach(state::logEndAtStart, recording::position, recording::extent);
+        this.pauses = pauses;
+        gray = new GrayWatch(config, System.err);
+        clients = new ClientWatch(aeron, monitored.receivers(), state.figures(), System.err);
+        commits = new CommitWait(aeron.countersReader(), recording);
+        snapshots = monitored.snapshots();
+        fit = monitored.fit();
+        fit.addTo(state.figures());
+        state.figures().add("clockAheadUs", () -> TimeUnit.NANOSECONDS.toMicros(clockAheadNs));
+        purge = new LogPurge(config, monitored.deletedLog());
+        mover = new LeaderMover(config, state, moves, nomination, recording, session, System.err);
+    }
+
+    @Override
+    public int doWork() {
+        final long nowNs = System.nanoTime();
+        int workCount = aeron.conductorAgentInvoker().invoke();
+        workCount += peers.poll();
+        ask(nowNs);
+        checkReach();
+        if (probe.isSettled() && (probe.role() == RoleProbe.LEADER || others.isEmpty())) {
+            noteCaughtUp();
+        }
+        state.notReady(whyNotReady());
+        reports.poll(nowNs, probe.isSettled(), mover.isMoving(nowNs));
+        final boolean leads = probe.role() == RoleProbe.LEADER;
+        workCount += mover.poll(nowNs, leads, probe.isSettled(), views);
+        watchSpeed(nowNs, leads);
+        if (clients.isDue(nowNs)) {
+            watchClients(nowNs, leads);
+        }
+        if (probe.isSettled()) {
+            workCount += recordSnapshot();
+            purge(nowNs);
+        }
+        return workCount;
+    }
+
+    @Override
+    public String roleName() {
+        return "watch-" + config.member();
+    }
+
+    @Override
+    public void onClose() {
+        CloseHelper.quietCloseAll(clients, recording, session, peers, aeron);
+    }
+
+    private int recordSnapshot() {
+        try {
+            return recording.record(snapshots);
+        } catch (final RuntimeException ex) {
+            snapshots.pass();
+            System.err.println("WARN a snapshot of the log was not taken, the one before it stays: " + ex);
+            return 0;
+        }
+    }
+
+    /** A while after a snapshot was finished: the consensus module notes its own by then. */
+    private void purge(final long nowNs) {
+        if (purgeDueNs == 0 && state.hashed().sequence() != purgedAt) {
+            purgedAt = state.hashed().sequence();
+            purgeDueNs = nowNs + PURGE_DELAY_NS;
+        } else if (purgeDueNs != 0 && nowNs - purgeDueNs >= 0) {
+            purgeDueNs = 0;
+            try {
+                state.logStart(recording.purge(purge));
+            } catch (final RuntimeException ex) {
+                System.err.println("WARN the log's beginning stays until the next snapshot: " + ex);
+            }
+        }
+    }
+
+    private void watchSpeed(final long nowNs, final boolean leads) {
+        if (leads) {
+            gray.commit(commits.poll(nowNs));
+        } else {
+            commits.reset();
+        }
+        if (gray.isDue(nowNs) && gray.judge(nowNs, leads, pauses.take(), views.roundTripNs())) {
+            final int target = views.fittest();
+            if (target >= 0 && mover.begin(target)) {
+                gray.handedOver(nowNs, target);
+            }
+        }
+    }
+
+    private void watchClients(final long nowNs, final boolean leads) {
+        clients.poll(state.clients(), nowNs);
+        if (leads && clients.isSilent(nowNs)) {
+            nextAskNs = Math.min(nextAskNs, lastAskNs + ASK_AT_ONCE_NS / Math.max(1, others.size()));
+            final int target = clients.heir(views);
+            if (target >= 0 && mover.begin(target)) {
+                clients.handedOver(nowNs, target);
+            }
+        }
+    }
+
+    /** One after another: answers that come together hold up the commands of that moment. */
+    private void ask(final long nowNs) {
+        if (others.isEmpty() || nowNs - nextAskNs < 0) {
+            return;
+        }
+        fit.told(views.largest(TimerFit.FOUND));
+        lastAskNs = nowNs;
+        nextAskNs = nowNs + (state.caughtUp() ? ASK_INTERVAL_NS : ASK_SOON_NS) / others.size();
+        askedNs.values().removeIf(asked -> nowNs - asked > SILENT_QUESTIONS * ASK_INTERVAL_NS);
+        final int peer = others.get(turn++ % others.size()).id();
+        if (unanswered.merge(peer, 1, Integer::sum) > SILENT_QUESTIONS) {
+            skew.forget(peer);
+        }
+        askedNs.put(peers.ask(peer), nowNs);
+        askedNs.remove(StatusInquiry.NOT_SENT);
+    }
+
+    private void onAnswer(final PeerStatus status) {
+        final Long asked = askedNs.remove(status.correlationId());
+        if (asked == null || status.generation() != state.standing().generation().number()) {
+            return;
+        }
+        unanswered.put(status.member(), 0);
+        views.onAnswer(status, System.nanoTime(), System.nanoTime() - asked);
+        skew.onAnswer(status, clock.readNs(), clock.wallNs(), System.nanoTime() - asked);
+        state.figures().replace("roundTripUsTo", views.roundTripsUs());
+        clockAheadNs = skew.ns();
+        leaderLogStart = status.leads() ? status.logStart() : leaderLogStart;
+        if (status.leads() && probe.isSettled() && state.read().sequence() >= status.sequence()) {
+            noteCaughtUp();
+        }
+    }
+
+    /** Before the consensus module starts, the survey of the peers says it. */
+    private void checkReach() {
+        if (leaderLogStart > 0 && probe.role() != RoleProbe.STARTING) {
+            final long start = leaderLogStart;
+            leaderLogStart = 0;
+            reach.onLeader(start, state.caughtUp());
+        }
+    }
+
+    private void noteCaughtUp() {
+        if (!state.caughtUp()) {
+            caughtUp.run();
+            state.caughtUp(true);
+        }
+    }
+
+    private String whyNotReady() {
+        if (!probe.isSettled() && !state.outage().isEmpty()) {
+            return "OUTAGE: waiting for " + state.outage();
+        }
+        if (!probe.isSettled()) {
+            return probe.role() == RoleProbe.STARTING ? "starting" : "no leader";
+        }
+        if (!state.caughtUp()) {
+            return "catching up with the leader";
+        }
+        return skew.isTooLarge() ? "its clock is " + TimeUnit.NANOSECONDS.toMillis(skew.ns())
+            + " ms ahead of its peers' median (negative: behind); the limit is "
+            + TimeUnit.NANOSECONDS.toMillis(ClockSkew.LIMIT_NS) : "";
+    }
+}

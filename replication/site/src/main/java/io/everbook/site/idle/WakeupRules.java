@@ -1,0 +1,60 @@
+package io.everbook.site.idle;
+
+import io.aeron.Counter;
+import io.aeron.archive.Archive;
+import io.aeron.cluster.ConsensusModule;
+import io.aeron.cluster.ElectionState;
+import io.aeron.cluster.service.Cluster;
+
+/**
+ * Tells which parts of a site it concerns when one of them did something, as {@link ThreadWaker} asks: a command goes
+ * from the driver to the consensus module, by the driver to the other members, from the archive back to the consensus
+ * module, and once it is decided to the service, whose answer the driver sends.
+ *
+ * <p>Outside that course, while members elect or something is replayed, it may concern all. Each method is called by
+ * the thread of its part.
+ */
+public final class WakeupRules {
+    private volatile Archive.Context archive;
+    private volatile ConsensusModule.Context consensus;
+    private long decided;
+
+    /** Remembers the archive's context, to read its counters, and returns it. */
+    public Archive.Context with(final Archive.Context context) {
+        archive = context;
+        return context;
+    }
+
+    /** Remembers the consensus module's context, to read its counters, and returns it. */
+    public ConsensusModule.Context with(final ConsensusModule.Context context) {
+        consensus = context;
+        return context;
+    }
+
+    /** The threads to wake after the archive has done work, as a bit mask. */
+    public int ofArchive() {
+        return is(archive.replaySessionCounter(), 0) ? ThreadWaker.CONSENSUS : ThreadWaker.ALL;
+    }
+
+    /** The threads to wake after the consensus module has done work, as a bit mask. */
+    public int ofConsensusModule() {
+        if (!is(consensus.electionStateCounter(), ElectionState.CLOSED.code())) {
+            return ThreadWaker.ALL;
+        }
+        final long before = decided;
+        decided = consensus.commitPositionCounter().getPlain();
+        return decided == before ? ThreadWaker.DRIVER : ThreadWaker.DRIVER | ThreadWaker.SERVICE;
+    }
+
+    /** Followers answer nobody. */
+    public int ofService() {
+        if (consensus == null || !is(consensus.electionStateCounter(), ElectionState.CLOSED.code())) {
+            return ThreadWaker.ALL;
+        }
+        return is(consensus.clusterNodeRoleCounter(), Cluster.Role.FOLLOWER.code()) ? 0 : ThreadWaker.DRIVER;
+    }
+
+    private static boolean is(final Counter counter, final long value) {
+        return counter != null && !counter.isClosed() && counter.getPlain() == value;
+    }
+}

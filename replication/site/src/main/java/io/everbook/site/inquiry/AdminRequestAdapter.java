@@ -1,0 +1,136 @@
+package io.everbook.site.inquiry;
+
+import io.aeron.Aeron;
+import io.aeron.ExclusivePublication;
+import io.everbook.api.EverbookException;
+import io.everbook.protocol.MessageHeaderDecoder;
+import io.everbook.protocol.MessageHeaderEncoder;
+import io.everbook.protocol.StandbyAnswerEncoder;
+import io.everbook.protocol.StandbyOrderDecoder;
+import io.everbook.site.SiteClock;
+import io.everbook.site.SiteConfig;
+import io.everbook.site.generation.AdminRequest;
+import io.everbook.site.generation.GenerationState;
+import io.everbook.site.generation.Mandate;
+import io.everbook.site.validation.MessageShape;
+import org.agrona.DirectBuffer;
+import org.agrona.ExpandableArrayBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+
+import java.util.HashSet;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+/**
+ * Takes operators' orders at the inquiry port: stamped with the sites' secret, for this site, fresh, and each once. The
+ * inquiry's thread.
+ */
+final class AdminRequestAdapter {
+    static final MessageShape SHAPE = MessageShape.of(StandbyOrderDecoder.class);
+
+    private static final long FRESH_NS = TimeUnit.MINUTES.toNanos(1);
+    private static final int ANSWER_MAX = 60_000;
+
+    private final Set<Long> seen = new HashSet<>();
+    private final SiteConfig config;
+    private final GenerationState standing;
+    private final SiteClock clock;
+    private final InquiryDoor door;
+    private CompletableFuture<AdminRequest.Answer> last = CompletableFuture.completedFuture(null);
+
+    /** Sends the answer when there is one. */
+    private static final class Job extends InquiryJob {
+        private final long correlationId;
+        private final CompletableFuture<AdminRequest.Answer> answer;
+
+        Job(final Aeron aeron, final String channel, final StandbyOrderDecoder order,
+            final CompletableFuture<AdminRequest.Answer> answer) {
+            super(aeron, channel, order.responseStream(), System.nanoTime());
+            correlationId = order.correlationId();
+            this.answer = answer;
+        }
+
+        @Override
+        boolean answer(final ExclusivePublication to) {
+            if (!answer.isDone()) {
+                renew(System.nanoTime());
+                return false;
+            }
+            final String whole = answer.join().text();
+            final byte[] text = (whole.length() < ANSWER_MAX ? whole
+                : whole.substring(0, whole.lastIndexOf('\n', ANSWER_MAX)) + "\ncut=true\n").getBytes(UTF_8);
+            final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer();
+            return to.offer(buffer, 0, new StandbyAnswerEncoder()
+                .wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder()).correlationId(correlationId)
+                .done(answer.join().isDone() ? 1 : 0).putText(text, 0, text.length).limit()) > 0;
+        }
+    }
+
+    AdminRequestAdapter(
+        final SiteConfig config, final GenerationState standing, final SiteClock clock, final InquiryDoor door) {
+        this.config = config;
+        this.standing = standing;
+        this.clock = clock;
+        this.door = door;
+    }
+
+    /** Throws for what deserves no answer. */
+    InquiryJob take(
+        final Aeron aeron, final String source, final DirectBuffer buffer, final int offset, final int length) {
+        final StandbyOrderDecoder order =
+            new StandbyOrderDecoder().wrapAndApplyHeader(buffer, offset, new MessageHeaderDecoder());
+        if (!config.clusterSecret().stamp().isOn(SHAPE, buffer, offset, length) || order.site() != config.member()
+            || !seen.add(order.correlationId())) {
+            throw new EverbookException("an order without the sites' secret, for another site, or for the second time");
+        }
+        final String channel = new String(bytes(order::wrapResponseChannel), US_ASCII);
+        final CompletableFuture<AdminRequest.Answer> answer = new CompletableFuture<>();
+        final String refusal = refusal(order);
+        if (refusal == null) {
+            admit(order, door.person(source, channel, bytes(order::wrapCredentials)), answer);
+            last = answer;
+        } else {
+            answer.complete(new AdminRequest.Answer(false, refusal));
+        }
+        return new Job(aeron, channel, order, answer);
+    }
+
+    private String refusal(final StandbyOrderDecoder order) {
+        if (!config.known().hasGenerations()) {
+            return config.name() + " was started without cluster.standbys";
+        }
+        if (Math.abs(clock.wallNs() - order.sentNs()) > FRESH_NS) {
+            return "this machine's clock and that of " + config.name() + " are more than a minute apart";
+        }
+        return last.isDone() ? null : config.name() + " is carrying out another order";
+    }
+
+    private void admit(
+        final StandbyOrderDecoder message,
+        final CompletableFuture<String> person,
+        final CompletableFuture<AdminRequest.Answer> answer) {
+        final long sinceNs = System.nanoTime();
+        final AdminRequest order = new AdminRequest(message.action(), message.sites(), message.force() == 1,
+            message.keepTrading() == 1, new Mandate("", new String(bytes(message::wrapReason), UTF_8)));
+        person.whenComplete((name, failure) -> {
+            if (failure == null) {
+                standing.orders().add(new AdminRequest.Taken(order.by(name), sinceNs, answer));
+            } else {
+                answer.complete(new AdminRequest.Answer(false, failure.getCause().getMessage()));
+            }
+        });
+    }
+
+    private static byte[] bytes(final Consumer<DirectBuffer> field) {
+        final UnsafeBuffer view = new UnsafeBuffer();
+        field.accept(view);
+        final byte[] bytes = new byte[view.capacity()];
+        view.getBytes(0, bytes);
+        return bytes;
+    }
+}

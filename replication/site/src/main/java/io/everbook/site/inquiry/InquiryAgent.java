@@ -1,0 +1,211 @@
+package io.everbook.site.inquiry;
+
+import io.aeron.Aeron;
+import io.aeron.Image;
+import io.aeron.Subscription;
+import io.aeron.logbuffer.FragmentHandler;
+import io.aeron.logbuffer.FrameDescriptor;
+import io.aeron.logbuffer.Header;
+import io.everbook.api.EverbookException;
+import io.everbook.journal.JournalReader;
+import io.everbook.protocol.EventReplayRequestDecoder;
+import io.everbook.protocol.MessageHeaderDecoder;
+import io.everbook.protocol.SiteCopyRequestDecoder;
+import io.everbook.protocol.SiteStatusRequestDecoder;
+import io.everbook.site.SiteClock;
+import io.everbook.site.SiteConfig;
+import io.everbook.site.SiteMember;
+import io.everbook.site.access.Claim;
+import io.everbook.site.driver.InquiryClient;
+import io.everbook.site.driver.StreamIds;
+import io.everbook.site.generation.GenerationState;
+import io.everbook.site.replication.Beacon;
+import io.everbook.site.state.RoleProbe;
+import io.everbook.site.state.SiteReporter;
+import io.everbook.site.state.SiteState;
+import io.everbook.site.validation.MessageShape;
+import io.everbook.site.validation.Refusals;
+import org.agrona.CloseHelper;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.Agent;
+
+import java.io.PrintStream;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Answers what is asked of a site outside the log: its status, replays of a session's events from the journal, and, to
+ * other sites, what they need to come back.
+ *
+ * <p>It has a thread, an Aeron client and a journal reader of its own, so that no question reaches the engine's thread.
+ * Anyone may ask, so a question is measured before it is read, and fits in one packet. Answers under way are bounded in
+ * number and time, and those to the other sites have places of their own; what comes beyond the bound is dropped and
+ * counted, and whoever asked asks again. It also prints the site's state as it changes.
+ */
+public final class InquiryAgent implements Agent {
+    private static final MessageShape STATUS = MessageShape.of(SiteStatusRequestDecoder.class);
+    private static final MessageShape REPLAY = MessageShape.of(EventReplayRequestDecoder.class);
+    private static final MessageShape COPY = MessageShape.of(SiteCopyRequestDecoder.class);
+    private static final int FRAGMENT_LIMIT = 8;
+
+    private final MessageHeaderDecoder messageHeader = new MessageHeaderDecoder();
+    private final SiteStatusRequestDecoder statusRequest = new SiteStatusRequestDecoder();
+    private final EventReplayRequestDecoder replayRequest = new EventReplayRequestDecoder();
+    private final FragmentHandler onFragment = this::onFragment;
+    private final InquiryDoor door;
+    private final AdminRequestAdapter orders;
+    private final Refusals refusals;
+    private final InquiryPlaces ofSites;
+    private final InquiryPlaces ofOthers;
+    private final SiteConfig config;
+    private final SiteState state;
+    private final Path journalDirectory;
+    private final SiteReporter reporter;
+    private final Aeron aeron;
+    private final Subscription subscription;
+    private final RoleProbe probe;
+    private final SiteClock clock;
+    private JournalReader journal;
+    private List<SiteMember> sites = List.of();
+    private Set<String> siteHosts = Set.of();
+
+    /** Creates the agent that serves this site's inquiry port. */
+    public InquiryAgent(
+        final SiteConfig config,
+        final SiteState state,
+        final SiteClock clock,
+        final Path journalDirectory,
+        final SiteReporter reporter,
+        final PrintStream errors) {
+        this.config = config;
+        this.state = state;
+        this.clock = clock;
+        this.journalDirectory = journalDirectory;
+        this.reporter = reporter;
+        refusals = new Refusals("inquiries", text -> errors.println("WARN " + text));
+        door = new InquiryDoor(config, state, clock, refusals);
+        orders = new AdminRequestAdapter(config, state.standing(), clock, door);
+        ofSites = new InquiryPlaces(refusals);
+        ofOthers = new InquiryPlaces(refusals);
+        aeron = InquiryClient.connect(config, "inquiry");
+        subscription = aeron.addSubscription("aeron:udp?endpoint=" + config.self().inquiry(), StreamIds.INQUIRY);
+        probe = new RoleProbe(aeron.countersReader());
+    }
+
+    @Override
+    public int doWork() {
+        int workCount = aeron.conductorAgentInvoker().invoke();
+        workCount += subscription.poll(onFragment, FRAGMENT_LIMIT) + door.poll();
+        workCount += ofSites.doWork(System.nanoTime()) + ofOthers.doWork(System.nanoTime());
+        workCount += report();
+        return workCount;
+    }
+
+    @Override
+    public String roleName() {
+        return "inquiry-" + config.member();
+    }
+
+    @Override
+    public void onClose() {
+        CloseHelper.quietCloseAll(ofSites, ofOthers, journal, subscription, aeron);
+    }
+
+    private int report() {
+        final int role = probe.role(state.standing());
+        return reporter.update(role, role == Beacon.STANDBY ? state.caughtUp() : probe.isSettled(), state);
+    }
+
+    /** Whatever one question does, an Error too, ends with it: no stranger's question ends the thread. */
+    private void onFragment(final DirectBuffer buffer, final int offset, final int length, final Header header) {
+        try {
+            if ((header.flags() & FrameDescriptor.UNFRAGMENTED) == FrameDescriptor.UNFRAGMENTED) {
+                onRequest(((Image) header.context()).sourceIdentity(), buffer, offset, length);
+            } else {
+                refusals.add("it is longer than a packet");
+            }
+        } catch (final Throwable ex) {
+            refusals.add(ex);
+        }
+    }
+
+    private InquiryPlaces places(final String source) {
+        if (!sites.equals(config.sites())) {
+            sites = config.sites();
+            siteHosts = sites.stream().map(SiteMember::inquiryHost)
+                .map(host -> new InetSocketAddress(host, 0).getAddress().getHostAddress()).collect(Collectors.toSet());
+        }
+        return siteHosts.contains(source.substring(0, source.lastIndexOf(':'))) ? ofSites : ofOthers;
+    }
+
+    private void onRequest(final String source, final DirectBuffer buffer, final int offset, final int length) {
+        if (STATUS.measure(buffer, offset, length) != MessageShape.REFUSED) {
+            status(source, buffer, offset, length);
+        } else if (REPLAY.measure(buffer, offset, length) != MessageShape.REFUSED) {
+            replay(source, buffer, offset, length);
+        } else if (COPY.measure(buffer, offset, length) != MessageShape.REFUSED) {
+            copy(source, buffer, offset);
+        } else if (AdminRequestAdapter.SHAPE.measure(buffer, offset, length) != MessageShape.REFUSED) {
+            places(source).begin(() -> orders.take(aeron, source, buffer, offset, length));
+        } else if (!config.known().hear(buffer, offset, length)) {
+            refusals.add("it is none, or doesn't hold what it claims to");
+        }
+    }
+
+    private void status(final String source, final DirectBuffer buffer, final int offset, final int length) {
+        statusRequest.wrapAndApplyHeader(buffer, offset, messageHeader);
+        final byte[] bytes = new byte[statusRequest.responseChannelLength()];
+        statusRequest.getResponseChannel(bytes, 0, bytes.length);
+        final String channel = new String(bytes, StandardCharsets.US_ASCII);
+        final int stream = statusRequest.responseStream();
+        final long correlationId = statusRequest.correlationId();
+        final int end = statusRequest.limit();
+        door.status(source, channel, InquiryDoor.credentials(buffer, end, offset + length - end),
+            () -> tellStatus(places(source), channel, stream, correlationId));
+    }
+
+    private void tellStatus(
+        final InquiryPlaces places, final String channel, final int stream, final long correlationId) {
+        final long nowNs = System.nanoTime();
+        places.begin(
+            job -> job instanceof StatusJob status && status.takes(channel, stream, correlationId, nowNs),
+            () -> new StatusJob(aeron, channel, stream, nowNs, correlationId, config, state, probe, clock));
+    }
+
+    private void replay(final String source, final DirectBuffer buffer, final int offset, final int length) {
+        replayRequest.wrapAndApplyHeader(buffer, offset, messageHeader);
+        final ReplayRequest request = ReplayRequest.of(replayRequest);
+        final int end = replayRequest.limit();
+        if (!state.standing().serves(InquiryDoor.generation(buffer, end, offset + length - end))) {
+            refusals.add("this site's generation is over", source);
+        } else if (door.hears(source, request)) {
+            places(source).begin(
+                () -> new ReplayJob(aeron, request, System.nanoTime(), journal(), door.replay(source, request), state));
+        }
+    }
+
+    private void copy(final String source, final DirectBuffer buffer, final int offset) {
+        if (state.standing().duty() == GenerationState.Duty.SUPERSEDED) {
+            throw new EverbookException("a superseded site gives no copies");
+        }
+        final CopyRequest request =
+            CopyRequest.of(new SiteCopyRequestDecoder().wrapAndApplyHeader(buffer, offset, messageHeader));
+        if (Claim.of(request.credentials()).isSigned()) {
+            door.copy(source, request, () -> places(source).begin(
+                () -> CopyJob.forReader(aeron, request, System.nanoTime(), config.directory())));
+        } else {
+            places(source).begin(() -> CopyJob.of(aeron, request, System.nanoTime(), config));
+        }
+    }
+
+    private JournalReader journal() {
+        if (journal == null && state.read().sequence() > 0) {
+            journal = JournalReader.open(journalDirectory);
+        }
+        return journal;
+    }
+}

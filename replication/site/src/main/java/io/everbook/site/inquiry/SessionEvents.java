@@ -1,0 +1,69 @@
+package io.everbook.site.inquiry;
+
+import io.everbook.api.EventCursor;
+import io.everbook.journal.RecordView;
+import io.everbook.protocol.LogonAcceptedDecoder;
+import io.everbook.protocol.MessageHeaderDecoder;
+import io.everbook.site.Participants;
+
+/**
+ * Walks the events of one record, for what concerns one session. Not thread safe.
+ */
+final class SessionEvents {
+    private final EventCursor events = new EventCursor();
+    private final MessageHeaderDecoder messageHeader = new MessageHeaderDecoder();
+    private final LogonAcceptedDecoder logonAccepted = new LogonAcceptedDecoder();
+    private final int session;
+
+    SessionEvents(final int session) {
+        this.session = session;
+    }
+
+    SessionEvents wrap(final RecordView record) {
+        events.wrap(record);
+        return this;
+    }
+
+    /**
+     * Moves to the session's next numbered event.
+     *
+     * @return false if the record holds no more.
+     */
+    boolean nextNumbered() {
+        while (events.next()) {
+            if (events.header().session() == session && eventNumber() > 0) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /**
+     * The participant of the session, if the record accepts a logon of it; else nobody.
+     */
+    int loggedOnAs() {
+        while (events.next()) {
+            if (events.templateId() == LogonAcceptedDecoder.TEMPLATE_ID && events.header().session() == session) {
+                logonAccepted.wrapAndApplyHeader(events.buffer(), events.offset(), messageHeader);
+                return logonAccepted.participant();
+            }
+        }
+        return Participants.NOBODY;
+    }
+
+    long eventNumber() {
+        return events.header().eventNumber();
+    }
+
+    long previousSequence() {
+        return events.header().previousSequence();
+    }
+
+    int offset() {
+        return events.offset();
+    }
+
+    int length() {
+        return events.length();
+    }
+}

@@ -1,0 +1,132 @@
+package io.everbook.site.inquiry;
+
+import io.aeron.Aeron;
+import io.aeron.ExclusivePublication;
+import io.aeron.FragmentAssembler;
+import io.aeron.Subscription;
+import io.aeron.logbuffer.Header;
+import io.everbook.protocol.MessageHeaderEncoder;
+import io.everbook.protocol.ReturnAddressEncoder;
+import io.everbook.protocol.SiteStatusDecoder;
+import io.everbook.protocol.SiteStatusRequestEncoder;
+import io.everbook.site.PeerStatus;
+import io.everbook.site.SiteMember;
+import io.everbook.site.driver.StreamIds;
+import io.everbook.site.validation.MessageShape;
+import org.agrona.CloseHelper;
+import org.agrona.DirectBuffer;
+import org.agrona.ExpandableArrayBuffer;
+
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+
+/**
+ * Asks sites for their status and takes the answers, without ever waiting. Uses an Aeron client of the owner's, whose
+ * conductor the owner drives. One thread.
+ */
+public final class StatusInquiry implements AutoCloseable {
+    /** What {@link #ask} returns where nothing could be sent. */
+    public static final long NOT_SENT = -1;
+
+    private static final MessageShape STATUS = MessageShape.of(SiteStatusDecoder.class);
+    private static final int FRAGMENT_LIMIT = 8;
+
+    private final Map<Integer, String> endpoints = new HashMap<>();
+    private final Map<Integer, ExclusivePublication> publications = new LinkedHashMap<>();
+    private final FragmentAssembler assembler = new FragmentAssembler(this::onFragment);
+    private final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer();
+    private final Aeron aeron;
+    private final int responseStream;
+    private final Consumer<PeerStatus> answers;
+    private final Subscription subscription;
+    private UnaryOperator<byte[]> credentials;
+    private String responseChannel;
+
+    /** Opens a response channel on {@code ownHost} and a request channel to each site. */
+    public StatusInquiry(
+        final Aeron aeron,
+        final String ownHost,
+        final int responseStream,
+        final List<SiteMember> sites,
+        final Consumer<PeerStatus> answers) {
+        this.aeron = aeron;
+        this.responseStream = responseStream;
+        this.answers = answers;
+        subscription = aeron.addSubscription("aeron:udp?endpoint=" + ownHost + ":0", responseStream);
+        reach(sites);
+    }
+
+    /** Makes the way to these sites, where they are new or have moved. */
+    public void reach(final List<SiteMember> sites) {
+        for (final SiteMember site : sites) {
+            if (!site.inquiry().equals(endpoints.put(site.id(), site.inquiry()))) {
+                CloseHelper.quietClose(publications.put(site.id(), aeron.addExclusivePublication(
+                    "aeron:udp?term-length=64k|endpoint=" + site.inquiry(), StreamIds.INQUIRY)));
+            }
+        }
+    }
+
+    /** For who isn't answered at a site's address: what it shows, for the channel of the answers. */
+    public StatusInquiry showing(final UnaryOperator<byte[]> forChannel) {
+        credentials = forChannel;
+        return this;
+    }
+
+    /** Takes the answers that have come. */
+    public int poll() {
+        if (responseChannel == null) {
+            responseChannel = subscription.tryResolveChannelEndpointPort();
+        }
+        return subscription.poll(assembler, FRAGMENT_LIMIT);
+    }
+
+    /**
+     * Asks one site.
+     *
+     * @param member the site's.
+     * @return the question's correlation id, or {@link #NOT_SENT}.
+     */
+    public long ask(final int member) {
+        final ExclusivePublication publication = publications.get(member);
+        if (responseChannel == null || !publication.isConnected()) {
+            return NOT_SENT;
+        }
+        final long correlationId = aeron.nextCorrelationId();
+        final byte[] channel = responseChannel.getBytes(StandardCharsets.US_ASCII);
+        final SiteStatusRequestEncoder encoder = new SiteStatusRequestEncoder();
+        encoder.wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder())
+            .correlationId(correlationId)
+            .responseStream(responseStream)
+            .pad1(0)
+            .putResponseChannel(channel, 0, channel.length);
+        final int length = MessageHeaderEncoder.ENCODED_LENGTH + encoder.encodedLength();
+        return publication.offer(buffer, 0, withCredentials(length, channel)) > 0 ? correlationId : NOT_SENT;
+    }
+
+    private int withCredentials(final int length, final byte[] channel) {
+        if (credentials == null) {
+            return length;
+        }
+        final byte[] shown = credentials.apply(channel);
+        return new ReturnAddressEncoder().wrapAndApplyHeader(buffer, length, new MessageHeaderEncoder())
+            .responseStream(responseStream).pad1(0)
+            .putResponseChannel(channel, 0, channel.length).putCredentials(shown, 0, shown.length).limit();
+    }
+
+    @Override
+    public void close() {
+        CloseHelper.quietCloseAll(publications.values());
+        CloseHelper.quietClose(subscription);
+    }
+
+    private void onFragment(final DirectBuffer message, final int offset, final int length, final Header header) {
+        if (STATUS.measure(message, offset, length) != MessageShape.REFUSED) {
+            answers.accept(PeerStatus.decode(message, offset, length));
+        }
+    }
+}

@@ -1,0 +1,119 @@
+package io.everbook.site.inquiry;
+
+import io.aeron.Aeron;
+import io.aeron.ExclusivePublication;
+import io.aeron.logbuffer.LogBufferDescriptor;
+import io.everbook.protocol.MessageHeaderEncoder;
+import io.everbook.protocol.SiteStatusEncoder;
+import io.everbook.site.Agreement;
+import io.everbook.site.SiteClock;
+import io.everbook.site.SiteConfig;
+import io.everbook.site.state.RoleProbe;
+import io.everbook.site.state.SiteState;
+import org.agrona.ExpandableArrayBuffer;
+
+import java.nio.charset.StandardCharsets;
+
+/**
+ * Answers requests for the site's status, as it is when the answer leaves. It goes on for as long as its asker asks
+ * again: sites ask once a second, and a publication opened for each question would hold up what the driver sends.
+ */
+final class StatusJob extends InquiryJob {
+    /** With what else stands in an answer, it fits into the shortest terms, which cost a driver least. */
+    private static final int SHORT = 2_200;
+
+    private final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer();
+    private final SiteStatusEncoder encoder = new SiteStatusEncoder();
+    private final SiteConfig config;
+    private final SiteState state;
+    private final RoleProbe probe;
+    private final String responseChannel;
+    private final int responseStream;
+    private final SiteClock clock;
+    private long correlationId;
+    private boolean isAnswered;
+
+    StatusJob(
+        final Aeron aeron,
+        final String responseChannel,
+        final int responseStream,
+        final long nowNs,
+        final long correlationId,
+        final SiteConfig config,
+        final SiteState state,
+        final RoleProbe probe,
+        final SiteClock clock) {
+        super(aeron, responseChannel, responseStream, nowNs,
+            config.agreement().length() < SHORT ? LogBufferDescriptor.TERM_MIN_LENGTH : TERM_LENGTH);
+        this.responseChannel = responseChannel;
+        this.responseStream = responseStream;
+        this.correlationId = correlationId;
+        this.config = config;
+        this.state = state;
+        this.probe = probe;
+        this.clock = clock;
+    }
+
+    /**
+     * Takes another question, if it comes from the same asker and the last one is answered.
+     *
+     * @return whether it took it.
+     */
+    boolean takes(final String channel, final int stream, final long nextCorrelationId, final long nowNs) {
+        if (!isAnswered || stream != responseStream || !channel.equals(responseChannel)) {
+            return false;
+        }
+        correlationId = nextCorrelationId;
+        isAnswered = false;
+        renew(nowNs);
+        return true;
+    }
+
+    @Override
+    boolean isAnswered() {
+        return isAnswered;
+    }
+
+    @Override
+    boolean answer(final ExclusivePublication to) {
+        isAnswered = isAnswered || send(to);
+        return false;
+    }
+
+    private boolean send(final ExclusivePublication to) {
+        final SiteState.Moment moment = state.read();
+        encoder.wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder())
+            .correlationId(correlationId)
+            .sequence(moment.sequence())
+            .chain(moment.chain())
+            .epoch(moment.epoch())
+            .member(config.member())
+            .leader(probe.isSettled() ? state.leader() : -1)
+            .role(probe.role(state.standing()))
+            .pad1(0)
+            .logPosition(state.logPosition())
+            .commitPosition(probe.commitPosition())
+            .clockNs(clock.readNs())
+            .wallNs(clock.wallNs())
+            .logicVersion(state.logicVersion())
+            .maxLogicVersion(state.maxLogicVersion())
+            .caughtUp(state.caughtUp() ? 1 : 0)
+            .fresh(state.fresh() ? 1 : 0)
+            .logStart(state.logStart());
+        put(config.name(), encoder::putSiteName);
+        put(Agreement.toldTo(config, responseChannel), encoder::putConfiguration);
+        put(state.notReady(), encoder::putNotReady);
+        final int length = MessageHeaderEncoder.ENCODED_LENGTH + encoder.encodedLength();
+        return to.offer(buffer, 0, length + state.figures().encode(buffer, length)) > 0;
+    }
+
+    private static void put(final String text, final Field field) {
+        final byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
+        field.put(bytes, 0, bytes.length);
+    }
+
+    @FunctionalInterface
+    private interface Field {
+        SiteStatusEncoder put(byte[] bytes, int offset, int length);
+    }
+}

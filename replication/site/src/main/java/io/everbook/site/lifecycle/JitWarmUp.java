@@ -1,0 +1,80 @@
+package io.everbook.site.lifecycle;
+
+import io.everbook.embedded.StopPoints;
+import io.everbook.engine.EngineConfig;
+import io.everbook.engine.Genesis;
+import io.everbook.site.Participants;
+import io.everbook.site.Site;
+import io.everbook.site.SiteConfig;
+import io.everbook.site.SiteMember;
+import io.everbook.site.SiteTimers;
+import io.everbook.site.TimerProfile;
+import io.everbook.site.driver.SiteDriver;
+import io.everbook.site.generation.Loopback;
+import org.agrona.IoUtil;
+
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.PrintStream;
+import java.nio.file.Path;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+
+/**
+ * Has an exchange of one member lead and trade in a site's process, on loopback, and throws it away. What this loads,
+ * links and compiles is there for the first real order, and for a standby's promotion. It shares no state, port, secret
+ * or policy with the site.
+ */
+public final class JitWarmUp {
+    /** A term, the site's own connection, and its report. */
+    private static final long RECORDS = 3;
+    private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(30);
+    private static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(10);
+    private static final int ORDERS = 1 << 14;
+    /** Its client shares its driver, and doesn't wake that. */
+    private static final int IDLE_US = 1_000;
+
+    private JitWarmUp() {
+    }
+
+    /** A failure is told, and costs nothing but the gain. Gives how many commands were traded in so much time. */
+    public static long run(final SiteConfig of, final long tradingNs) {
+        final Path directory = of.directory().resolve("dry-run");
+        final String secret = UUID.randomUUID().toString();
+        IoUtil.delete(directory.toFile(), true);
+        try {
+            return run(config(of, directory, secret), secret, tradingNs);
+        } catch (final IOException | RuntimeException ex) {
+            System.err.println("WARN an empty exchange couldn't lead here, and the real one may fail alike: " + ex);
+            return 0;
+        } finally {
+            IoUtil.delete(directory.toFile(), true);
+        }
+    }
+
+    private static long run(final SiteConfig config, final String secret, final long tradingNs) {
+        try (Site site = Site.launch(config, StopPoints.NONE, status -> { },
+            new PrintStream(OutputStream.nullOutputStream()))) {
+            final long startNs = System.nanoTime();
+            while (site.sequence() < RECORDS && System.nanoTime() - startNs < PATIENCE_NS) {
+                LockSupport.parkNanos(POLL_NS);
+            }
+            return tradingNs > 0 ? new DryTrading(config, secret).run(tradingNs) : 0;
+        }
+    }
+
+    private static SiteConfig config(final SiteConfig of, final Path directory, final String secret)
+        throws IOException {
+        final Iterator<String> at = Loopback.endpoints(1);
+        return new SiteConfig().name("dry").directory(directory).aeronDirectory(of.aeronDirectory() + "-dry")
+            .members(List.of(
+                new SiteMember(0, "dry", at.next(), at.next(), at.next(), at.next(), at.next(), at.next())))
+            .engine(EngineConfig.builder().maxOrders(ORDERS).conclude()).clusterSecret(secret).warmUpMs(0)
+            .timers(SiteTimers.of(TimerProfile.WAN, Map.of())).logTermLength(SiteDriver.TERM_LENGTH).idleUs(IDLE_US)
+            .participant(Genesis.OPERATOR_PARTICIPANT, Participants.digest(secret)).conclude();
+    }
+}

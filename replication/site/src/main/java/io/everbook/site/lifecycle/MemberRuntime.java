@@ -1,0 +1,273 @@
+package io.everbook.site.lifecycle;
+
+import io.aeron.AeronCounters;
+import io.aeron.archive.Archive;
+import io.aeron.archive.client.AeronArchive;
+import io.aeron.cluster.ConsensusModule;
+import io.aeron.cluster.service.ClusteredServiceContainer;
+import io.everbook.site.SiteConfig;
+import io.everbook.site.SiteDurability;
+import io.everbook.site.SiteMember;
+import io.everbook.site.SiteSeed;
+import io.everbook.site.SiteService;
+import io.everbook.site.consensus.LogRehearsal;
+import io.everbook.site.consensus.Nomination;
+import io.everbook.site.consensus.Pauses;
+import io.everbook.site.generation.Generation;
+import io.everbook.site.generation.SyncedFile;
+import io.everbook.site.health.DivergenceWatch;
+import io.everbook.site.health.SiteWatch;
+import io.everbook.site.idle.ThreadWaker;
+import io.everbook.site.log.ArchiveTail;
+import io.everbook.site.log.ServiceSnapshot;
+import io.everbook.site.promotion.ColdStart;
+import io.everbook.site.recovery.LogSeed;
+import io.everbook.site.replication.Peers;
+import io.everbook.site.service.ClusterSide;
+import io.everbook.site.service.LeaderMoves;
+import io.everbook.site.service.SiteResources;
+import io.everbook.site.state.CounterIds;
+import io.everbook.site.state.ErrorLogs;
+import io.everbook.site.state.FailureLog;
+import io.everbook.site.state.LogExtent;
+import io.everbook.site.state.RoleProbe;
+import io.everbook.site.state.Roster;
+import io.everbook.site.state.SiteDirectory;
+import io.everbook.site.state.SiteState;
+import org.agrona.CloseHelper;
+import org.agrona.IoUtil;
+
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+
+/**
+ * A site as a member of one generation: archive, watch, consensus module, and the exchange as the clustered service.
+ *
+ * <p>Start: archive and watch start, and only behind the {@link Admission} does the consensus module start and the site
+ * vote. End: the consensus module closes first, while the driver lives on, so that the others learn at once that their
+ * leader left, and elect without waiting for it.
+ */
+public final class MemberRuntime implements AutoCloseable {
+    private static final long GONE_NS = TimeUnit.SECONDS.toNanos(5);
+    private static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(1);
+    private static final Set<Integer> OWN_COUNTERS = Set.of(AeronCounters.ARCHIVE_CONTROL_SESSIONS_TYPE_ID,
+        AeronCounters.CLUSTER_COMMIT_POSITION_TYPE_ID, AeronCounters.CLUSTER_RECOVERY_STATE_TYPE_ID);
+
+    private final Pauses pauses = new Pauses();
+    /** The election begins when the service has started, and needs what is taken from the launched module. */
+    private final CompletableFuture<Void> launched = new CompletableFuture<>();
+    private final SiteResources ground;
+    private final SiteConfig config;
+    private final SiteState state;
+    private final SiteDirectory directory;
+    private final Generation generation;
+    private final Roster roster;
+    private final ColdStart cold;
+    private final RoleProbe probe;
+    private final LeaderMoves moves;
+    private final Nomination nomination;
+    private final SiteContexts contexts;
+    private Archive archive;
+    private Admission admission;
+    private WatchStandIn standIn;
+    private ConsensusModule consensusModule;
+    private ClusteredServiceContainer container;
+
+    private final class Divergence implements DivergenceWatch.Complaint {
+        @Override
+        public void about(final String what) {
+            System.err.println("WARN another site differs: " + what);
+        }
+
+        @Override
+        public void outvoted() {
+            SyncedFile.write(directory.differs(), state.read().sequence() + "\n");
+        }
+    }
+
+    MemberRuntime(final SiteResources ground, final Peers peers) {
+        this.ground = ground;
+        config = ground.config;
+        state = ground.state;
+        directory = ground.directory;
+        generation = state.standing().generation();
+        roster = ground.roster();
+        cold = new ColdStart(ground::roster, peers, state.standing(), config.standbys().coldOutage());
+        probe = new RoleProbe(ground.counters());
+        moves = new LeaderMoves(ground.clock, ground.alarm::hastenWatch);
+        nomination = new Nomination(roster, config.timers(), state::leader);
+        contexts = new SiteContexts(ground, nomination, pauses);
+    }
+
+    /** Starts what it can without the others. */
+    void start() {
+        awaitTheLastOnesEnd();
+        launchArchive();
+        state.log(logExtent());
+        startWatch();
+        LogRehearsal.run(config);
+        admission = new Admission(ground, generation, cold);
+    }
+
+    /**
+     * Who has just seen the generation begin has nothing to ask the others, and clients wait: the watch comes later.
+     *
+     * @param secure returns once the records before the generation, which its log won't have, are on the disk.
+     */
+    void found(final Runnable secure) {
+        awaitTheLastOnesEnd();
+        state.log(LogExtent.NOTHING);
+        cold.begin(false);
+        nomination.founds();
+        SideBySide.run(() -> voteAfter(secure), this::launchArchive);
+        ground.answer();
+        standIn = new WatchStandIn(state);
+    }
+
+    /** Goes on with the start, or sees to it that no election comes too late; true once the site votes. */
+    boolean poll() {
+        if (admission == null) {
+            holdElections();
+        } else if (admission.poll()) {
+            admission.close();
+            admission = null;
+            vote();
+            allocateErrorLogs();
+        }
+        if (standIn != null && standIn.poll(probe.isSettled())) {
+            standIn = null;
+            allocateErrorLogs();
+            startWatch();
+        }
+        return admission == null;
+    }
+
+    /** Null while the site has a leader. */
+    ColdStart coldStart() {
+        return probe.isSettled() ? null : cold;
+    }
+
+    /** The longest failover outage that the timers in force promise. */
+    public long promisedGapNs() {
+        return contexts.fit().inForce().gapNs();
+    }
+
+    /** The process is about to end, and its driver with it. */
+    void leave() {
+        CloseHelper.quietClose(consensusModule);
+        if (consensusModule != null && roster.members().size() > 1) {
+            LockSupport.parkNanos(config.timers().leaveNs());
+        }
+    }
+
+    @Override
+    public void close() {
+        contexts.ending();
+        SideBySide.run(this::closeArchiveBehindItsUsers, () -> CloseHelper.quietClose(container));
+        ground.alarm.remove(ThreadWaker.OF_MEMBERS);
+        state.leftItsLog();
+    }
+
+    private void closeArchiveBehindItsUsers() {
+        SideBySide.run(() -> CloseHelper.quietCloseAll(admission, consensusModule),
+            () -> CloseHelper.quietClose(() -> ground.watch(null)));
+        CloseHelper.quietClose(archive);
+    }
+
+    private void launchArchive() {
+        archive = ArchiveTail.launch(directory.archive(), contexts::archive, this::onLastFragmentCut);
+    }
+
+    private void holdElections() {
+        final boolean mayElect = cold.mayElect(probe.isSettled(), System.nanoTime());
+        nomination.hold(!mayElect);
+        state.outage(mayElect ? "" : cold.waitingFor());
+    }
+
+    private void startWatch() {
+        ground.watch(
+            new SiteWatch(config, state, ground.clock, directory::markComplete, moves, nomination, pauses,
+                new SiteWatch.Monitored(contexts.watchArchive(), contexts.receivers(), contexts.snapshots(),
+                    contexts.fit(), contexts.deletedLog())));
+        ground.answer();
+    }
+
+    /** The driver frees the counters of closed parts a moment later, and new ones would take them for their own. */
+    private void awaitTheLastOnesEnd() {
+        final long startNs = System.nanoTime();
+        do {
+            LockSupport.parkNanos(POLL_NS);
+        } while (System.nanoTime() - startNs < GONE_NS
+            && OWN_COUNTERS.stream().anyMatch(type -> CounterIds.ofType(ground.counters(), type).count() > 0));
+    }
+
+    private void onLastFragmentCut() {
+        if (directory.rebootedWithoutStop()) {
+            directory.markIncomplete();
+        }
+    }
+
+    /** What this site has of the log, after a seed brought it where it has to. */
+    private LogExtent logExtent() {
+        final SiteSeed.Promise seed = SiteSeed.read(config.directory());
+        if (seed.logStart() > 0 && seed.generation() == generation.number() && directory.isFresh()) {
+            ground.reporter.say("role=STARTING copying the log of " + seed.peer());
+            final SiteMember peer = SiteMember.find(config.sites(), seed.peer());
+            new LogSeed(config, peer, contexts.startArchive()).copy(seed.logEnd());
+        } else if (directory.isFresh()) {
+            return LogExtent.NOTHING;
+        }
+        try (AeronArchive session = AeronArchive.connect(contexts.startArchive())) {
+            return LogExtent.of(session);
+        }
+    }
+
+    private void voteAfter(final Runnable secure) {
+        secure.run();
+        vote();
+    }
+
+    private void vote() {
+        directory.markRunning();
+        IoUtil.deleteIfExists(directory.differs().toFile());
+        directory.markSynced(config.durability() == SiteDurability.DISK_QUORUM);
+        IoUtil.ensureDirectoryExists(directory.cluster().toFile(), "cluster");
+        SideBySide.run(this::launchConsensusModule, () -> container = ClusteredServiceContainer.launch(
+            contexts.container(ground.parts.services().apply(service())).isRespondingService(false)));
+    }
+
+    private void launchConsensusModule() {
+        try {
+            consensusModule = contexts.launchConsensusModule(state);
+        } finally {
+            launched.complete(null);
+        }
+    }
+
+    private void allocateErrorLogs() {
+        ErrorLogs.allocate(
+            archive.context().archiveMarkFile().errorBuffer(),
+            consensusModule.context().clusterMarkFile().errorBuffer(),
+            container.context().clusterMarkFile().errorBuffer());
+    }
+
+    private SiteService service() {
+        final ServiceSnapshot beginning =
+            generation.number() == 0 ? null : ServiceSnapshot.at(generation.sequence(), generation.chain());
+        return new SiteService(
+            snapshot -> {
+                launched.join();
+                return ground.records(snapshot == null ? beginning : snapshot);
+            },
+            state,
+            ground.parts.stopPoints(),
+            new FailureLog(directory.failures(), System.err),
+            new DivergenceWatch(config, roster, new Divergence(), SiteSeed.read(config.directory()).in(generation)),
+            contexts.snapshots(),
+            moves,
+            ClusterSide.of(SiteContexts.ingressChannel(config), config.self().ingress()),
+            ground.halt);
+    }
+}

@@ -1,0 +1,310 @@
+package io.everbook.site.lifecycle;
+
+import io.aeron.Aeron;
+import io.aeron.AeronCounters;
+import io.aeron.CommonContext;
+import io.aeron.RethrowingErrorHandler;
+import io.aeron.archive.Archive;
+import io.aeron.archive.ArchiveCounters;
+import io.aeron.archive.ArchiveThreadingMode;
+import io.aeron.archive.client.AeronArchive;
+import io.aeron.cluster.ConsensusModule;
+import io.aeron.cluster.PriorityHeapTimerServiceSupplier;
+import io.aeron.cluster.service.ClusterCounters;
+import io.aeron.cluster.service.ClusteredService;
+import io.aeron.cluster.service.ClusteredServiceContainer;
+import io.aeron.security.AuthorisationService;
+import io.everbook.site.Halt;
+import io.everbook.site.ParticipantAuthenticator;
+import io.everbook.site.SiteClock;
+import io.everbook.site.SiteConfig;
+import io.everbook.site.SiteMember;
+import io.everbook.site.SiteTimers;
+import io.everbook.site.access.CredentialVerifier;
+import io.everbook.site.consensus.ConsensusMembers;
+import io.everbook.site.consensus.ConsensusSessions;
+import io.everbook.site.consensus.ElectionClock;
+import io.everbook.site.consensus.JoinGuard;
+import io.everbook.site.consensus.Nomination;
+import io.everbook.site.consensus.Pauses;
+import io.everbook.site.consensus.TimerFit;
+import io.everbook.site.driver.HastenedClock;
+import io.everbook.site.driver.ReceiverSigns;
+import io.everbook.site.driver.SiteDriver;
+import io.everbook.site.idle.ParkingSleeper;
+import io.everbook.site.idle.SocketSleeper;
+import io.everbook.site.idle.ThreadWaker;
+import io.everbook.site.idle.WakeupRules;
+import io.everbook.site.idle.WakingIdleStrategy;
+import io.everbook.site.log.LogSnapshots;
+import io.everbook.site.log.LogStateRecorder;
+import io.everbook.site.service.SiteResources;
+import io.everbook.site.state.DeletedLog;
+import io.everbook.site.state.PartThreads;
+import io.everbook.site.state.SiteDirectory;
+import io.everbook.site.state.SiteErrors;
+import io.everbook.site.state.SiteState;
+import io.everbook.site.validation.ConsensusStream;
+import io.everbook.site.validation.Refusals;
+import org.agrona.ErrorHandler;
+import org.agrona.ExpandableArrayBuffer;
+import org.agrona.concurrent.NoOpLock;
+import org.agrona.concurrent.SystemNanoClock;
+
+import java.util.stream.Collectors;
+
+/**
+ * The contexts of the parts a member is made of, for a machine that shares two cores among them.
+ */
+public final class SiteContexts {
+    private static final int ARCHIVE_RESPONSE_STREAM = 120;
+    /** One thread records the log and replays it to a returning site, whose next piece keeps the log waiting. */
+    private static final int ARCHIVE_TURN = 1 << 16;
+    /** Clients may be a continent away: what they lost is asked for again after 30 ms, and not after one. */
+    private static final String FAR = "|nak-delay=" + HastenedClock.driverNs(300_000);
+    private static final long ARCHIVE_TIMEOUT_NS = 1_000_000_000L;
+    private static final long START_TIMEOUT_NS = 10_000_000_000L;
+
+    private final WakeupRules audience = new WakeupRules();
+    private final ThreadWaker alarm;
+    private final ParkingSleeper archiveSleeper;
+    private final Refusals strangers = new Refusals("connections", text -> System.err.println("WARN " + text));
+    private final ConsensusMembers members;
+    private final ConsensusSessions sessions;
+    private final TimerFit fit;
+    private final ReceiverSigns receivers;
+    private final DeletedLog deletedLog = new DeletedLog();
+    private final JoinGuard joins = new JoinGuard(SystemNanoClock.INSTANCE);
+    private final LogSnapshots snapshots;
+    private final SiteConfig config;
+    private final SiteDirectory directory;
+    private final Nomination nomination;
+    private final Pauses pauses;
+    private final SiteClock clock;
+    private final Halt halt;
+    private final SiteResources ground;
+    private final SocketSleeper driverSleeper;
+    private final boolean isNewGeneration;
+    private volatile boolean isEnding;
+
+    /** For the generation in force, on a driver that runs. */
+    public SiteContexts(final SiteResources ground, final Nomination nomination, final Pauses pauses) {
+        this.ground = ground;
+        this.nomination = nomination;
+        this.pauses = pauses;
+        config = ground.config;
+        alarm = ground.alarm;
+        directory = ground.directory;
+        isNewGeneration = ground.state.standing().generation().number() > 0 && directory.isFresh();
+        clock = ground.clock;
+        halt = ground.halt;
+        receivers = ground.receivers;
+        driverSleeper = ground.driverSleeper();
+        archiveSleeper = alarm.add(new ParkingSleeper(alarm, ThreadWaker.ARCHIVE, audience::ofArchive));
+        members = new ConsensusMembers(config.member());
+        sessions = new ConsensusSessions(ground.speakers, ground.state::maxConnections);
+        fit = new TimerFit(config.timers(), System.err);
+        snapshots = new LogSnapshots(config.snapshots(), directory.cluster(), directory.journal());
+        ground.state.figures().add("connectionsRefused", strangers::count);
+        ground.state.times().goBy(clock::readNs);
+        ground.state.figures().addAll("", ground.state.times()::figures);
+    }
+
+    /** The parts are about to be closed: neither their end nor what they say of each other's is a failure. */
+    void ending() {
+        isEnding = true;
+    }
+
+    /** Builds the archive's configuration and connects its Aeron client. */
+    public Archive.Context archive() {
+        final String host = config.self().archiveHost();
+        final Aeron aeron = drivenClient("archive");
+        return audience.with(new Archive.Context())
+            .aeron(aeron)
+            .ownsAeronClient(true)
+            .errorCounter(ArchiveCounters.allocate(aeron, new ExpandableArrayBuffer(),
+                AeronCounters.ARCHIVE_ERROR_COUNT_TYPE_ID, "Archive Errors", aeron.clientId()))
+            .archiveId(aeron.clientId())
+            .aeronDirectoryName(config.aeronDirectory())
+            .archiveDir(directory.archive().toFile())
+            .controlChannel("aeron:udp?term-length=64k|endpoint=" + config.self().archive())
+            .replicationChannel("aeron:udp?endpoint=" + host + ":0")
+            .recordingEventsEnabled(false)
+            .threadingMode(ArchiveThreadingMode.SHARED)
+            .idleStrategySupplier(() -> archiveSleeper)
+            .fileIoMaxLength(ARCHIVE_TURN)
+            .segmentFileLength(Math.max(SiteDriver.TERM_LENGTH, config.logTermLength()))
+            .fileSyncLevel(config.durability().fileSyncLevel())
+            .catalogFileSyncLevel(config.durability().fileSyncLevel())
+            .authenticatorSupplier(config.clusterSecret()::authenticator)
+            .authorisationServiceSupplier(config.clusterSecret()::authorisation)
+            .archiveClientContext(new AeronArchive.Context()
+                .controlResponseChannel("aeron:udp?endpoint=" + host + ":0")
+                .credentialsSupplier(config.clusterSecret().supplier()))
+            .threadFactory(threads("archive"))
+            .errorHandler(errors("archive"));
+    }
+
+    /**
+     * Starts the consensus module.
+     */
+    public ConsensusModule launchConsensusModule(final SiteState state) {
+        final ConsensusModule module = ConsensusModule.launch(consensusModule(state));
+        members.attach(module, sessions);
+        return module;
+    }
+
+    private ConsensusModule.Context consensusModule(final SiteState state) {
+        final SiteTimers timers = config.timers();
+        final ConsensusModule.Context context = audience.with(new ConsensusModule.Context());
+        final Aeron aeron = drivenClient("consensus module");
+        return context
+            .aeron(aeron)
+            .ownsAeronClient(true)
+            .errorCounter(ClusterCounters.allocate(aeron, new ExpandableArrayBuffer(), "Cluster Errors",
+                AeronCounters.CLUSTER_CONSENSUS_MODULE_ERROR_COUNT_TYPE_ID, context.clusterId()))
+            .aeronDirectoryName(config.aeronDirectory())
+            .clusterDir(directory.cluster().toFile())
+            .clusterMemberId(config.member())
+            .consensusStreamId(ConsensusStream.of(state.standing().generation().number()))
+            .clusterMembers(ground.roster().members().stream()
+                .map(SiteMember::renderForConsensus)
+                .collect(Collectors.joining("|")))
+            .ingressChannel(ingressChannel(config))
+            .logChannel("aeron:udp?term-length=" + config.logTermLength())
+            .replicationChannel("aeron:udp?endpoint=" + config.self().archiveHost() + ":0")
+            .archiveContext(localArchive(ARCHIVE_RESPONSE_STREAM))
+            .clusterClock(electionClock(context))
+            .random(nomination.random())
+            .acceptStandbySnapshots(false)
+            .appVersion(LogStateRecorder.APP_VERSION)
+            .timerServiceSupplier(new PriorityHeapTimerServiceSupplier())
+            .idleStrategySupplier(joins.ofConsensus(
+                alarm.add(new ParkingSleeper(alarm, ThreadWaker.CONSENSUS, audience::ofConsensusModule))))
+            .maxConcurrentSessions(config.engine().maxConnections())
+            .sessionTimeoutNs(timers.sessionTimeoutNs())
+            .leaderHeartbeatIntervalNs(timers.heartbeatIntervalNs())
+            .leaderHeartbeatTimeoutNs(timers.heartbeatTimeoutNs())
+            .electionTimeoutNs(timers.electionTimeoutNs())
+            .electionStatusIntervalNs(timers.statusIntervalNs())
+            .startupCanvassTimeoutNs(timers.canvassTimeoutNs())
+            .fileSyncLevel(config.durability().fileSyncLevel())
+            .authenticatorSupplier(() -> new ParticipantAuthenticator(config.participants(), config.clusterSecret(),
+                state, strangers, sessions.introductions(), CredentialVerifier.thread("logons")))
+            .authorisationServiceSupplier(() -> AuthorisationService.DENY_ALL)
+            .terminationHook(this::terminated)
+            .threadFactory(threads("consensus module"))
+            .errorHandler(errors("consensus module"));
+    }
+
+    /** The channel on which members receive commands, without its endpoint. */
+    static String ingressChannel(final SiteConfig config) {
+        return "aeron:udp?term-length=1m" + (config.standbys().sites().isEmpty() ? "" : FAR);
+    }
+
+    private ElectionClock electionClock(final ConsensusModule.Context context) {
+        final ElectionClock elections =
+            new ElectionClock(clock, nomination, members, sessions, fit, pauses, snapshots, context);
+        if (isNewGeneration) {
+            elections.founds();
+        }
+        return elections;
+    }
+
+    /** Builds the configuration of the container that runs the service. */
+    public ClusteredServiceContainer.Context container(final ClusteredService service) {
+        return new ClusteredServiceContainer.Context()
+            .aeronDirectoryName(config.aeronDirectory())
+            .aeron(serviceClient())
+            .ownsAeronClient(true)
+            .clusterDir(directory.cluster().toFile())
+            .archiveContext(localArchive(ARCHIVE_RESPONSE_STREAM + 1))
+            .idleStrategySupplier(joins.ofService(
+                alarm.add(new ParkingSleeper(alarm, ThreadWaker.SERVICE, audience::ofService))))
+            .clusteredService(service)
+            .appVersion(LogStateRecorder.APP_VERSION)
+            .terminationHook(this::terminated)
+            .threadFactory(threads("service container"))
+            .errorHandler(errors("service container"));
+    }
+
+    /** Like the one the container would make, but that a new log is noticed at once instead of in 16 ms. */
+    private Aeron serviceClient() {
+        return Aeron.connect(client("service")
+            .idleStrategy(alarm.add(new ParkingSleeper(alarm, ThreadWaker.CLIENT, () -> ThreadWaker.SERVICE))));
+    }
+
+    /** For one thread, whose duty cycle drives it. */
+    private Aeron drivenClient(final String name) {
+        return Aeron.connect(client(name).useConductorAgentInvoker(true).clientLock(NoOpLock.INSTANCE));
+    }
+
+    private Aeron.Context client(final String name) {
+        return new Aeron.Context()
+            .aeronDirectoryName(config.aeronDirectory())
+            .clientName(name)
+            .awaitingIdleStrategy(new WakingIdleStrategy(driverSleeper, archiveSleeper))
+            .subscriberErrorHandler(RethrowingErrorHandler.INSTANCE)
+            .errorHandler(errors(name));
+    }
+
+    AeronArchive.Context watchArchive() {
+        return localArchive(ARCHIVE_RESPONSE_STREAM + 2).messageTimeoutNs(ARCHIVE_TIMEOUT_NS);
+    }
+
+    /** For who has no Aeron client. */
+    AeronArchive.Context startArchive() {
+        return localArchive(ARCHIVE_RESPONSE_STREAM + 3)
+            .aeronDirectoryName(config.aeronDirectory())
+            .messageTimeoutNs(START_TIMEOUT_NS);
+    }
+
+    private AeronArchive.Context localArchive(final int responseStream) {
+        return new AeronArchive.Context()
+            .controlRequestChannel(CommonContext.IPC_CHANNEL)
+            .controlRequestStreamId(AeronArchive.Configuration.localControlStreamId())
+            .controlResponseChannel(CommonContext.IPC_CHANNEL)
+            .controlResponseStreamId(responseStream)
+            .idleStrategy(new WakingIdleStrategy(driverSleeper, archiveSleeper))
+            .credentialsSupplier(config.clusterSecret().supplier());
+    }
+
+    private PartThreads threads(final String part) {
+        return new PartThreads(() -> unlessEnding(() -> ground.partEnded(part)));
+    }
+
+    private ErrorHandler errors(final String part) {
+        final SiteErrors errors = new SiteErrors(part, System.err, halt, deletedLog);
+        return error -> unlessEnding(() -> errors.onError(error));
+    }
+
+    private void terminated() {
+        unlessEnding(ground::terminated);
+    }
+
+    private void unlessEnding(final Runnable deed) {
+        if (!isEnding) {
+            deed.run();
+        }
+    }
+
+    /** The time limits in force. */
+    TimerFit fit() {
+        return fit;
+    }
+
+    /** What is heard of those that receive this site's streams. */
+    ReceiverSigns receivers() {
+        return receivers;
+    }
+
+    /** The log's snapshots that this site takes. */
+    LogSnapshots snapshots() {
+        return snapshots;
+    }
+
+    /** What the errors of every part are held to. */
+    DeletedLog deletedLog() {
+        return deletedLog;
+    }
+}

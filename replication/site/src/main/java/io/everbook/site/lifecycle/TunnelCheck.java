@@ -1,0 +1,138 @@
+package io.everbook.site.lifecycle;
+
+import io.everbook.api.EverbookException;
+import io.everbook.site.IpEndpoint;
+import io.everbook.site.SiteConfig;
+import io.everbook.site.SiteMember;
+import io.everbook.site.state.Roster;
+import io.everbook.site.state.SiteReporter;
+
+import java.io.IOException;
+import java.io.PrintStream;
+import java.net.BindException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.NetworkInterface;
+import java.nio.channels.DatagramChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.TreeSet;
+
+/**
+ * Tells whether the other sites are reached through a tunnel, for nothing between sites is encrypted but by one.
+ */
+public final class TunnelCheck {
+    private static final Path INTERFACES = Path.of("/sys/class/net");
+    /** ARPHRD_NONE, as the interfaces of IPsec have it. */
+    private static final String NO_LINK_LAYER = "65534";
+
+    private final Path interfaces;
+    private final Routes routes;
+
+    /** Creates a check of this machine's network interfaces. */
+    public TunnelCheck() {
+        this(INTERFACES, TunnelCheck::interfaceTo);
+    }
+
+    TunnelCheck(final Path interfaces, final Routes routes) {
+        this.interfaces = interfaces;
+        this.routes = routes;
+    }
+
+    /**
+     * Says it in one line; nothing where the sites are on one machine's loopback.
+     *
+     * @param config   of this site.
+     * @param reporter told of the tunnel.
+     * @param warnings told of what is none.
+     * @throws EverbookException if this machine doesn't have the site's address.
+     */
+    public void run(final SiteConfig config, final SiteReporter reporter, final PrintStream warnings) {
+        final InetSocketAddress own = address(config.self());
+        if (own.getAddress().isLoopbackAddress()) {
+            return;
+        }
+        requireOwn(config, own.getAddress());
+        final String trouble = trouble(config);
+        if (trouble != null) {
+            warnings.println("WARN " + trouble);
+            return;
+        }
+        final TreeSet<String> tunnels = new TreeSet<>();
+        Roster.of(config).others().forEach(peer -> tunnels.add(String.valueOf(routes.interfaceTo(address(peer)))));
+        if (!tunnels.isEmpty()) {
+            reporter.say("role=STARTING reaches the other sites through the tunnel " + String.join(", ", tunnels));
+        }
+    }
+
+    /** Null where tunnels lead to all peers, or the site is on loopback. */
+    public String trouble(final SiteConfig config) {
+        if (address(config.self()).getAddress().isLoopbackAddress()) {
+            return null;
+        }
+        for (final SiteMember peer : Roster.of(config).others()) {
+            final String name = routes.interfaceTo(address(peer));
+            if (name == null || !isTunnel(name)) {
+                return wrong(peer, name);
+            }
+        }
+        return null;
+    }
+
+    private static String wrong(final SiteMember peer, final String name) {
+        return name == null
+            ? "no route leads to " + peer.name() + " at " + peer.consensus() + ": is the tunnel up?"
+            : peer.name() + " is reached by " + name + ", which is no tunnel: unless IPsec encrypts there, whoever is"
+                + " on the way reads and changes what sites tell each other";
+    }
+
+    private boolean isTunnel(final String name) {
+        final Path directory = interfaces.resolve(name);
+        return read(directory.resolve("uevent")).contains("DEVTYPE=wireguard")
+            || Files.exists(directory.resolve("tun_flags"))
+            || read(directory.resolve("type")).contains(NO_LINK_LAYER);
+    }
+
+    private static List<String> read(final Path file) {
+        try {
+            return Files.readAllLines(file);
+        } catch (final IOException ex) {
+            return List.of();
+        }
+    }
+
+    /** Else the media driver would say that it can't assign an address, and not which or why. */
+    private static void requireOwn(final SiteConfig config, final InetAddress own) {
+        try (DatagramChannel channel = DatagramChannel.open()) {
+            channel.bind(new InetSocketAddress(own, 0));
+        } catch (final BindException ex) {
+            throw new EverbookException("this machine doesn't have the address " + own.getHostAddress()
+                + " that cluster.members gives " + config.name() + "; if it is a tunnel's, bring that up first", ex);
+        } catch (final IOException ex) {
+            throw new EverbookException("can't open a socket: " + ex, ex);
+        }
+    }
+
+    /** The kernel chooses the way when a socket is connected; nothing is sent. */
+    private static String interfaceTo(final InetSocketAddress peer) {
+        try (DatagramChannel channel = DatagramChannel.open()) {
+            channel.connect(peer);
+            return NetworkInterface.getByInetAddress(((InetSocketAddress) channel.getLocalAddress()).getAddress())
+                .getName();
+        } catch (final IOException ex) {
+            return null;
+        }
+    }
+
+    private static InetSocketAddress address(final SiteMember member) {
+        return IpEndpoint.address(member.consensus());
+    }
+
+    /** How this machine reaches others. */
+    @FunctionalInterface
+    interface Routes {
+        /** {@return the name of the interface by which packets leave for a peer; null if none do} */
+        String interfaceTo(InetSocketAddress peer);
+    }
+}

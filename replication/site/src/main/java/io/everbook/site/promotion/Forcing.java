@@ -1,0 +1,58 @@
+package io.everbook.site.promotion;
+
+import io.everbook.api.EverbookException;
+import io.everbook.journal.JournalForce;
+import io.everbook.site.access.CredentialVerifier;
+
+import java.nio.file.Path;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.LongSupplier;
+
+/**
+ * Forces the journal to the disk beside its writer. The log of a new generation lacks the records before it, so its
+ * members force them while clients wait: that should be few. The thread of {@code SiteRoleAgent}.
+ */
+final class Forcing {
+    private final Executor disk;
+    private final Path journal;
+    private final LongSupplier written;
+    private CompletableFuture<?> running = CompletableFuture.completedFuture(null);
+    private long begunNs = System.nanoTime();
+    private volatile long forced;
+
+    Forcing(final Path journal, final LongSupplier written) {
+        this(journal, written, CredentialVerifier.thread("journal-to-disk"));
+    }
+
+    Forcing(final Path journal, final LongSupplier written, final Executor disk) {
+        this.disk = disk;
+        this.journal = journal;
+        this.written = written;
+    }
+
+    /** Begins anew if there is something to force, and the last time is so long ago. Throws if the disk has failed. */
+    void poll(final long nowNs, final long intervalNs) {
+        if (nowNs - begunNs > intervalNs && running.isDone()) {
+            running.join();
+            begunNs = nowNs;
+            final long sequence = written.getAsLong();
+            running = sequence == forced ? running : CompletableFuture.runAsync(() -> force(sequence), disk);
+        }
+    }
+
+    /** Up to which sequence; any thread. */
+    long forced() {
+        return forced;
+    }
+
+    /** A file that retention has just deleted is no failure. */
+    private void force(final long sequence) {
+        try {
+            JournalForce.all(journal);
+            forced = sequence;
+        } catch (final EverbookException ex) {
+            System.err.println("WARN " + ex.getMessage());
+        }
+    }
+}

@@ -1,0 +1,111 @@
+package io.everbook.site.recovery;
+
+import io.everbook.site.Agreement;
+import io.everbook.site.Difference;
+import io.everbook.site.PeerStatus;
+import io.everbook.site.SiteList;
+import io.everbook.site.SiteProperties;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Holds a site's configuration against what another site tells of its own, each key by its kind: rolling ones may
+ * differ, those that change by the log may not.
+ */
+public final class Comparison {
+    private static final String SECRET = "cluster.secret";
+    private static final String SECRET_ALSO = "cluster.secretAlso";
+    private static final String MEMBER = "cluster.member.";
+    private static final String TIMEOUT = "timers.heartbeatTimeout";
+    private static final String INTERVAL = "timers.heartbeatInterval";
+    private static final Pattern ROLLING =
+        Pattern.compile("timers\\..*|durability|divergence\\.interval|log\\.termLength|auth.*|cluster\\.secret.*");
+    /** A leader whose heartbeats come less often than a third of a timeout is voted out for nothing. */
+    private static final int HEARTBEATS_A_TIMEOUT = 3;
+    /** Builds that know this logic version let rolling keys differ; older ones refuse to start beside such a site. */
+    private static final int ROLLS_SINCE = 6;
+
+    private final Map<String, String> here;
+    private final Map<String, String> there;
+    private final PeerStatus other;
+
+    private Comparison(final String ours, final PeerStatus other) {
+        here = parse(ours);
+        there = parse(other.configuration());
+        this.other = other;
+    }
+
+    /** In the order of the agreement. */
+    public static List<Difference> of(final String ours, final PeerStatus other) {
+        return new Comparison(ours, other).differences();
+    }
+
+    private List<Difference> differences() {
+        return Stream.concat(here.keySet().stream(), there.keySet().stream()).distinct()
+            .filter(key -> isCompared(key) && !Objects.equals(here.get(key), there.get(key)))
+            .map(key -> new Difference(key, here.get(key), other.name(), there.get(key), refusal(key))).toList();
+    }
+
+    /** Strangers aren't told of secrets. Once a list has replaced the first members, files needn't name them. */
+    private boolean isCompared(final String key) {
+        if (Agreement.isSecret(key)) {
+            return there.containsKey(SECRET);
+        }
+        return key.startsWith(MEMBER) ? other.generation() == 0 || SiteList.toldBy(other).number() == 0
+            : !key.equals("cluster.sites");
+    }
+
+    private String refusal(final String key) {
+        if (!ROLLING.matcher(key).matches()) {
+            return wayToChange(key);
+        }
+        if (other.maxLogicVersion() < ROLLS_SINCE) {
+            return other.name() + " runs an older build, which needs them equal: upgrade all sites first";
+        }
+        if (key.startsWith(SECRET) && !(accepts(here, there) && accepts(there, here))) {
+            return "Give every site the new secret as " + SECRET_ALSO + " first; then swap the two, site by site;"
+                + " then take the old one out";
+        }
+        return (key.equals(TIMEOUT) || key.equals(INTERVAL)) && !(hears(here, there) && hears(there, here))
+            ? "One would take the other for dead between its heartbeats: raise " + TIMEOUT + " on all sites before "
+                + INTERVAL + ", and lower it after" : "";
+    }
+
+    private static String wayToChange(final String key) {
+        if (key.startsWith("engine.max")) {
+            return "The file says what the exchange began with: put that back, and raise it with 'everbook limits'";
+        }
+        if (key.startsWith(MEMBER)) {
+            return "Put that back: sites come, go and move by 'everbook replace'";
+        }
+        if (key.startsWith("quarantine")) {
+            return "Run the same 'everbook quarantine' on every site";
+        }
+        return key.matches("engine\\.(risk|fees|allocation)")
+            ? "The file says what the exchange began with: put that back, and send ChangePolicy"
+            : "That can't change. Make them equal and start again";
+    }
+
+    private static boolean accepts(final Map<String, String> site, final Map<String, String> from) {
+        return from.get(SECRET).equals(site.get(SECRET)) || from.get(SECRET).equals(site.get(SECRET_ALSO));
+    }
+
+    private static boolean hears(final Map<String, String> site, final Map<String, String> from) {
+        return SiteProperties.number(TIMEOUT, site.get(TIMEOUT))
+            >= (long) HEARTBEATS_A_TIMEOUT * SiteProperties.number(INTERVAL, from.get(INTERVAL));
+    }
+
+    private static Map<String, String> parse(final String text) {
+        final Map<String, String> values = new LinkedHashMap<>();
+        text.lines().forEach(line -> {
+            final int equals = line.indexOf('=');
+            values.put(equals < 0 ? line : line.substring(0, equals), line.substring(equals + 1));
+        });
+        return values;
+    }
+}

@@ -1,0 +1,95 @@
+package io.everbook.site.recovery;
+
+import io.everbook.api.EverbookException;
+import io.everbook.embedded.SnapshotFile;
+import io.everbook.journal.JournalWriter;
+import io.everbook.site.SiteConfig;
+import io.everbook.site.SiteMember;
+import io.everbook.site.log.ServiceSnapshot;
+
+import java.nio.file.Path;
+import java.util.List;
+
+/**
+ * Fills a journal that ends before the log's snapshot, from the peers' journals (design rule 10): a record is taken
+ * only if its checksum follows from the one before, and the last must have the snapshot's chain. Nothing is dropped.
+ *
+ * <p>Where the peers have deleted the first records of all, a journal without any begins behind a snapshot of their
+ * engine.
+ */
+public final class MissingRecords {
+    private final SiteConfig config;
+    private final List<SiteMember> peers;
+    private final JournalWriter journal;
+    private final Path snapshots;
+
+    /** Prepares to complete the journal and snapshots from the given peers. */
+    public MissingRecords(
+        final SiteConfig config, final List<SiteMember> peers, final JournalWriter journal, final Path snapshots) {
+        this.config = config;
+        this.peers = peers;
+        this.journal = journal;
+        this.snapshots = snapshots;
+    }
+
+    /**
+     * Copies what is missing.
+     *
+     * @param snapshot of the log; null: none, so that nothing is missing.
+     * @throws EverbookException if no peer has it all.
+     */
+    public void fill(final ServiceSnapshot snapshot) {
+        if (snapshot == null || journal.lastSequence() >= snapshot.sequence()) {
+            return;
+        }
+        final long had = journal.lastSequence();
+        askAll(snapshot.sequence(), false);
+        if (journal.lastSequence() == 0) {
+            askAll(snapshot.sequence(), true);
+        }
+        if (journal.lastSequence() < snapshot.sequence()) {
+            throw new EverbookException("the journal ends at sequence " + journal.lastSequence()
+                + ", before the snapshot of the log at sequence " + snapshot.sequence()
+                + ", and no other site answers with the records between: start them, then this one again. If they have"
+                + " deleted those records, move this site's directory away and start it with --seed-from");
+        }
+        journal.force();
+        System.err.println("WARN the journal ended at sequence " + had + ", before the snapshot of the log; records to "
+            + snapshot.sequence() + " were copied from other sites");
+    }
+
+    /** Begins an empty journal behind the newest snapshot of the first peer, with the record that follows. */
+    public void begin() {
+        try (PeerCopy from = new PeerCopy(config, peers.get(0))) {
+            final Path copy = from.snapshot(snapshots, Long.MAX_VALUE);
+            if (copy != null) {
+                beginBehind(SnapshotFile.adopt(copy), peers.get(0));
+                from.records(journal, journal.lastSequence() + 1);
+            }
+        }
+    }
+
+    private void askAll(final long toSequence, final boolean beginsLater) {
+        for (final SiteMember peer : peers) {
+            if (journal.lastSequence() < toSequence) {
+                ask(peer, toSequence, beginsLater);
+            }
+        }
+    }
+
+    private void ask(final SiteMember peer, final long toSequence, final boolean beginsLater) {
+        try (PeerCopy from = new PeerCopy(config, peer)) {
+            final Path copy = beginsLater && journal.lastSequence() == 0 ? from.snapshot(snapshots, toSequence) : null;
+            if (copy != null) {
+                beginBehind(SnapshotFile.adopt(copy), peer);
+            }
+            from.records(journal, toSequence);
+        }
+    }
+
+    private void beginBehind(final SnapshotFile snapshot, final SiteMember peer) {
+        journal.beginAt(snapshot.sequence() + 1, snapshot.chain());
+        System.err.println("WARN the other sites have deleted the first records: this site's journal begins with"
+            + " sequence " + (snapshot.sequence() + 1) + ", behind a snapshot of " + peer.name());
+    }
+}

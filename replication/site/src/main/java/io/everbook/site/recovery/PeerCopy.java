@@ -1,0 +1,211 @@
+package io.everbook.site.recovery;
+
+import io.aeron.Aeron;
+import io.aeron.ExclusivePublication;
+import io.aeron.FragmentAssembler;
+import io.aeron.Subscription;
+import io.aeron.logbuffer.Header;
+import io.everbook.api.EverbookException;
+import io.everbook.embedded.SnapshotFile;
+import io.everbook.journal.JournalWriter;
+import io.everbook.journal.StreamedRecords;
+import io.everbook.protocol.MessageHeaderDecoder;
+import io.everbook.protocol.MessageHeaderEncoder;
+import io.everbook.protocol.SiteCopyPartDecoder;
+import io.everbook.protocol.SiteCopyRequestEncoder;
+import io.everbook.site.SiteConfig;
+import io.everbook.site.SiteMember;
+import io.everbook.site.driver.InquiryClient;
+import io.everbook.site.driver.StreamIds;
+import io.everbook.site.inquiry.CopyRequest;
+import io.everbook.site.validation.MessageShape;
+import org.agrona.CloseHelper;
+import org.agrona.DirectBuffer;
+import org.agrona.ExpandableArrayBuffer;
+import org.agrona.concurrent.BackoffIdleStrategy;
+import org.agrona.concurrent.IdleStrategy;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+
+import static java.nio.file.StandardOpenOption.CREATE;
+import static java.nio.file.StandardOpenOption.TRUNCATE_EXISTING;
+import static java.nio.file.StandardOpenOption.WRITE;
+
+/**
+ * Asks another site for what this one needs to come back, and waits for it: for sites that don't run yet. One thread;
+ * needs the site's media driver.
+ */
+final class PeerCopy implements AutoCloseable {
+    private static final int RESPONSE_STREAM = 24;
+    private static final int FRAGMENT_LIMIT = 16;
+    private static final MessageShape PART = MessageShape.of(SiteCopyPartDecoder.class);
+    private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(5);
+
+    private final MessageHeaderDecoder messageHeader = new MessageHeaderDecoder();
+    private final SiteCopyPartDecoder part = new SiteCopyPartDecoder();
+    private final FragmentAssembler assembler = new FragmentAssembler(this::onFragment);
+    private final IdleStrategy idle = new BackoffIdleStrategy(10, 5, 1_000, 50_000);
+    private final SiteConfig config;
+    private final Aeron aeron;
+    private final Subscription subscription;
+    private final ExclusivePublication publication;
+    private long correlationId;
+    private Sink sink;
+    private boolean last;
+
+    PeerCopy(final SiteConfig config, final SiteMember peer) {
+        this.config = config;
+        aeron = InquiryClient.connect(config, "copy");
+        subscription = aeron.addSubscription("aeron:udp?endpoint=" + config.host() + ":0", RESPONSE_STREAM);
+        publication = aeron.addExclusivePublication(
+            "aeron:udp?term-length=64k|endpoint=" + peer.inquiry(), StreamIds.INQUIRY);
+    }
+
+    /**
+     * Appends the records that the peer has beyond the journal's last, each only where its checksum follows.
+     *
+     * @param journal    to append to.
+     * @param toSequence of the last wanted; fewer come where the peer has fewer, or doesn't answer.
+     * @throws EverbookException if one doesn't follow.
+     */
+    void records(final JournalWriter journal, final long toSequence) {
+        long from;
+        do {
+            from = journal.lastSequence();
+            ask(from + 1, toSequence, new StreamedRecords(journal, "another site")::onPart);
+        } while (journal.lastSequence() > from && journal.lastSequence() < toSequence);
+    }
+
+    /**
+     * The peer's recording log.
+     *
+     * @return the file's bytes; null if it doesn't answer.
+     */
+    byte[] recordingLog() {
+        final ExpandableArrayBuffer bytes = new ExpandableArrayBuffer();
+        final int[] length = {0};
+        final boolean whole = ask(0, 0, (buffer, offset, partLength) -> {
+            bytes.putBytes(length[0], buffer, offset, partLength);
+            length[0] += partLength;
+        });
+        final byte[] file = new byte[length[0]];
+        bytes.getBytes(0, file);
+        return whole ? file : null;
+    }
+
+    /**
+     * The newest snapshot of the peer's engine that is no newer than a sequence.
+     *
+     * @param directory   to put it into, under a name that the next start deletes.
+     * @param maxSequence the highest sequence wanted.
+     * @return the file, whose content is not verified yet; null if the peer has none, or doesn't answer.
+     */
+    Path snapshot(final Path directory, final long maxSequence) {
+        final Path copy = directory.resolve(config.name() + SnapshotFile.UNFINISHED);
+        try {
+            Files.createDirectories(directory);
+            try (FileChannel to = FileChannel.open(copy, CREATE, WRITE, TRUNCATE_EXISTING)) {
+                return fill(to, maxSequence) && to.position() > 0 ? copy : null;
+            }
+        } catch (final IOException ex) {
+            throw new EverbookException("can't keep a snapshot of another site: " + ex, ex);
+        }
+    }
+
+    /** An answer has its time: what is missing then is asked for again. */
+    private boolean fill(final FileChannel to, final long maxSequence) throws IOException {
+        boolean whole = false;
+        long from = -1;
+        while (!whole && to.position() > from) {
+            from = to.position();
+            whole = ask(CopyRequest.snapshotFrom(from), maxSequence, (buffer, offset, length) -> {
+                final byte[] bytes = new byte[length];
+                buffer.getBytes(offset, bytes);
+                write(to, bytes);
+            });
+        }
+        return whole;
+    }
+
+    private static void write(final FileChannel to, final byte[] bytes) {
+        try {
+            final ByteBuffer buffer = ByteBuffer.wrap(bytes);
+            while (buffer.hasRemaining()) {
+                to.write(buffer);
+            }
+        } catch (final IOException ex) {
+            throw new EverbookException("can't keep a snapshot of another site: " + ex, ex);
+        }
+    }
+
+    @Override
+    public void close() {
+        CloseHelper.quietCloseAll(publication, subscription, aeron);
+    }
+
+    private boolean ask(final long fromSequence, final long toSequence, final Sink to) {
+        sink = to;
+        last = false;
+        correlationId = aeron.nextCorrelationId();
+        return await(() -> send(fromSequence, toSequence)) && await(() -> last);
+    }
+
+    /** Waits as long as something comes. */
+    private boolean await(final BooleanSupplier condition) {
+        long deadlineNs = System.nanoTime() + PATIENCE_NS;
+        while (!condition.getAsBoolean()) {
+            aeron.conductorAgentInvoker().invoke();
+            final int fragments = subscription.poll(assembler, FRAGMENT_LIMIT);
+            final long nowNs = System.nanoTime();
+            deadlineNs = fragments > 0 ? nowNs + PATIENCE_NS : deadlineNs;
+            if (nowNs - deadlineNs > 0) {
+                return false;
+            }
+            idle.idle(fragments);
+        }
+        return true;
+    }
+
+    private boolean send(final long fromSequence, final long toSequence) {
+        final String channel = subscription.tryResolveChannelEndpointPort();
+        if (channel == null || !publication.isConnected()) {
+            return false;
+        }
+        final byte[] to = channel.getBytes(StandardCharsets.US_ASCII);
+        final byte[] credentials = config.clusterSecret().supplier().encodedCredentials();
+        final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer();
+        final SiteCopyRequestEncoder request = new SiteCopyRequestEncoder();
+        request.wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder())
+            .correlationId(correlationId)
+            .fromSequence(fromSequence)
+            .toSequence(toSequence)
+            .responseStream(RESPONSE_STREAM)
+            .pad1(0)
+            .putResponseChannel(to, 0, to.length)
+            .putCredentials(credentials, 0, credentials.length);
+        return publication.offer(buffer, 0, MessageHeaderEncoder.ENCODED_LENGTH + request.encodedLength()) > 0;
+    }
+
+    private void onFragment(final DirectBuffer message, final int offset, final int length, final Header header) {
+        if (PART.measure(message, offset, length) != MessageShape.REFUSED) {
+            part.wrapAndApplyHeader(message, offset, messageHeader);
+            if (part.correlationId() == correlationId && !last) {
+                final int bytes = part.bytesLength();
+                sink.onPart(message, part.limit() + SiteCopyPartDecoder.bytesHeaderLength(), bytes);
+                last = part.last() == 1;
+            }
+        }
+    }
+
+    @FunctionalInterface
+    private interface Sink {
+        void onPart(DirectBuffer buffer, int offset, int length);
+    }
+}

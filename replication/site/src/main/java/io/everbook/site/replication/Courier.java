@@ -1,0 +1,248 @@
+package io.everbook.site.replication;
+
+import io.aeron.Aeron;
+import io.aeron.ExclusivePublication;
+import io.aeron.Image;
+import io.aeron.Publication;
+import io.aeron.Subscription;
+import io.aeron.logbuffer.FragmentHandler;
+import io.aeron.logbuffer.Header;
+import io.everbook.protocol.MessageHeaderDecoder;
+import io.everbook.protocol.MessageHeaderEncoder;
+import io.everbook.protocol.SiteBeaconDecoder;
+import io.everbook.protocol.SiteBeaconEncoder;
+import io.everbook.site.generation.Generation;
+import io.everbook.site.generation.Stamp;
+import io.everbook.site.validation.MessageShape;
+import io.everbook.site.validation.Refusals;
+import org.agrona.CloseHelper;
+import org.agrona.DirectBuffer;
+import org.agrona.ExpandableArrayBuffer;
+import org.agrona.concurrent.Agent;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/**
+ * Tells the other sites where this one stands, hears where they do, and feeds those that want it. It reads the journal
+ * and nothing else of the site, on a thread of its own, so that no standby holds anybody up.
+ */
+public final class Courier implements Agent {
+    /** The stream of beacons, to a site's consensus port. */
+    public static final int BEACONS = 26;
+    /** The stream of feeds, to the same. */
+    public static final int RECORDS = 27;
+    /** How many bytes of a feed may be under way: 25 MB a second where a round trip takes 80 ms. */
+    public static final int WINDOW = 1 << 21;
+
+    private static final MessageShape SHAPE = MessageShape.of(SiteBeaconDecoder.class);
+    private static final long INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(100);
+    private static final long LOOK_NS = TimeUnit.MILLISECONDS.toNanos(5);
+    private static final long GONE_NS = TimeUnit.SECONDS.toNanos(2);
+    private static final int FRAGMENT_LIMIT = 16;
+
+    private final Refusals refusals = new Refusals("beacons and feeds", text -> System.err.println("WARN " + text));
+    private final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer();
+    private final List<Way> ways = new ArrayList<>();
+    private final FragmentHandler onFragment = this::onFragment;
+    private final Aeron aeron;
+    private final Listing listing;
+    private final Path journal;
+    private final int catchUp;
+    private final Stamp stamp;
+    private final Peers peers;
+    private final Supplier<Beacon> own;
+    private final Consumer<Generation> generations;
+    private final SessionMarks marks;
+    private final Subscription subscription;
+    private Beacon now;
+    private Beacon told;
+    private long lookedNs = System.nanoTime();
+    private long toldNs = lookedNs;
+    private long fedNs = lookedNs - GONE_NS;
+    private long round;
+    private int listed;
+    private int feeds;
+
+    /** The way to one other site. */
+    private final class Way {
+        private final int site;
+        private final String endpoint;
+        private final ExclusivePublication beacons;
+        private Feed feed;
+
+        Way(final int site, final String endpoint) {
+            this.site = site;
+            this.endpoint = endpoint;
+            beacons = aeron.addExclusivePublication("aeron:udp?term-length=64k|endpoint=" + endpoint, BEACONS);
+        }
+    }
+
+    /** Takes for its own an Aeron client that has a thread, and hears beacons at an endpoint. */
+    public Courier(
+        final Aeron aeron,
+        final String endpoint,
+        final Listing listing,
+        final Path journal,
+        final int catchUp,
+        final Stamp stamp,
+        final Peers peers,
+        final Supplier<Beacon> own,
+        final Consumer<Generation> generations) {
+        this.aeron = aeron;
+        this.listing = listing;
+        this.journal = journal;
+        this.catchUp = catchUp;
+        this.stamp = stamp;
+        this.peers = peers;
+        this.own = own;
+        this.generations = generations;
+        marks = new SessionMarks(journal);
+        now = own.get();
+        subscription = aeron.addSubscription("aeron:udp?reliable=false|endpoint=" + endpoint, BEACONS);
+        relist();
+    }
+
+    /** Whether records have left lately and are still wanted, so that the next are worth looking for often. */
+    public boolean isFeeding() {
+        return lookedNs - fedNs < GONE_NS && feeds > 0;
+    }
+
+    @Override
+    public int doWork() {
+        final long nowNs = System.nanoTime();
+        int workCount = 0;
+        try {
+            workCount += subscription.poll(onFragment, FRAGMENT_LIMIT);
+            workCount += nowNs - lookedNs >= LOOK_NS ? look(nowNs) : 0;
+            feeds = 0;
+            for (int i = 0; i < ways.size(); i++) {
+                workCount += feed(ways.get(i), nowNs);
+                feeds += ways.get(i).feed == null ? 0 : 1;
+            }
+        } catch (final RuntimeException | InternalError ex) {
+            marks.close();
+            refusals.add(ex);
+        }
+        return workCount;
+    }
+
+    private int look(final long nowNs) {
+        lookedNs = nowNs;
+        now = own.get();
+        if (listed != listing.number()) {
+            relist();
+        }
+        final boolean isDue = now.isNewsAfter(told) || nowNs - toldNs >= INTERVAL_NS;
+        if (isDue) {
+            if (told != null && told.generation() != now.generation()) {
+                peers.commands().clear();
+                marks.close();
+            }
+            told = now;
+            toldNs = nowNs;
+            round++;
+            ways.forEach(way -> tell(way, nowNs));
+        }
+        // Before the first record the writer may still be making the journal.
+        if (now.hops() == 0 && now.sequence() > 0) {
+            marks.follow(now.sequence());
+        }
+        return isDue ? 1 : 0;
+    }
+
+    private void relist() {
+        listed = listing.number();
+        final Map<Integer, String> endpoints = new HashMap<>(listing.endpoints());
+        for (final Way way : List.copyOf(ways)) {
+            if (!endpoints.remove(way.site, way.endpoint)) {
+                CloseHelper.quietCloseAll(way.feed, way.beacons);
+                ways.remove(way);
+            }
+        }
+        endpoints.forEach((site, endpoint) -> ways.add(new Way(site, endpoint)));
+    }
+
+    private void tell(final Way way, final long nowNs) {
+        final Peers.Heard heard = peers.of(way.site);
+        final SiteBeaconEncoder beacon =
+            now.encode(new SiteBeaconEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder()), listed)
+                .sentNs(nowNs).echoNs(heard == null ? 0 : heard.sentNs() + nowNs - heard.atNs());
+        marks.encode(beacon, heard == null ? Long.MAX_VALUE : heard.beacon().sequence(), round);
+        send(way, beacon.limit());
+        if (listed > 0 && (heard == null || nowNs - heard.atNs() > 2 * INTERVAL_NS)) {
+            send(way, listing.encode(buffer));
+        }
+    }
+
+    private void send(final Way way, final int unstamped) {
+        final int length = stamp.put(buffer, unstamped);
+        if (way.beacons.offer(buffer, 0, length) == Publication.ADMIN_ACTION) {
+            way.beacons.offer(buffer, 0, length);
+        }
+    }
+
+    private int feed(final Way way, final long nowNs) {
+        final Peers.Heard heard = peers.of(way.site);
+        final boolean isWanted = heard != null && nowNs - heard.atNs() < GONE_NS
+            && heard.beacon().want().source() == now.site() && now.feeds(heard.beacon().generation());
+        if (way.feed != null && (!isWanted || way.feed.id() != heard.beacon().want().id())) {
+            way.feed.close();
+            way.feed = null;
+        }
+        if (isWanted && way.feed == null) {
+            way.feed = new Feed(aeron, way.endpoint, journal, heard.beacon().want(), catchUp);
+            fedNs = nowNs;
+            return 1;
+        }
+        final int sent = isWanted ? way.feed.doWork(now.sequence()) : 0;
+        fedNs = sent > 0 ? nowNs : fedNs;
+        return sent;
+    }
+
+    private void onFragment(final DirectBuffer message, final int offset, final int length, final Header header) {
+        if (!stamp.isOn(SHAPE, message, offset, length)) {
+            if (!listing.hear(message, offset, length)) {
+                refusals.add("it isn't by the sites' secret", ((Image) header.context()).sourceIdentity());
+            }
+            return;
+        }
+        final SiteBeaconDecoder from =
+            new SiteBeaconDecoder().wrapAndApplyHeader(message, offset, new MessageHeaderDecoder());
+        // By another list its ids may mean other sites. It counts as silent, and the silent are told the list.
+        if (from.siteList() == listed && !ways.isEmpty()) {
+            onBeacon(from);
+        }
+    }
+
+    /** The generation is told first: whoever finds a site heard has heard what it said. */
+    private void onBeacon(final SiteBeaconDecoder from) {
+        final Beacon beacon = Beacon.decode(from);
+        if (ways.stream().noneMatch(way -> way.site == beacon.site())) {
+            refusals.add("site " + beacon.site() + " is not among this one's cluster.standbys");
+            return;
+        }
+        generations.accept(beacon.generation());
+        peers.put(beacon, from.sentNs(), from.echoNs(), System.nanoTime());
+        if (beacon.isOf(now.generation())) {
+            SessionMarks.decode(from, peers.commands());
+        }
+    }
+
+    @Override
+    public String roleName() {
+        return "courier";
+    }
+
+    @Override
+    public void onClose() {
+        ways.forEach(way -> CloseHelper.quietClose(way.feed));
+        CloseHelper.quietCloseAll(marks, aeron);
+    }
+}

@@ -1,0 +1,107 @@
+package io.everbook.site.replication;
+
+import io.everbook.api.EventCursor;
+import io.everbook.journal.JournalReader;
+import io.everbook.journal.RecordView;
+import io.everbook.protocol.CommandRejectedDecoder;
+import io.everbook.protocol.MessageHeaderDecoder;
+import io.everbook.protocol.SiteBeaconDecoder;
+import io.everbook.protocol.SiteBeaconEncoder;
+import org.agrona.CloseHelper;
+import org.agrona.collections.Int2ObjectHashMap;
+import org.agrona.concurrent.UnsafeBuffer;
+
+import java.nio.ByteOrder;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Reads a member's journal as it grows, and keeps each session's last command. Beacons tell them, so that a standby
+ * that lags knows whose commands it lacks when it is promoted. The courier's thread.
+ */
+final class SessionMarks implements AutoCloseable {
+    private static final int RECORDS_A_TURN = 4_096;
+    /** With all else they fit into one packet. */
+    private static final int TOLD_AT_ONCE = 40;
+    private static final int LENGTH = 2 * Long.BYTES;
+    private static final int COMMAND_NUMBER_OFFSET =
+        MessageHeaderDecoder.ENCODED_LENGTH + CommandRejectedDecoder.commandNumberEncodingOffset();
+
+    private final Int2ObjectHashMap<Mark> bySession = new Int2ObjectHashMap<>();
+    private final List<Mark> marks = new ArrayList<>();
+    private final UnsafeBuffer told = new UnsafeBuffer(new byte[TOLD_AT_ONCE * LENGTH]);
+    private final RecordView record = new RecordView();
+    private final EventCursor events = new EventCursor();
+    private final Path journal;
+    private JournalReader reader;
+
+    private static final class Mark {
+        private int session;
+        private long command;
+        private long sequence;
+    }
+
+    SessionMarks(final Path journal) {
+        this.journal = journal;
+    }
+
+    /** The first time, it begins behind a sequence. */
+    void follow(final long sequence) {
+        if (reader == null) {
+            reader = JournalReader.open(journal);
+            reader.seek(sequence + 1);
+        }
+        for (int i = 0; i < RECORDS_A_TURN && reader.next(record); i++) {
+            events.wrap(record.buffer(), record.eventsOffset(), record.eventsLength());
+            while (events.next()) {
+                if (events.header().flags().terminal()) {
+                    note(events.header().session());
+                }
+            }
+        }
+    }
+
+    private void note(final int session) {
+        Mark mark = bySession.get(session);
+        if (mark == null) {
+            mark = new Mark();
+            bySession.put(session, mark);
+            marks.add(mark);
+        }
+        mark.session = session;
+        mark.command = record.buffer().getLong(events.offset() + COMMAND_NUMBER_OFFSET, ByteOrder.LITTLE_ENDIAN);
+        mark.sequence = record.sequence();
+    }
+
+    /** Tells those above a sequence; where they are too many, others with each round. */
+    void encode(final SiteBeaconEncoder to, final long above, final long round) {
+        int length = 0;
+        for (int i = 0; i < marks.size() && length < told.capacity(); i++) {
+            final Mark mark = marks.get(Math.floorMod(round * TOLD_AT_ONCE + i, marks.size()));
+            if (mark.sequence > above) {
+                told.putLong(length, mark.session, ByteOrder.LITTLE_ENDIAN);
+                told.putLong(length + Long.BYTES, mark.command, ByteOrder.LITTLE_ENDIAN);
+                length += LENGTH;
+            }
+        }
+        to.putSessions(told, 0, length);
+    }
+
+    static void decode(final SiteBeaconDecoder from, final Map<Integer, Long> into) {
+        final UnsafeBuffer pairs = new UnsafeBuffer();
+        from.wrapSessions(pairs);
+        for (int at = 0; at + LENGTH <= pairs.capacity(); at += LENGTH) {
+            into.merge((int) pairs.getLong(at, ByteOrder.LITTLE_ENDIAN),
+                pairs.getLong(at + Long.BYTES, ByteOrder.LITTLE_ENDIAN), Math::max);
+        }
+    }
+
+    /** It may follow again, from where the journal ends then. */
+    @Override
+    public void close() {
+        CloseHelper.quietClose(reader);
+        reader = null;
+    }
+}

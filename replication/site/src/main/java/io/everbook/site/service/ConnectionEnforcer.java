@@ -1,0 +1,107 @@
+package io.everbook.site.service;
+
+import io.aeron.cluster.service.ClientSession;
+import io.aeron.cluster.service.Cluster;
+import io.everbook.site.access.Principal;
+import io.everbook.site.access.Usage;
+import io.everbook.site.state.SiteState;
+import io.everbook.site.validation.Refusals;
+import org.agrona.collections.Long2ObjectHashMap;
+
+import java.util.function.LongConsumer;
+
+/**
+ * Tells the site's doors who may come in by the log, and on the leader closes the connections that have to go: those
+ * that the engine has ended, and those beyond a quota. A close comes back through the log, so that nothing here needs
+ * to be the same on all sites. The service's thread.
+ */
+public final class ConnectionEnforcer {
+    private static final long NEVER = -1;
+
+    private final Long2ObjectHashMap<Usage> usages = new Long2ObjectHashMap<>();
+    private final Refusals refusals = new Refusals("connections", text -> System.err.println("WARN " + text));
+    private final Cluster cluster;
+    private final SiteRecords records;
+    private final SiteState state;
+    private final LongConsumer silence;
+    private long seen = NEVER;
+
+    /** Whoever is closed is silenced first: a refusal would tell its client that another logon took its session. */
+    public ConnectionEnforcer(
+        final Cluster cluster, final SiteRecords records, final SiteState state, final LongConsumer silence) {
+        this.cluster = cluster;
+        this.records = records;
+        this.state = state;
+        this.silence = silence;
+        state.figures().add("connectionsOverQuota", refusals::count);
+        cluster.clientSessions().forEach(this::count);
+        look();
+    }
+
+    /** Counts a new connection, and closes it if it is over quota or revoked. */
+    public void opened(final ClientSession session, final long timeNs) {
+        if (!count(session)) {
+            closeOverQuota(session, timeNs);
+        }
+        closeIfEnded(session);
+    }
+
+    /** Releases a connection's share of its participant's quota. */
+    public void closed(final ClientSession session) {
+        final Usage usage = usages.remove(session.id());
+        if (usage != null) {
+            usage.disconnect();
+        }
+    }
+
+    /** Charges messages to the quota of the connection's participant. */
+    public void sent(final ClientSession session, final int messages, final long timeNs) {
+        final Usage usage = session == null ? null : usages.get(session.id());
+        if (usage != null && !usage.send(messages, timeNs)) {
+            closeOverQuota(session, timeNs);
+        }
+    }
+
+    /** The leader before may have been lost before it closed what it had to. */
+    public void termStarted() {
+        cluster.clientSessions().forEach(this::closeIfEnded);
+    }
+
+    /** A site that replays what its journal has already keeps what it knew: revoked keys don't come back meanwhile. */
+    public void look() {
+        final long changes = records.engine().accessChanges();
+        if (changes != seen && !records.isReplaying()) {
+            seen = changes;
+            state.keyring(state.keyring().next(records.engine().access()));
+            cluster.clientSessions().forEach(this::closeIfEnded);
+        }
+    }
+
+    private boolean count(final ClientSession session) {
+        final Usage usage = state.usage(Principal.decode(session.encodedPrincipal()).participant());
+        usage.follow(state.keyring());
+        usages.put(session.id(), usage);
+        return usage.connect();
+    }
+
+    private void closeIfEnded(final ClientSession session) {
+        if (seen > 0 && !records.engine().isOpen(session.id())) {
+            close(session);
+        }
+    }
+
+    private void closeOverQuota(final ClientSession session, final long timeNs) {
+        if (close(session)) {
+            refusals.add(usages.get(session.id()).refusal(timeNs));
+        }
+    }
+
+    private boolean close(final ClientSession session) {
+        final boolean closes = cluster.role() == Cluster.Role.LEADER && !session.isClosing();
+        if (closes) {
+            silence.accept(session.id());
+            session.close();
+        }
+        return closes;
+    }
+}

@@ -1,0 +1,146 @@
+package io.everbook.site.service;
+
+import io.aeron.Publication;
+import io.aeron.cluster.client.AeronCluster;
+import io.aeron.protocol.DataHeaderFlyweight;
+import io.everbook.api.EventCursor;
+import io.everbook.site.driver.SiteDriver;
+import org.agrona.BitUtil;
+import org.agrona.BufferUtil;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+
+import java.util.function.IntToLongFunction;
+
+/**
+ * Sends the events of records from the leader: numbered events to the connection their session is bound to, signals to
+ * the connection of the command. A message holds as many events as follow one another for the same connection and fit
+ * into one packet, of one record or of several. It leaves when the next event has no place in it, or with
+ * {@link #flush}, which the service calls when it has applied all that is committed: no event waits for a command that
+ * isn't there yet.
+ *
+ * <p>What can't be sent at once is dropped and counted, never waited for (design rule 16): numbered events are asked
+ * for again from the journal, and a signal by a test request. Runs on the service's thread.
+ */
+public final class EgressPublisher {
+    /** The longest message, in bytes. */
+    public static final int MAX_LENGTH =
+        SiteDriver.MTU_LENGTH - DataHeaderFlyweight.HEADER_LENGTH - AeronCluster.SESSION_HEADER_LENGTH;
+
+    private static final long NOBODY = 0;
+
+    private final EventCursor events = new EventCursor();
+    private final Egress egress;
+    private final IntToLongFunction connections;
+    private final UnsafeBuffer message =
+        new UnsafeBuffer(BufferUtil.allocateDirectAligned(MAX_LENGTH, BitUtil.CACHE_LINE_LENGTH));
+    private long receiver = NOBODY;
+    private int messageLength;
+    private long dropped;
+
+    /**
+     * Creates a publisher.
+     *
+     * @param egress      to send by.
+     * @param connections the connection that a session is bound to, 0 for none.
+     */
+    public EgressPublisher(final Egress egress, final IntToLongFunction connections) {
+        this.egress = egress;
+        this.connections = connections;
+    }
+
+    /**
+     * How many messages could not be sent.
+     */
+    public long dropped() {
+        return dropped;
+    }
+
+    /**
+     * Takes the events of a record, to be sent with those before.
+     *
+     * @param buffer     holding them; they are copied.
+     * @param offset     of the first.
+     * @param length     of all.
+     * @param connection that the record's command came from.
+     */
+    public void publish(final DirectBuffer buffer, final int offset, final int length, final long connection) {
+        events.wrap(buffer, offset, length);
+        while (events.next()) {
+            add(receiver(connection), buffer, events.offset(), events.length());
+        }
+    }
+
+    private void add(final long to, final DirectBuffer buffer, final int offset, final int length) {
+        if (to != receiver || messageLength + length > MAX_LENGTH) {
+            flush();
+            receiver = to;
+        }
+        if (to != NOBODY) {
+            message.putBytes(messageLength, buffer, offset, length);
+            messageLength += length;
+        }
+    }
+
+    /**
+     * Sends what was taken and not sent yet.
+     */
+    public void flush() {
+        final int length = messageLength;
+        if (length > 0) {
+            messageLength = 0;
+            send(receiver, length);
+        }
+    }
+
+    /**
+     * Drops, and counts, what was taken and not sent yet: who leads no more has nobody to tell.
+     */
+    public void drop() {
+        dropped += messageLength > 0 ? 1 : 0;
+        messageLength = 0;
+    }
+
+    private long receiver(final long connection) {
+        return events.header().eventNumber() == 0
+            ? connection : connections.applyAsLong(events.header().session());
+    }
+
+    /** Offers again where the first offer did no more than move on to the next term buffer: no back-pressure. */
+    private void send(final long connection, final int length) {
+        long result = egress.offer(connection, message, 0, length);
+        if (result == Publication.ADMIN_ACTION) {
+            result = egress.offer(connection, message, 0, length);
+        }
+        dropped += result > 0 ? 0 : 1;
+    }
+
+    /**
+     * Where messages go.
+     */
+    @FunctionalInterface
+    public interface Egress {
+        /**
+         * Offers a message to a connection.
+         *
+         * @param connection the connection.
+         * @param buffer     holding the message.
+         * @param offset     of its first byte.
+         * @param length     in bytes.
+         * @return as of {@link Publication#offer(DirectBuffer, int, int)}.
+         */
+        long offer(long connection, DirectBuffer buffer, int offset, int length);
+
+        /** Called again and again with the newest step of a planned move, whose target this site may be. */
+        default void prepareFor(final LeaderMoves.Step step, final long nowNs) {
+        }
+
+        /** A connection is closed. */
+        default void close(final long connection) {
+        }
+
+        /** This site leads no more. */
+        default void closeAll() {
+        }
+    }
+}

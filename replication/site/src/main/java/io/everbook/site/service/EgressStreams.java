@@ -1,0 +1,87 @@
+package io.everbook.site.service;
+
+import io.aeron.Publication;
+import io.aeron.cluster.client.AeronCluster;
+import io.aeron.cluster.client.ClusterException;
+import io.aeron.cluster.codecs.MessageHeaderEncoder;
+import io.aeron.cluster.codecs.SessionMessageHeaderEncoder;
+import io.aeron.cluster.service.ClientSession;
+import io.aeron.cluster.service.Cluster;
+import io.aeron.exceptions.AeronException.Category;
+import io.aeron.exceptions.RegistrationException;
+import org.agrona.DirectBuffer;
+import org.agrona.collections.Long2ObjectHashMap;
+import org.agrona.collections.LongHashSet;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/**
+ * The streams by which a leader's service answers connections, each opened when there is something to say. Aeron's
+ * service container opens one to every connection before a new leader may go on, 3 ms each, those of clients that are
+ * gone included. Ahead of a planned move its {@link SwitchoverPreconnector} lays them. The service's thread.
+ */
+public final class EgressStreams implements EgressPublisher.Egress {
+    private final Long2ObjectHashMap<Publication> streams = new Long2ObjectHashMap<>();
+    private final LongHashSet refused = new LongHashSet();
+    private final UnsafeBuffer header = new UnsafeBuffer(new byte[AeronCluster.SESSION_HEADER_LENGTH]);
+    private final SessionMessageHeaderEncoder message =
+        new SessionMessageHeaderEncoder().wrapAndApplyHeader(header, 0, new MessageHeaderEncoder());
+    private final Cluster cluster;
+    private final SwitchoverPreconnector reception;
+
+    /** Creates the egress to the cluster's client sessions. */
+    public EgressStreams(final Cluster cluster, final String ingressChannel, final String ingressEndpoint) {
+        this.cluster = cluster;
+        reception = new SwitchoverPreconnector(cluster, ingressChannel, ingressEndpoint);
+    }
+
+    @Override
+    public void prepareFor(final LeaderMoves.Step step, final long nowNs) {
+        reception.poll(step, nowNs);
+    }
+
+    @Override
+    public long offer(final long connection, final DirectBuffer buffer, final int offset, final int length) {
+        final Publication open = streams.get(connection);
+        final Publication stream = open == null ? open(connection) : open;
+        if (stream == null) {
+            return Publication.NOT_CONNECTED;
+        }
+        message.clusterSessionId(connection).timestamp(cluster.time());
+        return stream.offer(header, 0, header.capacity(), buffer, offset, length, null);
+    }
+
+    private Publication open(final long connection) {
+        final ClientSession session = cluster.getClientSession(connection);
+        if (session == null || session.isClosing() || refused.contains(connection)) {
+            return null;
+        }
+        try {
+            final Publication laid = reception.take(connection);
+            final Publication stream = laid != null ? laid
+                : cluster.aeron().addPublication(session.responseChannel(), session.responseStreamId());
+            streams.put(connection, stream);
+            return stream;
+        } catch (final RegistrationException ex) {
+            refused.add(connection);
+            cluster.context().errorHandler().onError(new ClusterException(
+                "connection " + connection + " can't be answered: " + ex.getMessage(), Category.WARN));
+            return null;
+        }
+    }
+
+    @Override
+    public void close(final long connection) {
+        refused.remove(connection);
+        final Publication stream = streams.remove(connection);
+        if (stream != null) {
+            stream.close();
+        }
+    }
+
+    @Override
+    public void closeAll() {
+        refused.clear();
+        streams.values().forEach(Publication::close);
+        streams.clear();
+    }
+}

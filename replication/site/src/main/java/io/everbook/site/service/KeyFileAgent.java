@@ -1,0 +1,81 @@
+package io.everbook.site.service;
+
+import io.everbook.api.ParticipantKey;
+import io.everbook.site.SiteConfig;
+import io.everbook.site.SiteSeed;
+import io.everbook.site.access.KeyFile;
+import io.everbook.site.access.Keyring;
+import io.everbook.site.state.SiteState;
+import io.everbook.site.validation.Refusals;
+import org.agrona.concurrent.Agent;
+
+import java.io.IOException;
+import java.io.PrintStream;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Keeps the site's {@link KeyFile} as the service has it, off the service's thread.
+ */
+public final class KeyFileAgent implements Agent {
+    private static final long INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(20);
+
+    private final Refusals failures;
+    private final KeyFile file;
+    private final SiteState state;
+    private Keyring written;
+    private long nextNs = System.nanoTime();
+
+    /** The site begins with what it knew last; one that is seeded gets records before it learns of any key. */
+    KeyFileAgent(final SiteConfig config, final SiteState state, final PrintStream errors) {
+        this.state = state;
+        failures = new Refusals("writes of the file of keys", text -> errors.println("WARN " + text));
+        file = new KeyFile(config.directory());
+        written = file.read();
+        final boolean isSeeded = state.fresh() && !SiteSeed.Promise.NONE.equals(SiteSeed.read(config.directory()));
+        state.keyring(isSeeded ? Keyring.UNKNOWN : written);
+    }
+
+    /** Warns of the lines of the configuration that are still in force. */
+    public static void warnOfConfigured(final SiteConfig config, final Keyring keyring, final PrintStream errors) {
+        final List<Integer> open = config.participants().ids().stream()
+            .filter(participant -> keyring.holds(ParticipantKey.configured(participant), 0)).toList();
+        if (!open.isEmpty()) {
+            errors.println("WARN auth." + open.get(0)
+                + (open.size() > 1 ? ", like " + (open.size() - 1) + " more," : "")
+                + " opens all sessions of its participant, from anywhere, for ever: give it keys with"
+                + " './everbook participants key', then revoke 'auth'");
+        }
+    }
+
+    @Override
+    public int doWork() {
+        if (state.keyring() == written || System.nanoTime() - nextNs < 0) {
+            return 0;
+        }
+        write(state.keyring());
+        nextNs = System.nanoTime() + INTERVAL_NS;
+        return 1;
+    }
+
+    private void write(final Keyring keyring) {
+        try {
+            file.write(keyring);
+            written = keyring;
+        } catch (final IOException ex) {
+            failures.add("readers go by the keys before: " + ex);
+        }
+    }
+
+    @Override
+    public void onClose() {
+        if (state.keyring() != written) {
+            write(state.keyring());
+        }
+    }
+
+    @Override
+    public String roleName() {
+        return "keys";
+    }
+}

@@ -1,0 +1,118 @@
+package io.everbook.site.service;
+
+import io.aeron.cluster.service.Cluster;
+import io.everbook.api.EventCursor;
+import io.everbook.engine.EventBuffer;
+import io.everbook.protocol.CommandAcceptedDecoder;
+import io.everbook.protocol.LeaderMoveDecoder;
+import io.everbook.protocol.LeaderMovingEncoder;
+import io.everbook.protocol.MessageHeaderDecoder;
+import io.everbook.protocol.MessageHeaderEncoder;
+import io.everbook.protocol.MoveLeaderDecoder;
+import io.everbook.site.SiteClock;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Sees the steps of planned moves go by in the log, and hands them to the site's {@code LeaderMover}; the leader tells
+ * its connections to hold. A step that comes late, as in a replay of the log, is nothing: losing one is harmless.
+ *
+ * <p>The service's thread writes, any other reads.
+ */
+public final class LeaderMoves {
+    /** Asked for; the leader decides. */
+    public static final int ASKED = 1;
+    /** Begun: connections hold, what is under way is decided. */
+    public static final int BEGUN = 2;
+    /** Every site elects now. */
+    public static final int ELECT = 3;
+
+    private static final int MOVING_LENGTH = MessageHeaderEncoder.ENCODED_LENGTH + LeaderMovingEncoder.BLOCK_LENGTH;
+    private static final long LATE_NS = TimeUnit.SECONDS.toNanos(1);
+
+    private final MessageHeaderDecoder messageHeader = new MessageHeaderDecoder();
+    private final LeaderMoveDecoder move = new LeaderMoveDecoder();
+    private final UnsafeBuffer moving = new UnsafeBuffer(new byte[MOVING_LENGTH]);
+    private final SiteClock clock;
+    private final Runnable onStep;
+    private volatile Step newest = new Step(0, 0, -1, 0);
+
+    /** The hook wakes whoever reads the steps: connections hold for as long as it sleeps. */
+    public LeaderMoves(final SiteClock clock, final Runnable onStep) {
+        this.clock = clock;
+        this.onStep = onStep;
+    }
+
+    /**
+     * The newest step.
+     *
+     * @param id       of the move, 0 before the first.
+     * @param step     one of the three.
+     * @param target   that is to lead.
+     * @param sequence of the step's record.
+     */
+    public record Step(long id, int step, int target, long sequence) {
+    }
+
+    /** The latest step of a leadership move in the log. */
+    public Step newest() {
+        return newest;
+    }
+
+    /**
+     * Looks at a command that was applied.
+     *
+     * @return whether it was a step.
+     */
+    public boolean onApplied(
+        final Cluster cluster,
+        final EgressPublisher.Egress egress,
+        final long sequence,
+        final long timestamp,
+        final DirectBuffer buffer,
+        final int offset,
+        final boolean takesTwo) {
+        if (messageHeader.wrap(buffer, offset).templateId() != LeaderMoveDecoder.TEMPLATE_ID) {
+            return false;
+        }
+        move.wrapAndApplyHeader(buffer, offset, messageHeader);
+        if (isInTime(timestamp) && takesTwo && move.step() == ASKED) {
+            System.err.println("WARN the leadership isn't moved: that takes the keys of two persons");
+        } else if (isInTime(timestamp)) {
+            if (move.step() == BEGUN && cluster.role() == Cluster.Role.LEADER) {
+                cluster.forEachClientSession(session -> tellToHold(egress, session.id()));
+            }
+            hand(new Step(move.moveId(), move.step(), move.target(), sequence));
+        }
+        return true;
+    }
+
+    /** Looks at a person's MoveLeader, which asks for a move if the engine has accepted it. */
+    public void onAsked(
+        final EventBuffer told, final long sequence, final long timestamp, final DirectBuffer buffer,
+        final int offset) {
+        final EventCursor events = new EventCursor().wrap(told.buffer(), told.eventsOffset(), told.eventsLength());
+        while (events.next()) {
+            if (events.templateId() == CommandAcceptedDecoder.TEMPLATE_ID && isInTime(timestamp)) {
+                final int target = new MoveLeaderDecoder().wrapAndApplyHeader(buffer, offset, messageHeader).target();
+                hand(new Step(sequence, ASKED, target, sequence));
+            }
+        }
+    }
+
+    private void hand(final Step step) {
+        newest = step;
+        onStep.run();
+    }
+
+    private boolean isInTime(final long timestamp) {
+        return Math.abs(clock.readNs() - timestamp) < LATE_NS;
+    }
+
+    private void tellToHold(final EgressPublisher.Egress egress, final long connection) {
+        new LeaderMovingEncoder().wrapAndApplyHeader(moving, 0, new MessageHeaderEncoder()).target(move.target());
+        egress.offer(connection, moving, 0, MOVING_LENGTH);
+    }
+}

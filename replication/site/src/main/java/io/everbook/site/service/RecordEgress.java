@@ -1,0 +1,81 @@
+package io.everbook.site.service;
+
+import io.aeron.Publication;
+import io.everbook.engine.EventBuffer;
+import io.everbook.journal.RecordLayout;
+import io.everbook.protocol.LiveRecordsEncoder;
+import io.everbook.protocol.MessageHeaderEncoder;
+import org.agrona.collections.LongArrayList;
+import org.agrona.concurrent.UnsafeBuffer;
+
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+
+/**
+ * Sends every record from the leader to the connections whose keys may read the journal, as {@link EgressPublisher}
+ * sends events to the others: together while more is committed, and dropped where they can't be sent at once. Whoever
+ * misses some asks a site for a copy. The service's thread.
+ */
+public final class RecordEgress {
+    private static final int HEADER_LENGTH = MessageHeaderEncoder.ENCODED_LENGTH + LiveRecordsEncoder.BLOCK_LENGTH;
+    private static final int MAX_LENGTH = 16 * 1_024;
+
+    private final LongArrayList followers = new LongArrayList();
+    private final UnsafeBuffer message = new UnsafeBuffer(ByteBuffer.allocateDirect(MAX_LENGTH));
+    private final LiveRecordsEncoder header =
+        new LiveRecordsEncoder().wrapAndApplyHeader(message, 0, new MessageHeaderEncoder());
+    private final EgressPublisher.Egress egress;
+    private int length;
+
+    /** Creates a publisher of records without subscribers. */
+    public RecordEgress(final EgressPublisher.Egress egress) {
+        this.egress = egress;
+    }
+
+    /** Subscribes a connection to the records, or unsubscribes it. */
+    public void follows(final long connection, final boolean isSo) {
+        followers.removeLong(connection);
+        if (isSo) {
+            followers.addLong(connection);
+        }
+    }
+
+    /** Whether the connection subscribes to the records. */
+    public boolean follows(final long connection) {
+        return followers.containsLong(connection);
+    }
+
+    /** Takes the record that lies before and around its events. */
+    public void publish(final long sequence, final EventBuffer events, final int commandLength, final long checksum) {
+        if (followers.isEmpty()) {
+            return;
+        }
+        final int content = RecordLayout.length(commandLength, events.eventsLength());
+        final int whole = content + RecordLayout.CHECKSUM_LENGTH;
+        if (length + whole > MAX_LENGTH) {
+            flush();
+        }
+        length = Math.max(length, HEADER_LENGTH);
+        header.lastSequence(sequence);
+        if (length + whole <= MAX_LENGTH) {
+            message.putBytes(length, events.buffer(), events.eventsOffset() + events.eventsLength() - content, content);
+            message.putLong(length + content, checksum, ByteOrder.LITTLE_ENDIAN);
+            length += whole;
+        }
+    }
+
+    /** Sends the buffered records to all subscribers. */
+    public void flush() {
+        for (int i = 0; length > 0 && i < followers.size(); i++) {
+            if (egress.offer(followers.getLong(i), message, 0, length) == Publication.ADMIN_ACTION) {
+                egress.offer(followers.getLong(i), message, 0, length);
+            }
+        }
+        drop();
+    }
+
+    /** Discards the buffered records. */
+    public void drop() {
+        length = 0;
+    }
+}

@@ -1,0 +1,271 @@
+package io.everbook.site.service;
+
+import io.everbook.api.EverbookException;
+import io.everbook.embedded.CommandPipeline;
+import io.everbook.embedded.FollowerSettings;
+import io.everbook.embedded.LogCommands;
+import io.everbook.embedded.PolicyComplaints;
+import io.everbook.embedded.Retainer;
+import io.everbook.embedded.SnapshotFollower;
+import io.everbook.embedded.SnapshotFollower.Finished;
+import io.everbook.engine.EventBuffer;
+import io.everbook.engine.MatchingEngine;
+import io.everbook.journal.JournalConfig;
+import io.everbook.journal.JournalReader;
+import io.everbook.journal.JournalWriter;
+import io.everbook.journal.RecordView;
+import io.everbook.site.SiteConfig;
+import io.everbook.site.SiteMember;
+import io.everbook.site.log.ServiceSnapshot;
+import io.everbook.site.recovery.MissingRecords;
+import io.everbook.site.state.KnownSites;
+import io.everbook.site.state.Roster;
+import io.everbook.site.state.SiteDirectory;
+import io.everbook.site.state.SiteParts;
+import io.everbook.site.state.SiteState;
+import org.agrona.CloseHelper;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * The engine of a site, the journal its records go to, and the snapshots it starts from.
+ *
+ * <p>Restore (design rule 9): the newest engine snapshot at or below that of the log, an older one if that is damaged,
+ * then the journal up to it, then the log, whose commands are compared with what the journal holds already and appended
+ * beyond (rule 8). Where the journal ends before the log's snapshot, the records between are copied from a peer, and
+ * held to the snapshot's chain (rule 10). One thread at a time: the service's, or a standby's.
+ */
+public final class SiteRecords implements AutoCloseable {
+    private static final int LONGEST_OF_LOG = 256;
+
+    private final MatchingEngine engine;
+    private final JournalWriter journal;
+    private final CommandPipeline pipeline;
+    private final PolicyComplaints complaints =
+        new PolicyComplaints(what -> System.err.println("WARN " + what));
+    private final LogCommands commands;
+    private final SnapshotFollower follower;
+    private final SiteState state;
+    private final Retainer retainer;
+    private final int partition;
+    private final KnownSites known;
+    private volatile boolean isClosed;
+
+    private SiteRecords(
+        final SiteConfig config, final JournalWriter journal, final EngineSnapshot start, final SiteParts parts,
+        final SiteState state, final Path snapshots) {
+        this.journal = journal;
+        known = config.known();
+        partition = config.engine().partition();
+        follower = new SnapshotFollower(new FollowerSettings(journal.directory(), snapshots,
+            parts.engines().apply(config.engine()), config.quarantine()::contains, config.snapshots().keep(),
+            parts.stopPoints(), what -> System.err.println(what.startsWith("FATAL ") ? what : "WARN " + what)));
+        this.state = state;
+        commands = new LogCommands(new UnsafeBuffer(new byte[LONGEST_OF_LOG]), partition);
+        engine = start.engine();
+        retainer = new Retainer(config.retention(), journal, snapshots, engine,
+            what -> System.err.println("WARN " + what));
+        pipeline = new CommandPipeline(engine, start.chain(), journal, state.times().at(parts.stopPoints()),
+            config.quarantine()::contains);
+        follower.restored(start.finished());
+        finished(start.finished());
+    }
+
+    /** Opens the journal and restores the engine to the given snapshot. */
+    public static SiteRecords open(
+        final SiteConfig config,
+        final SiteDirectory directory,
+        final SiteParts parts,
+        final SiteState state,
+        final ServiceSnapshot at) {
+        final JournalWriter journal = journal(config, directory, parts);
+        try {
+            final ServiceSnapshot snapshot =
+                at == ServiceSnapshot.END ? ServiceSnapshot.at(journal.lastSequence(), journal.chain()) : at;
+            final List<SiteMember> peers = Roster.of(config, state.standing().generation()).others();
+            new MissingRecords(config, peers, journal, directory.snapshots()).fill(snapshot);
+            state.journalEnd(journal.lastSequence());
+            final EngineSnapshot start =
+                EngineSnapshot.restore(directory.snapshots(), parts.engines().apply(config.engine()), snapshot);
+            final SiteRecords records =
+                new SiteRecords(config, journal, start, parts, state, directory.snapshots());
+            records.advanceTo(snapshot, directory.journal());
+            return records;
+        } catch (final Throwable ex) {
+            CloseHelper.quietClose(journal);
+            throw ex;
+        }
+    }
+
+    /** Opens the site's journal for writing. */
+    public static JournalWriter journal(final SiteConfig config, final SiteDirectory directory, final SiteParts parts) {
+        return parts.journals().apply(
+            JournalConfig.builder().directory(directory.journal()).cycle(config.journalCycle()).conclude());
+    }
+
+    /** Applies what the journal holds beyond the engine. */
+    SiteRecords level() {
+        pipeline.replay();
+        return this;
+    }
+
+    /** Syncs the journal to disk. */
+    public void force() {
+        journal.force();
+    }
+
+    boolean isClosed() {
+        return isClosed;
+    }
+
+    /** The id of the engine's partition. */
+    public int partition() {
+        return partition;
+    }
+
+    /** The engine, for use on the thread that processes commands. */
+    public MatchingEngine engine() {
+        return engine;
+    }
+
+    /** The encoder of the commands that the site itself originates. */
+    public LogCommands commands() {
+        return commands;
+    }
+
+    /** Applies one command of the log and journals its record. */
+    public void process(
+        final long timeNs,
+        final long logPosition,
+        final long connection,
+        final DirectBuffer command,
+        final int offset,
+        final int length) {
+        pipeline.process(timeNs, logPosition, connection, command, offset, length);
+        complaints.look(engine);
+    }
+
+    /** The sequence of the last processed command. */
+    public long sequence() {
+        return pipeline.sequence();
+    }
+
+    /** Whether the journal holds more than the engine has applied. */
+    boolean isReplaying() {
+        return pipeline.isComparing();
+    }
+
+    /** The chained checksum up to {@link #sequence}. */
+    public long chain() {
+        return pipeline.chain();
+    }
+
+    /** The events of the last processed command. */
+    public EventBuffer events() {
+        return pipeline.events();
+    }
+
+    /**
+     * Forces the journal, has the engine's snapshot written beside this thread, and returns what the log's snapshot,
+     * for which the whole cluster waits, is to hold meanwhile.
+     */
+    public ServiceSnapshot snapshot(final long logPosition, final long nextConnection) {
+        journal.force();
+        final ServiceSnapshot snapshot = present(logPosition, nextConnection);
+        final long timeNs = engine.timeNs();
+        follower.take(sequence()).thenAccept(engineSnapshot -> finished(engineSnapshot, timeNs));
+        return snapshot;
+    }
+
+    /**
+     * Has the engine's snapshot written beside this thread, which waits for nothing.
+     *
+     * @return what the log's snapshot is to hold, once the engine's is finished, or has failed.
+     */
+    public CompletableFuture<ServiceSnapshot> snapshotBeside(final long logPosition, final long nextConnection) {
+        final ServiceSnapshot snapshot = present(logPosition, nextConnection);
+        final long timeNs = engine.timeNs();
+        return follower.take(sequence()).handle((engineSnapshot, failure) -> {
+            if (failure != null) {
+                return snapshot;
+            }
+            finished(engineSnapshot, timeNs);
+            return snapshot.naming(engineSnapshot);
+        });
+    }
+
+    private ServiceSnapshot present(final long logPosition, final long nextConnection) {
+        final Finished newest = follower.newest();
+        return new ServiceSnapshot(sequence(), chain(), engine.epoch(), logPosition, newest.sequence(),
+            newest.fullHash(), nextConnection);
+    }
+
+    /** Those that the log has handed over to. */
+    public List<SiteMember> nextMembers() {
+        final int bits = engine().outage().nextMembers();
+        return known.ever().stream().filter(site -> (bits & Roster.bit(site.id())) != 0).toList();
+    }
+
+    @Override
+    public void close() {
+        if (!isClosed) {
+            isClosed = true;
+            CloseHelper.closeAll(follower, pipeline, journal);
+        }
+    }
+
+    /** Beside the service's thread; what the snapshot covers may go now. */
+    private void finished(final Finished snapshot, final long timeNs) {
+        finished(snapshot);
+        retainer.apply(timeNs);
+    }
+
+    /** The follower has forced the journal up to there. */
+    private void finished(final Finished snapshot) {
+        journal.synced(snapshot.sequence());
+        if (snapshot.sequence() > 0) {
+            state.hashed(snapshot.sequence(), snapshot.fullHash());
+        }
+    }
+
+    private void advanceTo(final ServiceSnapshot snapshot, final Path directory) {
+        if (snapshot == null) {
+            return;
+        }
+        if (sequence() < snapshot.sequence()) {
+            replay(snapshot.sequence(), directory);
+        }
+        if (chain() != snapshot.chain()) {
+            throw new EverbookException("at sequence " + sequence() + " the log's snapshot has chain "
+                + Long.toHexString(snapshot.chain()) + ", this site " + Long.toHexString(chain())
+                + "; keep its directory as evidence and start it from a peer's copy");
+        }
+    }
+
+    private void replay(final long toSequence, final Path directory) {
+        final RecordView record = new RecordView();
+        try (JournalReader reader = JournalReader.open(directory)) {
+            reader.seek(sequence() + 1);
+            while (sequence() < toSequence && reader.next(record)) {
+                process(record.timeNs(), record.logPosition(), record.connection(),
+                    record.buffer(), record.commandOffset(), record.commandLength());
+            }
+        }
+    }
+
+    /** Opens a site's records once the service knows its starting snapshot. */
+    @FunctionalInterface
+    public interface Factory {
+        /**
+         * Opens the records.
+         *
+         * @param snapshot to start from, null to start from the log's beginning.
+         * @return the records.
+         */
+        SiteRecords open(ServiceSnapshot snapshot);
+    }
+}

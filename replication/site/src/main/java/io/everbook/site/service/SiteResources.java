@@ -1,0 +1,207 @@
+package io.everbook.site.service;
+
+import io.aeron.driver.MediaDriver;
+import io.everbook.site.Halt;
+import io.everbook.site.SiteClock;
+import io.everbook.site.SiteConfig;
+import io.everbook.site.driver.DriverFigures;
+import io.everbook.site.driver.ReceiverSigns;
+import io.everbook.site.driver.SiteDriver;
+import io.everbook.site.idle.ParkingSleeper;
+import io.everbook.site.idle.SocketSleeper;
+import io.everbook.site.idle.ThreadWaker;
+import io.everbook.site.inquiry.InquiryAgent;
+import io.everbook.site.log.ServiceSnapshot;
+import io.everbook.site.state.DeletedLog;
+import io.everbook.site.state.PartThreads;
+import io.everbook.site.state.Roster;
+import io.everbook.site.state.SiteDirectory;
+import io.everbook.site.state.SiteErrors;
+import io.everbook.site.state.SiteParts;
+import io.everbook.site.state.SiteReporter;
+import io.everbook.site.state.SiteState;
+import io.everbook.site.validation.Speakers;
+import org.agrona.CloseHelper;
+import org.agrona.concurrent.Agent;
+import org.agrona.concurrent.AgentRunner;
+import org.agrona.concurrent.CompositeAgent;
+import org.agrona.concurrent.SystemNanoClock;
+import org.agrona.concurrent.status.CountersReader;
+
+import java.time.Instant;
+
+/**
+ * What a site has for as long as its process runs, whether it votes or follows: its directory, its media driver, its
+ * records, and the thread that answers for it.
+ */
+public final class SiteResources implements AutoCloseable {
+    public final SiteState state = new SiteState();
+    public final ReceiverSigns receivers = new ReceiverSigns();
+    public final Speakers speakers = new Speakers();
+    public final SiteConfig config;
+    public final SiteParts parts;
+    public final Halt halt;
+    public final SiteClock clock;
+    public final SiteReporter reporter;
+    public final SiteDirectory directory;
+    public final ThreadWaker alarm;
+    private final Runnable onTermination;
+    private final Slot watch = new Slot();
+    private volatile boolean closing;
+    private volatile boolean isTerminated;
+    private SocketSleeper driverSleeper;
+    private MediaDriver driver;
+    private AgentRunner inquiry;
+    private volatile SiteRecords records;
+
+    /** The place of a member's watch on the thread that answers. */
+    private static final class Slot implements Agent {
+        private Agent agent;
+
+        synchronized void set(final Agent next) {
+            if (agent != null) {
+                agent.onClose();
+            }
+            agent = next;
+        }
+
+        @Override
+        public synchronized int doWork() throws Exception {
+            return agent == null ? 0 : agent.doWork();
+        }
+
+        @Override
+        public String roleName() {
+            return "watch";
+        }
+    }
+
+    /** Locks the directory. The hook is run when an operator's cluster tool ends the site. */
+    public SiteResources(final SiteConfig config, final SiteParts parts, final Runnable onTermination) {
+        this.config = config;
+        this.parts = parts;
+        this.onTermination = onTermination;
+        halt = this::haltUnlessClosing;
+        clock = new SiteClock(parts.wall(), SystemNanoClock.INSTANCE);
+        reporter = new SiteReporter(config, parts.out());
+        alarm = new ThreadWaker(SystemNanoClock.INSTANCE, config.idleNs());
+        directory = SiteDirectory.open(config.directory());
+        state.fresh(directory.isFresh());
+    }
+
+    /** Not after a crash: the others may be waiting for its vote. */
+    public boolean warmsUp() {
+        return config.warmUpNs() > 0 && !directory.hasCrashed();
+    }
+
+    /** Starts the site's media driver. */
+    public void launchDriver() {
+        driverSleeper = alarm.add(new SocketSleeper(alarm));
+        driver = MediaDriver.launch(SiteDriver.context(config, state.figures(), receivers, speakers, driverSleeper,
+            new PartThreads(() -> partEnded("driver")), errors("driver")));
+        DriverFigures.add(state.figures(), driver);
+    }
+
+    /** The idle strategy of the driver's thread. */
+    public SocketSleeper driverSleeper() {
+        return driverSleeper;
+    }
+
+    /** The counters of the running driver. */
+    public CountersReader counters() {
+        return driver.context().countersManager();
+    }
+
+    /** Answers inquiries from now on. */
+    public void answer() {
+        if (inquiry == null) {
+            inquiry = new AgentRunner(alarm.add(new ParkingSleeper(alarm, ThreadWaker.WATCH, () -> ThreadWaker.DRIVER)),
+                errors("inquiry agent"), null,
+                new CompositeAgent(new KeyFileAgent(config, state, System.err), watch,
+                    new InquiryAgent(config, state, clock, directory.journal(), reporter, System.err)));
+            AgentRunner.startOnThread(inquiry);
+        }
+    }
+
+    /** Closes the watch that there was; null: there is none from now on. */
+    public void watch(final Agent next) {
+        watch.set(next);
+    }
+
+    /** The sites, as the generation in force divides them. */
+    public Roster roster() {
+        return Roster.of(config, state.standing().generation());
+    }
+
+    /** The records at the journal's end. */
+    public SiteRecords records() {
+        if (records == null || records.isClosed()) {
+            open(ServiceSnapshot.END);
+        }
+        return records.level();
+    }
+
+    /** The records where a log begins or goes on; null: before the first. Those of a standby are there already. */
+    public SiteRecords records(final ServiceSnapshot at) {
+        if (records == null || records.isClosed() || at == null || records.sequence() != at.sequence()
+            || records.chain() != at.chain()) {
+            open(at);
+        }
+        return records;
+    }
+
+    private void open(final ServiceSnapshot at) {
+        CloseHelper.close(records);
+        records = SiteRecords.open(config, directory, parts, state, at);
+        if (records.sequence() > 0) {
+            reporter.say("role=STARTING restored sequence=" + records.sequence());
+        }
+    }
+
+    /** Creates the error handler of the named component. */
+    public SiteErrors errors(final String part) {
+        return new SiteErrors(part, System.err, halt, new DeletedLog());
+    }
+
+    /** Records that the site has terminated and notifies its owner. */
+    public void terminated() {
+        isTerminated = true;
+        onTermination.run();
+    }
+
+    /** Treats the end of a component as fatal, unless the site is stopping. */
+    public void partEnded(final String part) {
+        if (!closing && !isTerminated) {
+            System.err.println("FATAL " + Instant.now() + " the " + part + " ended, for the reason before this line:"
+                + " the site halts. If its files are damaged, move its directory away, as evidence, and start it with"
+                + " --seed-from");
+            halt.halt(1);
+        }
+    }
+
+    public boolean isClosing() {
+        return closing;
+    }
+
+    /** From now on no part's end is a failure. */
+    public void beginClosing() {
+        closing = true;
+    }
+
+    @Override
+    public void close() {
+        closing = true;
+        CloseHelper.quietCloseAll(records, inquiry, driver);
+        try (directory) {
+            if (directory.hasRun()) {
+                directory.markStopped();
+            }
+        }
+    }
+
+    private void haltUnlessClosing(final int status) {
+        if (!closing) {
+            parts.halt().halt(status);
+        }
+    }
+}

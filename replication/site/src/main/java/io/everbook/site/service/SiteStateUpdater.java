@@ -1,0 +1,95 @@
+package io.everbook.site.service;
+
+import io.everbook.engine.EngineLimits;
+import io.everbook.engine.OutageView;
+import io.everbook.protocol.ChangeLogicVersionDecoder;
+import io.everbook.protocol.CommandHeaderDecoder;
+import io.everbook.protocol.GenerationStartedDecoder;
+import io.everbook.protocol.MessageHeaderDecoder;
+import io.everbook.protocol.SiteDecreeDecoder;
+import io.everbook.site.PeerStatus;
+import io.everbook.site.generation.Generation;
+import io.everbook.site.generation.GenerationState;
+import io.everbook.site.state.SiteState;
+import org.agrona.DirectBuffer;
+
+import java.util.HashMap;
+import java.util.Map;
+
+/**
+ * Tells a site's other threads what its records have come to. The thread that applies them.
+ */
+public final class SiteStateUpdater {
+    private static final String LIMIT = "limit";
+
+    private final SiteRecords records;
+    private final SiteState state;
+    private final GenerationState standing;
+    private final OutageView view;
+    private long reopeningChanges = -1;
+    private EngineLimits limits;
+
+    /** Creates an updater that publishes the progress of {@code records} in {@code state}. */
+    public SiteStateUpdater(final SiteRecords records, final SiteState state) {
+        this.records = records;
+        this.state = state;
+        standing = state.standing();
+        view = records.engine().outage();
+        lookAtSuccession();
+    }
+
+    /** After each record. */
+    public void onApplied(final DirectBuffer command, final int offset) {
+        final int taken = records.engine().templateTaken();
+        if (taken == SiteDecreeDecoder.TEMPLATE_ID) {
+            final long id = new CommandHeaderDecoder().wrap(command, offset + MessageHeaderDecoder.ENCODED_LENGTH)
+                .sendTimeNs();
+            lookAtSuccession();
+            standing.decrees().removeIf(decree -> decree.id() == id);
+        } else if (taken == GenerationStartedDecoder.TEMPLATE_ID || taken == ChangeLogicVersionDecoder.TEMPLATE_ID) {
+            lookAtSuccession();
+        }
+    }
+
+    /** After as many as came together. */
+    public void tell(final long logPosition) {
+        state.logPosition(logPosition);
+        state.logicVersions(records.engine().logicVersion(), records.engine().maxLogicVersion());
+        if (limits != records.engine().limits()) {
+            lookAtLimits();
+        }
+        state.update(records.sequence(), records.chain(), records.engine().epoch());
+        if (reopeningChanges != view.reopeningChanges()) {
+            reopeningChanges = view.reopeningChanges();
+            state.figures().replace(PeerStatus.REOPENING, reopening());
+        }
+    }
+
+    private void lookAtLimits() {
+        limits = records.engine().limits();
+        state.maxConnections(limits.maxConnections());
+        state.figures().replace(LIMIT, Map.of(
+            "Orders", (long) limits.maxOrders(), "Participants", (long) limits.maxParticipants(),
+            "Sessions", (long) limits.maxSessions(), "Connections", (long) limits.maxConnections(),
+            "Instruments", (long) limits.maxInstruments(), "Accounts", (long) limits.maxAccounts()));
+    }
+
+    private Map<String, Long> reopening() {
+        final Map<String, Long> counts = new HashMap<>();
+        for (final OutageView.Stage stage : view.reopening()) {
+            counts.merge(stage.step() == 0 ? "OUTAGE" : stage.state().name(), 1L, Long::sum);
+            if (stage.step() > 0 && stage.isHeld()) {
+                counts.merge("HELD", 1L, Long::sum);
+            }
+        }
+        return counts;
+    }
+
+    private void lookAtSuccession() {
+        standing.heir(new GenerationState.Heir(view.isInForce(), view.heir(), view.heirNamedAt()));
+        if (view.nextGeneration() != 0) {
+            standing.hear(
+                Generation.planned(view.nextGeneration(), view.nextMembers(), records.sequence(), records.chain()));
+        }
+    }
+}

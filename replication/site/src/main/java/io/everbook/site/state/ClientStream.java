@@ -1,0 +1,42 @@
+package io.everbook.site.state;
+
+import io.aeron.ChannelUri;
+import io.aeron.CommonContext;
+import io.aeron.cluster.service.ClientSession;
+import io.everbook.engine.Genesis;
+import io.everbook.site.IpEndpoint;
+import io.everbook.site.access.Principal;
+
+import java.util.Collection;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * Where a client listens to the exchange.
+ *
+ * @param endpoint of its media driver.
+ * @param stream   there.
+ */
+public record ClientStream(String endpoint, int stream) {
+    /** The sites' own connections are among them. */
+    private static final int NEWEST = 10;
+    private static final int SOME = 3;
+
+    /**
+     * The newest of those connected, which are the same on every site: who left without a word is among the older.
+     */
+    public static List<ClientStream> some(final Collection<ClientSession> sessions) {
+        final List<ClientStream> newest = sessions.stream().skip(Math.max(0, sessions.size() - NEWEST))
+            .flatMap(ClientStream::of).distinct().toList();
+        return newest.subList(Math.max(0, newest.size() - SOME), newest.size());
+    }
+
+    /** Of a participant that named an address. */
+    private static Stream<ClientStream> of(final ClientSession session) {
+        final String endpoint =
+            ChannelUri.parse(session.responseChannel()).get(CommonContext.ENDPOINT_PARAM_NAME, "");
+        return Principal.decode(session.encodedPrincipal()).participant() != Genesis.SITES
+            && IpEndpoint.isEndpoint(endpoint)
+            ? Stream.of(new ClientStream(endpoint, session.responseStreamId())) : Stream.empty();
+    }
+}

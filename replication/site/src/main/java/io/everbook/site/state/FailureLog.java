@@ -1,0 +1,48 @@
+package io.everbook.site.state;
+
+import java.io.IOException;
+import java.io.PrintStream;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Instant;
+
+/**
+ * Records why a site halted, on the error stream and in a file of the site's directory. Safe for several threads.
+ */
+public final class FailureLog {
+    private final Path directory;
+    private final PrintStream stream;
+
+    /** Creates a log that writes each failure to the stream and to a file in the directory. */
+    public FailureLog(final Path directory, final PrintStream stream) {
+        this.directory = directory;
+        this.stream = stream;
+    }
+
+    /** Reports a fatal failure with the position at which it occurred. */
+    public void record(final String where, final long sequence, final long logPosition, final Throwable cause) {
+        final String text = "FATAL " + Instant.now() + " in " + where + ", sequence=" + sequence + " logPosition="
+            + logPosition + ": the site halts" + System.lineSeparator() + stackTrace(cause);
+        stream.print(text);
+        stream.flush();
+        write(text);
+    }
+
+    private void write(final String text) {
+        final Path file = directory.resolve("failure-" + System.currentTimeMillis() + ".txt");
+        try {
+            Files.writeString(file, text, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+        } catch (final IOException ex) {
+            stream.println("and it could not be written to " + file + ": " + ex);
+        }
+    }
+
+    private static String stackTrace(final Throwable cause) {
+        final StringWriter text = new StringWriter();
+        cause.printStackTrace(new PrintWriter(text, true));
+        return text.toString();
+    }
+}

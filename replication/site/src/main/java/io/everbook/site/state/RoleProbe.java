@@ -1,0 +1,97 @@
+package io.everbook.site.state;
+
+import io.aeron.cluster.ConsensusModule;
+import io.aeron.cluster.ElectionState;
+import io.aeron.cluster.service.Cluster;
+import io.aeron.cluster.service.ClusterCounters;
+import io.everbook.site.generation.GenerationState;
+import io.everbook.site.replication.Beacon;
+import org.agrona.concurrent.status.CountersReader;
+
+/**
+ * Reads this site's role from the consensus module's counters, in the media driver's memory that the reader's own Aeron
+ * client maps, so that it outlives the consensus module. One thread.
+ */
+public final class RoleProbe {
+    public static final int STARTING = 0;
+    public static final int FOLLOWER = 1;
+    static final int CANDIDATE = 2;
+    public static final int LEADER = 3;
+
+    private static final String[] NAMES = {"STARTING", "FOLLOWER", "CANDIDATE", "LEADER", "STANDBY", "SUPERSEDED"};
+    private static final int CLUSTER_ID = 0;
+
+    private final CountersReader counters;
+    private int electionCounter = CountersReader.NULL_COUNTER_ID;
+    private int commitCounter = CountersReader.NULL_COUNTER_ID;
+    private int roleCounter = CountersReader.NULL_COUNTER_ID;
+    private boolean settledOnce;
+
+    /** Creates a probe of the consensus module's counters. */
+    public RoleProbe(final CountersReader counters) {
+        this.counters = counters;
+    }
+
+    /** The name of a role code, or UNKNOWN. */
+    public static String name(final int role) {
+        return role >= 0 && role < NAMES.length ? NAMES[role] : "UNKNOWN";
+    }
+
+    /**
+     * Up to which position of the log this site knows it committed, 0 if it doesn't know.
+     */
+    public long commitPosition() {
+        commitCounter = find(commitCounter, ConsensusModule.Configuration.COMMIT_POSITION_TYPE_ID);
+        return commitCounter == CountersReader.NULL_COUNTER_ID ? 0 : counters.getCounterValue(commitCounter);
+    }
+
+    /**
+     * One of the roles above: what the last election decided, or what this site is while one is on.
+     */
+    public int role() {
+        if (!find()) {
+            return STARTING;
+        }
+        final boolean settled = isSettled();
+        settledOnce |= settled;
+        final long role = counters.getCounterValue(roleCounter);
+        if (settled && role == Cluster.Role.LEADER.code()) {
+            return LEADER;
+        }
+        if (!settled && role == Cluster.Role.CANDIDATE.code()) {
+            return CANDIDATE;
+        }
+        return settledOnce ? FOLLOWER : STARTING;
+    }
+
+    /**
+     * Whether the leader is known, no election being on.
+     */
+    public boolean isSettled() {
+        return find() && counters.getCounterValue(electionCounter) == ElectionState.CLOSED.code();
+    }
+
+    /** As {@link #role()}, of a site that may have no vote. */
+    public int role(final GenerationState standing) {
+        return switch (standing.duty()) {
+            case VOTES -> standing.isEnding() ? STARTING : role();
+            case FOLLOWS -> Beacon.STANDBY;
+            case SUPERSEDED -> Beacon.SUPERSEDED;
+        };
+    }
+
+    private boolean find() {
+        electionCounter = find(electionCounter, ConsensusModule.Configuration.ELECTION_STATE_TYPE_ID);
+        roleCounter = find(roleCounter, ConsensusModule.Configuration.CLUSTER_NODE_ROLE_TYPE_ID);
+        return electionCounter != CountersReader.NULL_COUNTER_ID && roleCounter != CountersReader.NULL_COUNTER_ID;
+    }
+
+    private int find(final int known, final int typeId) {
+        if (known != CountersReader.NULL_COUNTER_ID
+            && counters.getCounterState(known) == CountersReader.RECORD_ALLOCATED
+            && counters.getCounterTypeId(known) == typeId) {
+            return known;
+        }
+        return ClusterCounters.find(counters, typeId, CLUSTER_ID);
+    }
+}

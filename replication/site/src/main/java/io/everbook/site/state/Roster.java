@@ -1,0 +1,93 @@
+package io.everbook.site.state;
+
+import io.everbook.api.Epoch;
+import io.everbook.api.EverbookException;
+import io.everbook.site.SiteConfig;
+import io.everbook.site.SiteMember;
+import io.everbook.site.generation.Generation;
+
+import java.util.BitSet;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The sites of a configuration, as one generation divides them.
+ *
+ * @param members  those that vote.
+ * @param standbys all others, those of {@code cluster.standbys} first.
+ * @param self     this site's id.
+ */
+public record Roster(List<SiteMember> members, List<SiteMember> standbys, int self) {
+    /** As the exchange begins. */
+    public static Roster of(final SiteConfig config) {
+        return of(config, config.members());
+    }
+
+    /** The members and standbys of a generation. */
+    public static Roster of(final SiteConfig config, final Generation generation) {
+        return generation.number() == 0 ? of(config) : of(config, generation.members());
+    }
+
+    /** With a bit for each member. */
+    public static Roster of(final SiteConfig config, final int bits) {
+        return of(config, among(config.known().ever(), bits));
+    }
+
+    /** Those of the sites that have a bit, in the order of their ids. */
+    public static List<SiteMember> among(final List<SiteMember> sites, final int bits) {
+        final List<SiteMember> members = sites.stream().filter(site -> (bits & bit(site.id())) != 0)
+            .sorted(Comparator.comparingInt(SiteMember::id)).toList();
+        if (members.size() != Integer.bitCount(bits)) {
+            throw new EverbookException("the sites " + BitSet.valueOf(new long[] {Integer.toUnsignedLong(bits)})
+                + " vote, and cluster.members and cluster.standbys don't name all of them");
+        }
+        return members;
+    }
+
+    private static Roster of(final SiteConfig config, final List<SiteMember> members) {
+        return new Roster(members, config.sites().stream()
+            .filter(site -> members.stream().noneMatch(member -> member.id() == site.id()))
+            .sorted(Comparator.comparing(config.members()::contains)).toList(), config.member());
+    }
+
+    /** 0 for an id that has none. */
+    public static int bit(final int id) {
+        return id >= 0 && id < Epoch.SITES ? 1 << id : 0;
+    }
+
+    /** The sites' ids as a bit mask. */
+    public static int bits(final List<SiteMember> sites) {
+        return sites.stream().mapToInt(site -> bit(site.id())).sum();
+    }
+
+    /** The sites' names, separated by commas. */
+    public static String names(final List<SiteMember> sites) {
+        return sites.stream().map(SiteMember::name).collect(Collectors.joining(","));
+    }
+
+    /** Whether the site with this id is a voting member. */
+    public boolean votes(final int id) {
+        return members.stream().anyMatch(site -> site.id() == id);
+    }
+
+    /** The other members. */
+    public List<SiteMember> peers() {
+        return members.stream().filter(site -> site.id() != self).toList();
+    }
+
+    /** All other sites, members first. */
+    public List<SiteMember> others() {
+        return all().filter(site -> site.id() != self).toList();
+    }
+
+    /** The name of a site, or "site N" for an unknown id. */
+    public String name(final int id) {
+        return all().filter(site -> site.id() == id).map(SiteMember::name).findFirst().orElse("site " + id);
+    }
+
+    private Stream<SiteMember> all() {
+        return Stream.concat(members.stream(), standbys.stream());
+    }
+}

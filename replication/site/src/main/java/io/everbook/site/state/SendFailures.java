@@ -1,0 +1,109 @@
+package io.everbook.site.state;
+
+import io.aeron.exceptions.AeronEvent;
+import org.agrona.ErrorHandler;
+import org.agrona.concurrent.NanoClock;
+
+import java.io.PrintStream;
+import java.net.InetSocketAddress;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Takes what a media driver reports of packets that the machine refused to send: no route, no permission, no buffer, no
+ * neighbour, no key of a tunnel. Such a packet is lost like one that the network drops. It is counted, and each host is
+ * told of once when it begins and once when it ends; every other error goes to the handler behind.
+ *
+ * <p>The driver's thread, but for {@link #count}.
+ */
+public final class SendFailures implements ErrorHandler {
+    private static final Pattern FAILURE = Pattern.compile(
+        "failed to send datagram to [^/]*/(\\S+):\\d+, cause: .*");
+    private static final long QUIET_NS = TimeUnit.SECONDS.toNanos(1);
+    private static final long FORGOTTEN_NS = TimeUnit.MINUTES.toNanos(1);
+    /** Whoever makes a site answer to one unreachable host after the other fills no log. */
+    private static final int MAX_HOSTS = 16;
+
+    private final Map<String, Outage> outages = new HashMap<>();
+    private final ErrorHandler others;
+    private final PrintStream log;
+    private final NanoClock clock;
+    private volatile long count;
+
+    /** Reports failed sends on {@code log} and passes other errors to {@code others}. */
+    public SendFailures(final ErrorHandler others, final PrintStream log, final NanoClock clock) {
+        this.others = others;
+        this.log = log;
+        this.clock = clock;
+    }
+
+    /** A packet is about to leave for that address. */
+    public void sending(final InetSocketAddress to) {
+        if (!outages.isEmpty()) {
+            endOutage(to.getAddress().getHostAddress());
+        }
+    }
+
+    @Override
+    public void onError(final Throwable error) {
+        final Matcher failure = FAILURE.matcher(error instanceof AeronEvent ? error.getMessage() : "");
+        if (failure.find()) {
+            count++;
+            onFailure(failure.group(1), failure.group());
+        } else {
+            others.onError(error);
+        }
+    }
+
+    /** How many packets were not sent. */
+    public long count() {
+        return count;
+    }
+
+    private void onFailure(final String host, final String what) {
+        final long nowNs = clock.nanoTime();
+        final Outage known = outages.get(host);
+        if (known != null) {
+            known.failed(nowNs);
+            return;
+        }
+        outages.values().removeIf(outage -> nowNs - outage.lastNs > FORGOTTEN_NS);
+        if (outages.size() < MAX_HOSTS) {
+            outages.put(host, new Outage(nowNs));
+            say(what + "; until it works again such packets are counted as lost");
+        }
+    }
+
+    private void endOutage(final String host) {
+        final Outage outage = outages.get(host);
+        if (outage != null && clock.nanoTime() - outage.lastNs > QUIET_NS) {
+            outages.remove(host);
+            say("datagrams to " + host + " are sent again; " + outage.packets + " were lost in "
+                + TimeUnit.NANOSECONDS.toMillis(outage.lastNs - outage.sinceNs) + " ms");
+        }
+    }
+
+    private void say(final String what) {
+        log.println("WARN " + Instant.now() + " driver: " + what);
+    }
+
+    private static final class Outage {
+        private final long sinceNs;
+        private long lastNs;
+        private long packets = 1;
+
+        private Outage(final long nowNs) {
+            sinceNs = nowNs;
+            lastNs = nowNs;
+        }
+
+        private void failed(final long nowNs) {
+            lastNs = nowNs;
+            packets++;
+        }
+    }
+}

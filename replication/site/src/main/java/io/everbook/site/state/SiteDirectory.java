@@ -1,0 +1,308 @@
+package io.everbook.site.state;
+
+import io.everbook.api.EverbookException;
+import io.everbook.site.SiteDurability;
+import io.everbook.site.generation.SyncedFile;
+import org.agrona.CloseHelper;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.channels.FileLock;
+import java.nio.channels.OverlappingFileLockException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.stream.Stream;
+
+/**
+ * The files of a site, held by one process through an OS lock that dies with it.
+ *
+ * <pre>
+ * site.dir/
+ *   site.lock     locked while a process runs the site; holds its process id
+ *   running       the boot id of the machine the site runs on; removed by a clean stop
+ *   incomplete    there while the site may lack what it once acknowledged; removed when it has caught up
+ *   seed          what a peer had when the site was seeded from it
+ *   quarantine    the commands that the site skips
+ *   generation    who votes since the last promotion or planned move; absent before the first
+ *   superseded    there if the exchange has left this site's last records behind
+ *   differs       there while its last record as a standby is not that of its source
+ *   renounced     the right to be promoted that it has passed on
+ *   promotion-N.txt  what was known when this site began generation N
+ *   proven        when a drill last made a copy of it lead
+ *   log-N/        archive and cluster of generation N, which is over
+ *   evidence-N/   all of the above, as it was when --seed-from brought the site to generation N
+ *   journal/      records
+ *   snapshots/    engine snapshots
+ *   archive/      Aeron's log and snapshot recordings
+ *   cluster/      Aeron's term, vote and recording log
+ *   failures/     why the site halted
+ * </pre>
+ */
+public final class SiteDirectory implements AutoCloseable {
+    private static final String[] ARCHIVE_MARKS = {"archive-mark.dat"};
+    private static final String[] CLUSTER_MARKS = {"cluster-mark.dat", "cluster-mark-service-0.dat"};
+    /** The journal tells who trades what; a directory that is there keeps its own. */
+    private static final String OWNERS = "rwx------";
+    private static final String SYNCED = SiteDurability.DISK_QUORUM.name();
+    private static final String UNSYNCED = SiteDurability.MEMORY_QUORUM.name();
+    private static final Path BOOT_ID = Path.of("/proc/sys/kernel/random/boot_id");
+
+    private final Path root;
+    private final FileChannel lockChannel;
+    private final FileLock lock;
+    private final String bootId;
+    private final boolean crashed;
+    private boolean rebootedWithoutStop;
+    private boolean fresh;
+    private boolean hasRun;
+
+    private SiteDirectory(final Path root, final FileChannel lockChannel, final FileLock lock, final String bootId)
+        throws IOException {
+        this.root = root;
+        this.lockChannel = lockChannel;
+        this.lock = lock;
+        this.bootId = bootId;
+        final Path running = root.resolve("running");
+        final Path recordingLog = root.resolve("cluster").resolve("recording.log");
+        RecordingLogTail.cut(recordingLog);
+        fresh = !Files.exists(recordingLog) || Files.size(recordingLog) == 0;
+        crashed = Files.exists(running);
+        rebootedWithoutStop = crashed && !Files.readString(running).equals(bootId);
+    }
+
+    /**
+     * Locks the directory for this process, makes what is missing, and removes the mark files that a killed process
+     * left, which would otherwise bar a start for ten seconds.
+     */
+    public static SiteDirectory open(final Path root) {
+        return open(root, bootId());
+    }
+
+    static SiteDirectory open(final Path root, final String bootId) {
+        try {
+            Files.createDirectories(
+                root, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(OWNERS)));
+            final FileChannel channel = FileChannel.open(root.resolve("site.lock"),
+                StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE);
+            final SiteDirectory directory = new SiteDirectory(root, channel, lock(root, channel), bootId);
+            directory.prepare();
+            return directory;
+        } catch (final IOException ex) {
+            throw new EverbookException("can't use the site's directory " + root + ": " + ex, ex);
+        }
+    }
+
+    /** The journal's directory. */
+    public Path journal() {
+        return root.resolve("journal");
+    }
+
+    /** The directory of the engine's snapshots. */
+    public Path snapshots() {
+        return root.resolve("snapshots");
+    }
+
+    /** The directory of Aeron's archive, which holds the Raft log. */
+    public Path archive() {
+        return root.resolve("archive");
+    }
+
+    /** The consensus module's directory. */
+    public Path cluster() {
+        return root.resolve("cluster");
+    }
+
+    /** Where a divergence from the other sites is recorded. */
+    public Path differs() {
+        return root.resolve("differs");
+    }
+
+    /** The directory of failure reports. */
+    public Path failures() {
+        return root.resolve("failures");
+    }
+
+    /**
+     * Whether the machine went down under the site, so that what wasn't forced to disk may be gone.
+     */
+    public boolean rebootedWithoutStop() {
+        return rebootedWithoutStop;
+    }
+
+    /**
+     * Whether the site has never voted, as far as its directory knows: a power cut may leave an empty recording log,
+     * which tells nothing of the log that the archive has.
+     */
+    public boolean isFresh() {
+        return fresh;
+    }
+
+    /**
+     * Whether an earlier run, having lost what it acknowledged, didn't catch up with the leader.
+     */
+    public boolean isIncomplete() {
+        return Files.exists(root.resolve("incomplete"));
+    }
+
+    /**
+     * Notes that the site may lack what it acknowledged, so that it votes only where a leader answers.
+     */
+    public void markIncomplete() {
+        write("incomplete", bootId);
+    }
+
+    /**
+     * Notes that the site has again all that it acknowledged.
+     */
+    public void markComplete() {
+        try {
+            if (Files.deleteIfExists(root.resolve("incomplete"))) {
+                SyncedFile.force(root);
+            }
+        } catch (final IOException ex) {
+            throw new EverbookException("can't remove " + root.resolve("incomplete") + ": " + ex, ex);
+        }
+    }
+
+    /**
+     * Notes that the site votes from now on, on this boot of the machine.
+     */
+    public void markRunning() {
+        write("running", bootId);
+        hasRun = true;
+        fresh = false;
+    }
+
+    /** What a power cut took depends on the durability of the run that it ended, whatever the file says by now. */
+    public void markSynced(final boolean isSynced) {
+        if (isSynced == ranUnsynced()) {
+            write("durability", isSynced ? SYNCED : UNSYNCED);
+        }
+    }
+
+    /** Whether the site last ran without syncing its log to disk. */
+    public boolean ranUnsynced() {
+        return SyncedFile.read(root.resolve("durability")).equals(UNSYNCED);
+    }
+
+    /** Whether this process has noted that it runs. */
+    public boolean hasRun() {
+        return hasRun;
+    }
+
+    /** Whether the process before this one ended without a clean stop. */
+    public boolean hasCrashed() {
+        return crashed;
+    }
+
+    /** Puts the log of an earlier generation aside. A kill leaves what the next call completes. */
+    public void useLogOf(final int generation) {
+        final Path mark = cluster().resolve("generation");
+        final String its = Files.exists(mark) ? SyncedFile.read(mark) : "0";
+        if (its.equals(Integer.toString(generation))) {
+            return;
+        }
+        if (!its.matches("[0-9]{1,5}") || Integer.parseInt(its) > generation) {
+            throw new EverbookException("the log in " + root + " is of generation " + its + ", and the site's file"
+                + " 'generation' is missing or older; copy that of a site that is well");
+        }
+        try {
+            putAside(archive(), root.resolve("log-" + its));
+            putAside(cluster(), root.resolve("log-" + its));
+            Files.deleteIfExists(root.resolve("running"));
+            prepare();
+            SyncedFile.force(root);
+        } catch (final IOException ex) {
+            throw new EverbookException("can't put the log in " + root + " aside: " + ex, ex);
+        }
+        SyncedFile.write(mark, generation + "\n");
+        fresh = true;
+        rebootedWithoutStop = false;
+    }
+
+    private static void putAside(final Path part, final Path aside) throws IOException {
+        try (Stream<Path> files = Files.list(part)) {
+            if (files.anyMatch(file -> !file.getFileName().toString().startsWith("generation"))) {
+                Files.move(part, Files.createDirectories(aside).resolve(part.getFileName()));
+            }
+        }
+    }
+
+    private void write(final String name, final String text) {
+        SyncedFile.write(root.resolve(name), text);
+    }
+
+    /**
+     * Forces every file to disk and notes a clean stop.
+     */
+    public void markStopped() {
+        try (Stream<Path> files = Files.walk(root)) {
+            for (final Path file : (Iterable<Path>) files::iterator) {
+                SyncedFile.force(file);
+            }
+            Files.deleteIfExists(root.resolve("running"));
+            SyncedFile.force(root);
+        } catch (final IOException ex) {
+            throw new EverbookException("can't remove " + root.resolve("running") + ": " + ex, ex);
+        }
+    }
+
+    @Override
+    public void close() {
+        CloseHelper.quietCloseAll(lock, lockChannel);
+    }
+
+    private void prepare() throws IOException {
+        for (final Path directory : new Path[] {journal(), snapshots(), archive(), cluster(), failures()}) {
+            Files.createDirectories(directory);
+        }
+        removeMarks(archive(), ARCHIVE_MARKS);
+        removeMarks(cluster(), CLUSTER_MARKS);
+    }
+
+    private static void removeMarks(final Path directory, final String[] names) throws IOException {
+        for (final String name : names) {
+            Files.deleteIfExists(directory.resolve(name));
+        }
+    }
+
+    private static FileLock lock(final Path root, final FileChannel channel) throws IOException {
+        final FileLock lock = tryLock(channel);
+        if (lock == null) {
+            final String owner = owner(channel);
+            channel.close();
+            throw new EverbookException("the site's directory " + root + " is in use by process " + owner
+                + "; end it first, or give this site a directory of its own");
+        }
+        channel.truncate(0);
+        final String pid = Long.toString(ProcessHandle.current().pid());
+        channel.write(ByteBuffer.wrap(pid.getBytes(StandardCharsets.US_ASCII)));
+        return lock;
+    }
+
+    private static FileLock tryLock(final FileChannel channel) throws IOException {
+        try {
+            return channel.tryLock();
+        } catch (final OverlappingFileLockException ex) {
+            return null;
+        }
+    }
+
+    private static String owner(final FileChannel channel) throws IOException {
+        final ByteBuffer text = ByteBuffer.allocate(32);
+        channel.read(text, 0);
+        return new String(text.array(), 0, text.position(), StandardCharsets.US_ASCII);
+    }
+
+    private static String bootId() {
+        try {
+            return Files.readString(BOOT_ID).trim();
+        } catch (final IOException ex) {
+            return "unknown";
+        }
+    }
+}

@@ -1,0 +1,167 @@
+package io.everbook.site.state;
+
+import io.aeron.cluster.service.ClusterTerminationException;
+import io.aeron.exceptions.AeronException;
+import io.everbook.site.Halt;
+import io.everbook.site.validation.PlainText;
+import io.everbook.site.validation.TokenBucket;
+import org.agrona.ErrorHandler;
+import org.agrona.concurrent.AgentTerminationException;
+
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.channels.ClosedByInterruptException;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.IdentityHashMap;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Takes the errors of a site's parts: warnings are printed on one line, errors with their stack. What ends a part's
+ * thread, an Error or its termination, ends the process, since a site that lost a thread only looks alive. So does an
+ * error while the log is read: Aeron goes on behind the message that it could not read, and this site alone would skip
+ * it. And so does a log that can't be recorded, or whose recording ends before it should or goes on where something
+ * lies already, as after a disk that failed while data waited to be written: Aeron would try without end. So does a
+ * service that missed a part of the log, for which Aeron would wait without end. So does a process that may open no
+ * more files: it would lead on, and serve nobody. A recording that is interrupted is no such failure: that is how the
+ * archive is closed. Nor is one of which a segment is missing that this site has deleted itself ({@link DeletedLog}):
+ * another site asked for it in the moment before.
+ *
+ * <p>What doesn't end the site is told 100 times at once, then once a second, so that nothing which repeats itself
+ * fills the disk.
+ *
+ * <p>Safe for several threads.
+ */
+public final class SiteErrors implements ErrorHandler {
+    private static final Set<String> LOG_READERS =
+        Set.of("io.aeron.cluster.LogAdapter", "io.aeron.cluster.service.BoundedLogAdapter");
+
+    private static final Set<String> LOG_REPLAY = Set.of("io.aeron.archive.ReplaySession");
+    private static final Set<String> LOG_RECORDING = Set.of("io.aeron.archive.RecordingWriter");
+    private static final Set<String> DAMAGED =
+        Set.of("unexpected end of recording", "recording segment not found", "CRC checksum mismatch");
+
+    private static final int TOLD_AT_ONCE = 100;
+    private static final int TOLD_PER_SECOND = 1;
+    /** They may go in a circle. */
+    private static final int MOST_CAUSES = 100;
+    private static final String MISSED = "Cluster log must be contiguous";
+    private static final String NO_FILES = "Too many open files";
+    /** What Aeron's archive says of a disk with less than 128 MiB free, where a recording should begin. */
+    private static final String LOW_STORAGE = "low storage threshold";
+
+    private final String part;
+    private final PrintStream stream;
+    private final Halt halt;
+    private final DeletedLog deleted;
+    private final TokenBucket told = new TokenBucket(TOLD_AT_ONCE, TOLD_PER_SECOND);
+    private long untold;
+
+    /** Creates the error handler of the named component; fatal errors call {@code halt}. */
+    public SiteErrors(final String part, final PrintStream stream, final Halt halt, final DeletedLog deleted) {
+        this.part = part;
+        this.stream = stream;
+        this.halt = halt;
+        this.deleted = deleted;
+    }
+
+    @Override
+    public void onError(final Throwable error) {
+        if (error instanceof ClusterTerminationException end && end.isExpected()) {
+            return;
+        }
+        final String when = Instant.now() + " " + part + ": ";
+        if (isWarning(error)) {
+            if (mayBeTold()) {
+                stream.println("WARN " + when + PlainText.of(error.getMessage()));
+            }
+            return;
+        }
+        final String why = whyFatal(error);
+        final boolean isEnd = why != null || error instanceof Error || error instanceof AgentTerminationException;
+        if (isEnd || mayBeTold()) {
+            stream.println("ERROR " + when + PlainText.of(error));
+            printStack("", error, Collections.newSetFromMap(new IdentityHashMap<>()));
+            stream.flush();
+        }
+        if (why != null) {
+            stream.println("FATAL " + when + why + ": " + PlainText.of(error.getMessage()));
+        }
+        if (isEnd) {
+            halt.halt(1);
+        }
+    }
+
+    /** As the error itself would, but for what its message holds; each once, since causes may go in a circle. */
+    private void printStack(final String caption, final Throwable error, final Set<Throwable> printed) {
+        stream.println(caption + PlainText.of(error));
+        if (printed.add(error)) {
+            Stream.of(error.getStackTrace()).forEach(frame -> stream.println("\tat " + frame));
+            Stream.of(error.getSuppressed()).forEach(each -> printStack("\tSuppressed: ", each, printed));
+            if (error.getCause() != null) {
+                printStack("Caused by: ", error.getCause(), printed);
+            }
+        }
+    }
+
+    private synchronized boolean mayBeTold() {
+        if (!told.take(System.nanoTime())) {
+            untold++;
+            return false;
+        }
+        if (untold > 0) {
+            stream.println("WARN " + part + ": " + untold + " more warnings and errors came too fast to be told");
+            untold = 0;
+        }
+        return true;
+    }
+
+    private boolean isWarning(final Throwable error) {
+        return error instanceof AeronException aeronError && aeronError.category() == AeronException.Category.WARN
+            || passed(error, LOG_REPLAY) && deleted.covers(error.getMessage());
+    }
+
+    private static String whyFatal(final Throwable error) {
+        if (error.getCause() instanceof ClosedByInterruptException) {
+            return null;
+        }
+        if (passed(error, LOG_RECORDING) && isFromDisk(error)) {
+            return "the log can't be recorded: the site halts. Mend what is named here, and start it again";
+        }
+        if (passed(error, LOG_READERS) && String.valueOf(error).contains(LOW_STORAGE)) {
+            return "too little room is left on the site's disk for a snapshot: the site halts. Make room, and start it"
+                + " again";
+        }
+        if (isOutOfFiles(error)) {
+            return "this process has as many files open as it may: the site halts. Raise its limit (ulimit -n), and"
+                + " start it again";
+        }
+        if (String.valueOf(error.getMessage()).contains(MISSED)) {
+            return "the service didn't read all of the log, and can't join it again: the site halts. Start it again";
+        }
+        final boolean isDamaged = passed(error, LOG_REPLAY) && isDamaged(error);
+        return isDamaged || passed(error, LOG_READERS) || passed(error, LOG_RECORDING)
+            ? "the log can't be read or continued, its recording is damaged: the site halts. Move its directory away,"
+            + " as evidence, and start it with --seed-from" : null;
+    }
+
+    /** Aeron wraps it where a log buffer can't be mapped. */
+    private static boolean isOutOfFiles(final Throwable error) {
+        return Stream.iterate(error, Objects::nonNull, Throwable::getCause).limit(MOST_CAUSES)
+            .anyMatch(each -> each.toString().contains(NO_FILES));
+    }
+
+    private static boolean passed(final Throwable error, final Set<String> classes) {
+        return Stream.of(error.getStackTrace()).map(StackTraceElement::getClassName).anyMatch(classes::contains);
+    }
+
+    private static boolean isDamaged(final Throwable error) {
+        return DAMAGED.stream().anyMatch(String.valueOf(error.getMessage())::contains);
+    }
+
+    private static boolean isFromDisk(final Throwable error) {
+        return error instanceof IOException || error.getCause() instanceof IOException;
+    }
+}

@@ -1,0 +1,63 @@
+package io.everbook.site.state;
+
+import io.aeron.cluster.service.ClusteredService;
+import io.everbook.embedded.EngineFactory;
+import io.everbook.embedded.StopPoints;
+import io.everbook.engine.EngineConfig;
+import io.everbook.journal.JournalConfig;
+import io.everbook.journal.JournalWriter;
+import io.everbook.site.Halt;
+import org.agrona.concurrent.EpochNanoClock;
+import org.agrona.concurrent.SystemEpochNanoClock;
+
+import java.io.PrintStream;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+
+/**
+ * What a site is given from outside, where a test gives something else.
+ *
+ * @param stopPoints reached on the way.
+ * @param halt       what ends the process when the site can't go on.
+ * @param out        for the lines that tell its state.
+ * @param engines    make its engine.
+ * @param wall       the machine's clock.
+ * @param journals   open its journal.
+ * @param services   what stands between consensus and the exchange; nothing.
+ * @param safeguards around a promotion.
+ */
+public record SiteParts(
+    StopPoints stopPoints, Halt halt, PrintStream out, Function<EngineConfig, EngineFactory> engines,
+    EpochNanoClock wall, Function<JournalConfig, JournalWriter> journals, UnaryOperator<ClusteredService> services,
+    Safeguards safeguards) {
+    /** The production components. */
+    public static SiteParts real(final StopPoints stopPoints, final Halt halt, final PrintStream out) {
+        return new SiteParts(stopPoints, halt, out, EngineFactory::of, SystemEpochNanoClock.INSTANCE,
+            JournalWriter::open, UnaryOperator.identity(), Safeguards.ALL);
+    }
+
+    /** A copy with another engine factory. */
+    public SiteParts withEngines(final Function<EngineConfig, EngineFactory> others) {
+        return new SiteParts(stopPoints, halt, out, others, wall, journals, services, safeguards);
+    }
+
+    /** A copy with another wall clock. */
+    public SiteParts with(final EpochNanoClock other) {
+        return new SiteParts(stopPoints, halt, out, engines, other, journals, services, safeguards);
+    }
+
+    /** A copy with another journal factory. */
+    public SiteParts withJournals(final Function<JournalConfig, JournalWriter> others) {
+        return new SiteParts(stopPoints, halt, out, engines, wall, others, services, safeguards);
+    }
+
+    /** A copy that decorates the clustered service. */
+    public SiteParts withServices(final UnaryOperator<ClusteredService> others) {
+        return new SiteParts(stopPoints, halt, out, engines, wall, journals, others, safeguards);
+    }
+
+    /** A copy with other safeguards. */
+    public SiteParts with(final Safeguards others) {
+        return new SiteParts(stopPoints, halt, out, engines, wall, journals, services, others);
+    }
+}

@@ -1,0 +1,291 @@
+package io.everbook.site.state;
+
+import io.everbook.site.access.Keyring;
+import io.everbook.site.access.Usage;
+import io.everbook.site.generation.GenerationState;
+
+import java.lang.invoke.VarHandle;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+
+/**
+ * Where a site's service stands, written by the service's thread and read by any other without stopping it.
+ *
+ * <p>Sequence, chain and epoch are read together from one moment: the writer makes the version odd while it writes, and
+ * a reader that saw an odd or a changed version reads again. What changes with every record is written without the
+ * barrier that a volatile write brings.
+ */
+public final class SiteState {
+    private static final String STARTING = "starting";
+
+    private final GenerationState standing = new GenerationState();
+    private final AtomicLong version = new AtomicLong();
+    private final AtomicLong logPosition = new AtomicLong();
+    private final AtomicLong lastWork = new AtomicLong();
+    private final SiteFigures figures = new SiteFigures();
+    private final CommandTimes times = new CommandTimes();
+    private final Map<Integer, Usage> usages = new ConcurrentHashMap<>();
+    private long sequence;
+    private long chain;
+    private long epoch;
+    private volatile int leader = -1;
+    private volatile long egressDropped;
+    private volatile Hashed hashed = new Hashed(0, 0);
+    private volatile int logicVersion = 1;
+    private volatile int maxLogicVersion = 1;
+    private volatile int maxConnections;
+    private volatile boolean caughtUp;
+    private volatile boolean fresh;
+    private volatile long logStart;
+    private volatile long logEndAtStart;
+    private volatile List<ClientStream> clients = List.of();
+    private volatile Keyring keyring = Keyring.NONE;
+    private volatile String notReady = STARTING;
+    private volatile String outage = "";
+    private volatile long journalEnd;
+
+    /** Publishes the three values atomically. Only one thread may write at a time. */
+    public void update(final long newSequence, final long newChain, final long newEpoch) {
+        final long next = version.getPlain() + 1;
+        version.setRelease(next);
+        VarHandle.storeStoreFence();
+        sequence = newSequence;
+        chain = newChain;
+        epoch = newEpoch;
+        version.setRelease(next + 1);
+    }
+
+    /** Publishes the leader's member id. */
+    public void leader(final int member) {
+        leader = member;
+    }
+
+    /** Publishes the number of dropped egress messages. */
+    public void egressDropped(final long count) {
+        egressDropped = count;
+    }
+
+    /** The member id of the last known leader. */
+    public int leader() {
+        return leader;
+    }
+
+    long egressDropped() {
+        return egressDropped;
+    }
+
+    /** Publishes the log position that the service has applied. */
+    public void logPosition(final long position) {
+        logPosition.setRelease(position);
+    }
+
+    /** The log position that the service has applied. */
+    public long logPosition() {
+        return logPosition.getAcquire();
+    }
+
+    /** Notes the sequence of a record that is more than a site's report. */
+    public void lastWork(final long sequence) {
+        lastWork.setRelease(sequence);
+    }
+
+    /** The sequence of the last record that is not a site's report. */
+    public long lastWork() {
+        return lastWork.getAcquire();
+    }
+
+    /** Notes a finished engine snapshot; safe for any thread. */
+    public void hashed(final long snapshotSequence, final long fullHash) {
+        hashed = new Hashed(snapshotSequence, fullHash);
+    }
+
+    /** The latest hash of the engine's state. */
+    public Hashed hashed() {
+        return hashed;
+    }
+
+    /** Publishes the logic version in force and the newest supported one. */
+    public void logicVersions(final int present, final int newest) {
+        if (logicVersion != present || maxLogicVersion != newest) {
+            logicVersion = present;
+            maxLogicVersion = newest;
+        }
+    }
+
+    /** The logic version in force. */
+    public int logicVersion() {
+        return logicVersion;
+    }
+
+    /** The newest logic version that this site supports. */
+    public int maxLogicVersion() {
+        return maxLogicVersion;
+    }
+
+    /** Publishes whether the site has caught up. */
+    public void caughtUp(final boolean holdsAll) {
+        caughtUp = holdsAll;
+    }
+
+    /** Whether, since its start, the site has held all that the leader then had. */
+    public boolean caughtUp() {
+        return caughtUp;
+    }
+
+    /** Publishes whether the site started without data. */
+    public void fresh(final boolean hadNothing) {
+        fresh = hadNothing;
+    }
+
+    /** Whether the site's directory held nothing of a cluster when it started. */
+    public boolean fresh() {
+        return fresh;
+    }
+
+    /** Publishes the extent of the log at start-up. */
+    public void log(final LogExtent atStart) {
+        logStart = atStart.start();
+        logEndAtStart = atStart.end();
+    }
+
+    /** Where the site's log ended when it started. */
+    public long logEndAtStart() {
+        return logEndAtStart;
+    }
+
+    /** Publishes the first position that the log still holds. */
+    public void logStart(final long position) {
+        logStart = position;
+    }
+
+    /** Where the log in the site's archive begins. */
+    public long logStart() {
+        return logStart;
+    }
+
+    /** Publishes why the site is not ready. */
+    public void notReady(final String reason) {
+        notReady = reason;
+    }
+
+    /** Why the site is not ready; empty: it is. */
+    public String notReady() {
+        return notReady;
+    }
+
+    /** Publishes the streams of the connected clients. */
+    public void clients(final List<ClientStream> some) {
+        clients = some;
+    }
+
+    /** Some of those connected to the exchange. */
+    public List<ClientStream> clients() {
+        return clients;
+    }
+
+    /** Publishes new keys and applies their quotas. */
+    public void keyring(final Keyring next) {
+        keyring = next;
+        usages.values().forEach(usage -> usage.follow(next));
+    }
+
+    /** Who may come in. */
+    public Keyring keyring() {
+        return keyring;
+    }
+
+    /** How much of its quota a participant has used. */
+    public Usage usage(final int participant) {
+        return usages.computeIfAbsent(participant, Usage::new);
+    }
+
+    /** Publishes what the site is waiting for during an outage. */
+    public void outage(final String waitingFor) {
+        outage = waitingFor;
+    }
+
+    /** What a member waits for before it elects; empty: for no standby. */
+    public String outage() {
+        return outage;
+    }
+
+    /** Publishes the last sequence in the journal. */
+    public void journalEnd(final long last) {
+        journalEnd = last;
+    }
+
+    /** Where the journal ended when it was opened; the engine may be behind that. */
+    public long journalEnd() {
+        return journalEnd;
+    }
+
+    /** The site's generation and its role in it. */
+    public GenerationState standing() {
+        return standing;
+    }
+
+    /** The site is a member no more: what it knew of that generation's log and connections is void. */
+    public void leftItsLog() {
+        leader = -1;
+        caughtUp = false;
+        notReady = STARTING;
+        outage = "";
+        clients = List.of();
+        usages.clear();
+        log(LogExtent.NOTHING);
+    }
+
+    /** Where the time of commands goes. */
+    public CommandTimes times() {
+        return times;
+    }
+
+    /** Publishes the connection limit in force. */
+    public void maxConnections(final int inForce) {
+        maxConnections = inForce;
+    }
+
+    /** The engine's limit in force; 0 until there is an engine. */
+    public int maxConnections() {
+        return maxConnections;
+    }
+
+    /** What the site's parts count. */
+    public SiteFigures figures() {
+        return figures;
+    }
+
+    /** Reads sequence, checksum and epoch consistently, from any thread. */
+    public Moment read() {
+        while (true) {
+            final long before = version.getAcquire();
+            final Moment moment = new Moment(sequence, chain, epoch);
+            VarHandle.acquireFence();
+            if ((before & 1) == 0 && before == version.getPlain()) {
+                return moment;
+            }
+            Thread.onSpinWait();
+        }
+    }
+
+    /**
+     * A snapshot's hash.
+     *
+     * @param sequence of the newest snapshot, 0 before the first.
+     * @param fullHash of the engine's state at it.
+     */
+    public record Hashed(long sequence, long fullHash) {
+    }
+
+    /**
+     * One moment of a site.
+     *
+     * @param sequence of the newest record, 0 before the first.
+     * @param chain    its checksum.
+     * @param epoch    of the newest term.
+     */
+    public record Moment(long sequence, long chain, long epoch) {
+    }
+}

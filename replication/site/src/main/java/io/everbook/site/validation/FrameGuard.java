@@ -1,0 +1,159 @@
+package io.everbook.site.validation;
+
+import io.aeron.logbuffer.FrameDescriptor;
+import io.aeron.protocol.DataHeaderFlyweight;
+import io.aeron.protocol.HeaderFlyweight;
+import org.agrona.BitUtil;
+import org.agrona.concurrent.UnsafeBuffer;
+
+import java.net.InetSocketAddress;
+
+/**
+ * Checks every frame of a packet before Aeron's driver copies it into an image, which it does unchecked.
+ *
+ * <ul>
+ * <li>A packet whose frames don't fill it, don't belong together, or don't fit into their term and among the frames
+ *     that are there, is dropped.
+ * <li>A message that {@link SessionMessages} refuses becomes padding in its place: whoever reads the stream passes over
+ *     it, and the stream goes on. So do the parts of a message that is longer than any is, and what is said for a
+ *     connection by somebody else than its {@link Speakers speaker}.
+ * </ul>
+ *
+ * <p>Used by the driver's thread; allocates nothing.
+ */
+final class FrameGuard {
+    private static final int HEADER_LENGTH = DataHeaderFlyweight.HEADER_LENGTH;
+    private static final int FRAME_LENGTH_MAX = 1 << 30;
+    private static final int UNFINISHED_MAX = 1 << 13;
+
+    private final SessionMessages messages = new SessionMessages();
+    private final Speakers speakers;
+    private long padded;
+    private long foreign;
+
+    FrameGuard(final Speakers speakers) {
+        this.speakers = speakers;
+    }
+
+    /** How many messages have become padding since they don't hold what they claim to. */
+    long padded() {
+        return padded;
+    }
+
+    /** How many have since they name another's connection. */
+    long foreign() {
+        return foreign;
+    }
+
+    /** Whether a packet is a heartbeat, or a row of frames of one term, each where it says that it is. */
+    static boolean isWhole(final DataHeaderFlyweight first, final UnsafeBuffer packet, final int length) {
+        if (length < HEADER_LENGTH || first.termOffset() < 0
+            || !BitUtil.isAligned(first.termOffset(), FrameDescriptor.FRAME_ALIGNMENT)) {
+            return false;
+        }
+        int offset = DataHeaderFlyweight.isHeartbeat(packet, length) ? length : 0;
+        while (offset <= length - HEADER_LENGTH && isFrame(first, packet, offset)) {
+            offset += lengthInPacket(packet, offset);
+        }
+        return offset == length;
+    }
+
+    private static boolean isFrame(final DataHeaderFlyweight first, final UnsafeBuffer packet, final int offset) {
+        final int type = FrameDescriptor.frameType(packet, offset);
+        final int length = FrameDescriptor.frameLength(packet, offset);
+        return length >= HEADER_LENGTH && length <= FRAME_LENGTH_MAX
+            && (type == HeaderFlyweight.HDR_TYPE_DATA || type == HeaderFlyweight.HDR_TYPE_PAD)
+            && FrameDescriptor.frameVersion(packet, offset) == HeaderFlyweight.CURRENT_VERSION
+            && DataHeaderFlyweight.termOffset(packet, offset) == first.termOffset() + offset
+            && DataHeaderFlyweight.termId(packet, offset) == first.termId()
+            && DataHeaderFlyweight.streamId(packet, offset) == first.streamId()
+            && DataHeaderFlyweight.sessionId(packet, offset) == first.sessionId();
+    }
+
+    /** Padding is sent as its header alone. */
+    private static int lengthInPacket(final UnsafeBuffer packet, final int offset) {
+        return FrameDescriptor.isPaddingFrame(packet, offset) ? HEADER_LENGTH : alignedLength(packet, offset);
+    }
+
+    private static int alignedLength(final UnsafeBuffer packet, final int offset) {
+        return BitUtil.align(FrameDescriptor.frameLength(packet, offset), FrameDescriptor.FRAME_ALIGNMENT);
+    }
+
+    /** Whether a whole packet may be copied into its image, or will be ignored there. */
+    boolean fits(
+        final GuardedImage image,
+        final DataHeaderFlyweight first,
+        final UnsafeBuffer packet,
+        final int length,
+        final InetSocketAddress source,
+        final long nowNs) {
+        final long position = image.frames.position(first.termId(), first.termOffset());
+        if (DataHeaderFlyweight.isHeartbeat(packet, length) || !image.frames.accepts(position, length)) {
+            return true;
+        }
+        final boolean isGuarded = SessionMessages.areOn(first.streamId());
+        for (int offset = 0; offset < length; ) {
+            if (!hasPlace(image.frames, position + offset, packet, offset)) {
+                return false;
+            }
+            final int next = offset + lengthInPacket(packet, offset);
+            if (isGuarded && !isToBeRead(image, packet, offset, source, nowNs)) {
+                FrameDescriptor.frameType(packet, offset, HeaderFlyweight.HDR_TYPE_PAD);
+            }
+            offset = next;
+        }
+        return true;
+    }
+
+    private static boolean hasPlace(
+        final ImageFrames frames, final long position, final UnsafeBuffer packet, final int offset) {
+        final int length = alignedLength(packet, offset);
+        return DataHeaderFlyweight.termOffset(packet, offset) <= frames.termLength() - length
+            && frames.take(position, length);
+    }
+
+    private boolean isToBeRead(
+        final GuardedImage image,
+        final UnsafeBuffer packet,
+        final int offset,
+        final InetSocketAddress source,
+        final long nowNs) {
+        if (FrameDescriptor.isPaddingFrame(packet, offset)) {
+            return true;
+        }
+        if (!isSound(image, packet, offset, source, nowNs)) {
+            padded++;
+            return false;
+        }
+        return (FrameDescriptor.frameFlags(packet, offset) & FrameDescriptor.BEGIN_FRAG_FLAG) == 0
+            || isOwn(packet, offset, source);
+    }
+
+    private boolean isSound(
+        final GuardedImage image,
+        final UnsafeBuffer packet,
+        final int offset,
+        final InetSocketAddress source,
+        final long nowNs) {
+        final int flags = FrameDescriptor.frameFlags(packet, offset);
+        final int length = FrameDescriptor.frameLength(packet, offset) - HEADER_LENGTH;
+        final int unfinished = image.unfinished + length;
+        image.unfinished = (flags & FrameDescriptor.END_FRAG_FLAG) != 0 ? 0 : Math.min(unfinished, UNFINISHED_MAX);
+        return unfinished < UNFINISHED_MAX && ((flags & FrameDescriptor.BEGIN_FRAG_FLAG) == 0
+            || messages.admit(
+                DataHeaderFlyweight.streamId(packet, offset), packet, offset + HEADER_LENGTH, length, source, nowNs));
+    }
+
+    /** What is sent for a connection that isn't open here any more does no harm, and is no offence. */
+    private boolean isOwn(final UnsafeBuffer packet, final int offset, final InetSocketAddress source) {
+        if (!SessionMessages.isForConnection(
+            DataHeaderFlyweight.streamId(packet, offset), packet, offset + HEADER_LENGTH)) {
+            return true;
+        }
+        final Speakers.Verdict verdict = speakers.judge(
+            SessionMessages.connection(packet, offset + HEADER_LENGTH),
+            DataHeaderFlyweight.sessionId(packet, offset), source.getAddress());
+        foreign += verdict == Speakers.Verdict.FOREIGN ? 1 : 0;
+        return verdict == Speakers.Verdict.OWN;
+    }
+}

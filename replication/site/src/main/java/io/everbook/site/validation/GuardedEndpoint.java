@@ -1,0 +1,233 @@
+package io.everbook.site.validation;
+
+import io.aeron.driver.DataPacketDispatcher;
+import io.aeron.driver.MediaDriver;
+import io.aeron.driver.media.ImageConnection;
+import io.aeron.driver.media.ReceiveChannelEndpoint;
+import io.aeron.driver.media.UdpChannel;
+import io.aeron.driver.status.SystemCounterDescriptor;
+import io.aeron.exceptions.AeronEvent;
+import io.aeron.protocol.DataHeaderFlyweight;
+import io.aeron.protocol.RttMeasurementFlyweight;
+import io.aeron.protocol.SetupFlyweight;
+import org.agrona.concurrent.CachedNanoClock;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.agrona.concurrent.status.AtomicCounter;
+
+import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
+
+/**
+ * Receives streams, and measures what comes before Aeron's driver believes it: {@link FrameGuard} each packet,
+ * {@link GuardedImages} who may open an image. What is refused counts among the driver's invalid packets, and is told
+ * each time its count has grown sixteenfold.
+ *
+ * <p>How long an image lives is told by the driver's clock, which a site hastens; how much a sender may ask for, by
+ * time itself.
+ *
+ * <p>For a driver that has one thread (SHARED or INVOKER), which uses it alone: it learns of an image that the setup
+ * frame made before the next packet comes.
+ */
+public class GuardedEndpoint extends ReceiveChannelEndpoint {
+    /** Thrown away in one turn of the driver. */
+    private static final int IGNORED_A_TURN = 64;
+
+    private final FrameGuard frames;
+    private final MalformedSenderFilter nuisances = new MalformedSenderFilter();
+    private final GuardedImages images;
+    private final Intake intake;
+    private final CachedNanoClock clock;
+    private final AtomicCounter invalid;
+    private final Refusals refusals;
+    private int imageCount;
+    private int imagesMade;
+
+    /**
+     * Creates one, as the driver asks for it, for a port that no cluster listens to.
+     *
+     * @param channel    to receive on.
+     * @param dispatcher that takes what is let through.
+     * @param status     of the channel.
+     * @param context    of the driver.
+     */
+    public GuardedEndpoint(
+        final UdpChannel channel,
+        final DataPacketDispatcher dispatcher,
+        final AtomicCounter status,
+        final MediaDriver.Context context) {
+        this(Speakers.ANYBODY, channel, dispatcher, status, context);
+    }
+
+    /**
+     * Creates one for a site.
+     *
+     * @param speakers   of the cluster's connections.
+     * @param channel    to receive on.
+     * @param dispatcher that takes what is let through.
+     * @param status     of the channel.
+     * @param context    of the driver.
+     */
+    protected GuardedEndpoint(
+        final Speakers speakers,
+        final UdpChannel channel,
+        final DataPacketDispatcher dispatcher,
+        final AtomicCounter status,
+        final MediaDriver.Context context) {
+        super(channel, dispatcher, status, context);
+        frames = new FrameGuard(speakers);
+        images = new GuardedImages();
+        intake = new Intake(context.systemCounters().get(SystemCounterDescriptor.BYTES_RECEIVED));
+        clock = context.receiverCachedNanoClock();
+        invalid = context.systemCounters().get(SystemCounterDescriptor.INVALID_PACKETS);
+        refusals = new Refusals("packets to " + channel.originalUriString(),
+            text -> context.errorHandler().onError(new AeronEvent(text)));
+    }
+
+    @Override
+    public InetSocketAddress receive(final ByteBuffer buffer) {
+        return intake.receive(this, buffer, imageCount);
+    }
+
+    /** Reads the next packet that isn't a nuisance's, and gives its source; null if there is none. */
+    InetSocketAddress read(final ByteBuffer buffer) {
+        for (int i = 0; i < IGNORED_A_TURN; i++) {
+            final InetSocketAddress source = super.receive(buffer);
+            if (source == null || !nuisances.isIgnored(source, System.nanoTime())) {
+                return source;
+            }
+            invalid.increment();
+        }
+        return null;
+    }
+
+    @Override
+    public int onDataPacket(
+        final DataHeaderFlyweight header,
+        final UnsafeBuffer buffer,
+        final int length,
+        final InetSocketAddress source,
+        final int transport) {
+        if (!FrameGuard.isWhole(header, buffer, length)) {
+            return refuse("its frames don't fill it", source);
+        }
+        final long driverNs = clock.nanoTime();
+        final long nowNs = System.nanoTime();
+        final GuardedImage image = images.find(header.streamId(), header.sessionId());
+        if (image == null || image.isDead(driverNs)) {
+            return images.isHeard(header.streamId(), header.sessionId()) && images.mayBeCalled(source, nowNs)
+                ? super.onDataPacket(header, buffer, length, source, transport) : 0;
+        }
+        final long padded = frames.padded();
+        final long foreign = frames.foreign();
+        if (!frames.fits(image, header, buffer, length, source, nowNs)) {
+            return refuse("its frames lie across others, or beyond the term", source);
+        }
+        image.lastNs = driverNs;
+        if (frames.padded() != padded) {
+            refuse("a message in it doesn't hold what it claims to", source);
+        }
+        if (frames.foreign() != foreign) {
+            count("a message in it is for the connection of somebody else", source);
+        }
+        return super.onDataPacket(header, buffer, length, source, transport);
+    }
+
+    @Override
+    public void onSetupMessage(
+        final SetupFlyweight setup,
+        final UnsafeBuffer buffer,
+        final int length,
+        final InetSocketAddress source,
+        final int transport) {
+        final int stream = setup.streamId();
+        final int session = setup.sessionId();
+        if (length < SetupFlyweight.HEADER_LENGTH || !images.isHeard(stream, session)) {
+            return;
+        }
+        if (!images.isSensible(setup)) {
+            refuse("it asks for an image that no sender has", source);
+        } else if (images.find(stream, session) != null || hasPlace(stream, source)) {
+            final int before = imagesMade;
+            super.onSetupMessage(setup, buffer, length, source, transport);
+            if (imagesMade != before) {
+                images.add(setup, source.getAddress(), clock.nanoTime(), context.imageLivenessTimeoutNs());
+            }
+        } else {
+            count("there are too many images", source);
+        }
+    }
+
+    private boolean hasPlace(final int stream, final InetSocketAddress source) {
+        images.forgetDead(clock.nanoTime());
+        return images.hasPlace(stream, source, System.nanoTime());
+    }
+
+    @Override
+    public void onRttMeasurement(
+        final RttMeasurementFlyweight header,
+        final UnsafeBuffer buffer,
+        final int length,
+        final InetSocketAddress source,
+        final int transport) {
+        if (length >= RttMeasurementFlyweight.HEADER_LENGTH) {
+            super.onRttMeasurement(header, buffer, length, source, transport);
+        }
+    }
+
+    @Override
+    public void sendStatusMessage(
+        final ImageConnection[] connections,
+        final int session,
+        final int stream,
+        final int termId,
+        final int termOffset,
+        final int window,
+        final short flags) {
+        final GuardedImage image = images.find(stream, session);
+        if (image != null) {
+            image.frames.onStatusMessage(termId, termOffset);
+            if (flags == 0 && image.statuses.isSpare(termId, termOffset, window, System.nanoTime())) {
+                return;
+            }
+        }
+        super.sendStatusMessage(connections, session, stream, termId, termOffset, window, flags);
+    }
+
+    @Override
+    public int incRefToStream(final int stream) {
+        images.listenTo(stream);
+        return super.incRefToStream(stream);
+    }
+
+    @Override
+    public long incRefToStreamAndSession(final int stream, final int session) {
+        images.listenTo(stream, session);
+        return super.incRefToStreamAndSession(stream, session);
+    }
+
+    @Override
+    public void incRefImages() {
+        imagesMade++;
+        imageCount++;
+        super.incRefImages();
+    }
+
+    @Override
+    public void decRefImages() {
+        super.decRefImages();
+        if (--imageCount == 0) {
+            images.clear();
+        }
+    }
+
+    private int refuse(final String why, final InetSocketAddress source) {
+        nuisances.add(source, System.nanoTime());
+        count(why, source);
+        return 0;
+    }
+
+    private void count(final String why, final InetSocketAddress source) {
+        invalid.increment();
+        refusals.add(why, source);
+    }
+}

@@ -1,0 +1,106 @@
+package io.everbook.site.validation;
+
+import io.aeron.logbuffer.FrameDescriptor;
+import io.aeron.logbuffer.LogBufferDescriptor;
+import io.aeron.protocol.DataHeaderFlyweight;
+import io.aeron.protocol.SetupFlyweight;
+import org.agrona.BitUtil;
+import org.agrona.collections.Hashing;
+import org.agrona.collections.IntHashSet;
+import org.agrona.collections.Long2ObjectHashMap;
+import org.agrona.collections.LongHashSet;
+
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+
+/**
+ * The images of one port, and who may open another. The driver would make one for every setup frame, with three terms
+ * of whatever length it asks for, and remember every stranger's session that nobody listens to.
+ *
+ * <p>An image is let in for a stream that is listened to, with terms no longer than ordinary clients have, as long as
+ * its address holds fewer places than are free: one source gets half of them at most, and each has a share of so many
+ * new images a second. Used by the driver's thread; packets of known images allocate nothing.
+ */
+final class GuardedImages {
+    private static final int PLACES = 2_176;
+    private static final int PLACES_OF_SITES = 128;
+    private static final int NEW_AT_ONCE = 512;
+    private static final int NEW_PER_SECOND = 200;
+    private static final int NEW_OF_SITES = 64;
+    private static final int TERM_LENGTH_MAX = 1 << 24;
+    private static final int MTU_MAX = 65_504;
+
+    private final Long2ObjectHashMap<GuardedImage> images = new Long2ObjectHashMap<>();
+    private final IntHashSet streams = new IntHashSet();
+    private final LongHashSet sessions = new LongHashSet();
+    private final Shares called = new Shares(NEW_AT_ONCE, NEW_PER_SECOND);
+    private final Shares opened = new Shares(NEW_AT_ONCE, NEW_PER_SECOND);
+    private final Shares openedOfSites = new Shares(NEW_OF_SITES, NEW_OF_SITES);
+
+    void listenTo(final int stream) {
+        streams.add(stream);
+    }
+
+    void listenTo(final int stream, final int session) {
+        sessions.add(Hashing.compoundKey(stream, session));
+    }
+
+    GuardedImage find(final int stream, final int session) {
+        return images.get(Hashing.compoundKey(stream, session));
+    }
+
+    void clear() {
+        images.clear();
+    }
+
+    boolean isHeard(final int stream, final int session) {
+        return streams.contains(stream) || isAskedFor(stream, session);
+    }
+
+    /** Whether a source may be called upon to send the setup frame that is missing. */
+    boolean mayBeCalled(final InetSocketAddress source, final long nowNs) {
+        return called.take(source, nowNs);
+    }
+
+    private boolean isAskedFor(final int stream, final int session) {
+        return sessions.contains(Hashing.compoundKey(stream, session));
+    }
+
+    /** Whether a setup frame asks for an image that a sender may have. */
+    boolean isSensible(final SetupFlyweight setup) {
+        return isTermLength(setup.termLength(), isAskedFor(setup.streamId(), setup.sessionId()))
+            && setup.mtuLength() > DataHeaderFlyweight.HEADER_LENGTH && setup.mtuLength() <= MTU_MAX
+            && BitUtil.isAligned(setup.mtuLength(), FrameDescriptor.FRAME_ALIGNMENT)
+            && setup.activeTermId() - setup.initialTermId() >= 0
+            && setup.termOffset() >= 0 && setup.termOffset() < setup.termLength()
+            && BitUtil.isAligned(setup.termOffset(), FrameDescriptor.FRAME_ALIGNMENT);
+    }
+
+    private static boolean isTermLength(final int length, final boolean isAskedFor) {
+        return BitUtil.isPowerOfTwo(length) && length >= LogBufferDescriptor.TERM_MIN_LENGTH
+            && length <= (isAskedFor ? LogBufferDescriptor.TERM_MAX_LENGTH : TERM_LENGTH_MAX);
+    }
+
+    void forgetDead(final long driverNs) {
+        images.values().removeIf(image -> image.isDead(driverNs));
+    }
+
+    /** Whether a source gets one more place among those of the images that live. */
+    boolean hasPlace(final int stream, final InetSocketAddress source, final long nowNs) {
+        final boolean isOfSites = SessionMessages.isOfSites(stream);
+        final int free = (isOfSites ? PLACES_OF_SITES : PLACES) - images.size();
+        int taken = 0;
+        for (final GuardedImage image : images.values()) {
+            taken += image.source.equals(source.getAddress()) ? 1 : 0;
+        }
+        return taken < free && (isOfSites ? openedOfSites : opened).take(source, nowNs);
+    }
+
+    /** Notes an image that the driver has made, and keeps it for longer than the driver will when it is silent. */
+    void add(final SetupFlyweight setup, final InetAddress source, final long nowNs, final long lifeNs) {
+        final ImageFrames frames = new ImageFrames(
+            setup.termLength(), setup.initialTermId(), setup.activeTermId(), setup.termOffset());
+        images.put(Hashing.compoundKey(setup.streamId(), setup.sessionId()),
+            new GuardedImage(frames, source, nowNs, lifeNs));
+    }
+}

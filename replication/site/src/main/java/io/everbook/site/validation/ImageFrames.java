@@ -1,0 +1,109 @@
+package io.everbook.site.validation;
+
+import io.aeron.logbuffer.LogBufferDescriptor;
+
+/**
+ * Where the frames lie that came of one image, so that none may lie across another: Aeron's driver copies a packet to
+ * wherever it says that it belongs, and whoever reads the image would take bytes of a message for the length of the
+ * next.
+ *
+ * <p>Two rows of bits, one for every 32 bytes, tell what is taken and where a frame starts. They cover what the driver
+ * accepts: half a term from the position that its last status message named. Used by the driver's thread; allocates
+ * nothing.
+ */
+final class ImageFrames {
+    private static final int CELL_SHIFT = 5;
+    private static final int WORD_SHIFT = 6;
+    private static final int WORD_MASK = Long.SIZE - 1;
+
+    private final int initialTermId;
+    private final int positionBits;
+    private final int cells;
+    private final long[] taken;
+    private final long[] starts;
+    private long first;
+
+    ImageFrames(final int termLength, final int initialTermId, final int termId, final int termOffset) {
+        this.initialTermId = initialTermId;
+        positionBits = LogBufferDescriptor.positionBitsToShift(termLength);
+        cells = termLength >> CELL_SHIFT + 1;
+        taken = new long[cells >> WORD_SHIFT];
+        starts = new long[cells >> WORD_SHIFT];
+        first = position(termId, termOffset) >> CELL_SHIFT;
+    }
+
+    int termLength() {
+        return 1 << positionBits;
+    }
+
+    long position(final int termId, final int termOffset) {
+        return LogBufferDescriptor.computePosition(termId, termOffset, positionBits, initialTermId);
+    }
+
+    /** The driver's status message has named this position: what lies before it is no more accepted. */
+    void onStatusMessage(final int termId, final int termOffset) {
+        final long next = position(termId, termOffset) >> CELL_SHIFT;
+        final long end = Math.min(next, first + cells);
+        for (long cell = first; cell < end; cell = nextWord(cell)) {
+            taken[word(cell)] &= ~bits(cell, end);
+            starts[word(cell)] &= ~bits(cell, end);
+        }
+        first = next;
+    }
+
+    /** Whether the driver will do more with a packet than count it. */
+    boolean accepts(final long position, final int length) {
+        return position >= first << CELL_SHIFT && position + length <= first + cells << CELL_SHIFT;
+    }
+
+    /**
+     * Takes the place of a frame.
+     *
+     * @param position of the frame in the stream, inside of what is accepted.
+     * @param length   aligned; padding may reach beyond what is accepted.
+     * @return whether the place was free, or held a frame of the same extent.
+     */
+    boolean take(final long position, final int length) {
+        final long from = position >> CELL_SHIFT;
+        final long to = Math.min(from + (length >> CELL_SHIFT), first + cells);
+        final int already = count(taken, from, to);
+        if (already == 0) {
+            for (long cell = from; cell < to; cell = nextWord(cell)) {
+                taken[word(cell)] |= bits(cell, to);
+            }
+            starts[word(from)] |= 1L << from;
+            return true;
+        }
+        return already == to - from && isSet(starts, from) && count(starts, from, to) == 1 && isEdge(to);
+    }
+
+    private boolean isEdge(final long cell) {
+        return cell == first + cells || !isSet(taken, cell) || isSet(starts, cell);
+    }
+
+    private boolean isSet(final long[] row, final long cell) {
+        return (row[word(cell)] & 1L << cell) != 0;
+    }
+
+    private int count(final long[] row, final long from, final long to) {
+        int count = 0;
+        for (long cell = from; cell < to; cell = nextWord(cell)) {
+            count += Long.bitCount(row[word(cell)] & bits(cell, to));
+        }
+        return count;
+    }
+
+    private int word(final long cell) {
+        return ((int) cell & cells - 1) >> WORD_SHIFT;
+    }
+
+    private static long nextWord(final long cell) {
+        return (cell | WORD_MASK) + 1;
+    }
+
+    /** Those of the cell's word, from the cell on, that lie before an end. */
+    private static long bits(final long cell, final long end) {
+        final long fromCell = -1L << cell;
+        return end >= nextWord(cell) ? fromCell : fromCell & ~(-1L << end);
+    }
+}

@@ -1,0 +1,151 @@
+package io.everbook.site.validation;
+
+import io.aeron.ChannelUri;
+import io.aeron.CommonContext;
+import io.aeron.archive.client.AeronArchive;
+import io.aeron.cluster.ConsensusModule;
+import io.aeron.cluster.client.AeronCluster;
+import io.aeron.cluster.codecs.AdminRequestDecoder;
+import io.aeron.cluster.codecs.ChallengeResponseDecoder;
+import io.aeron.cluster.codecs.SessionCloseRequestDecoder;
+import io.aeron.cluster.codecs.SessionKeepAliveDecoder;
+import io.aeron.cluster.codecs.SessionMessageHeaderDecoder;
+import org.agrona.DirectBuffer;
+import org.agrona.SystemUtil;
+import org.agrona.collections.Int2ObjectHashMap;
+import org.agrona.collections.IntHashSet;
+
+import java.net.InetSocketAddress;
+import java.nio.ByteOrder;
+import java.util.HashSet;
+import java.util.Set;
+
+/**
+ * The messages that Aeron's cluster and archive read of their ports, believing every length in them: what clients send
+ * to the cluster, what its members send each other, and what asks an archive. Each must be one that the port takes, and
+ * hold what it claims to.
+ *
+ * <p>Some open a session before anybody has proven who he is, and name a channel for the answers. The driver would make
+ * buffers as large as that channel says, and keep them for as long as it says; so it may not ask for more than
+ * ordinary clients do, and each address gets a share of so many sessions a second. Used by the driver's thread.
+ */
+final class SessionMessages {
+    private static final String CLIENTS = "SessionMessageHeader SessionConnectRequest SessionCloseRequest "
+        + "SessionKeepAlive ChallengeResponse AdminRequest";
+    private static final String MEMBERS = "CanvassPosition RequestVote Vote NewLeadershipTerm AppendPosition "
+        + "CommitPosition CatchupPosition StopCatchup TerminationPosition TerminationAck BackupQuery ChallengeResponse "
+        + "HeartbeatRequest";
+    private static final String ARCHIVE = "ConnectRequest CloseSessionRequest StartRecordingRequest "
+        + "StopRecordingRequest ReplayRequest StopReplayRequest ListRecordingsRequest ListRecordingsForUriRequest "
+        + "ListRecordingRequest ExtendRecordingRequest RecordingPositionRequest TruncateRecordingRequest "
+        + "StopRecordingSubscriptionRequest StopPositionRequest FindLastMatchingRecordingRequest "
+        + "ListRecordingSubscriptionsRequest BoundedReplayRequest StopAllReplaysRequest ReplicateRequest "
+        + "StopReplicationRequest StartPositionRequest DetachSegmentsRequest DeleteDetachedSegmentsRequest "
+        + "PurgeSegmentsRequest AttachSegmentsRequest MigrateSegmentsRequest AuthConnectRequest ChallengeResponse "
+        + "KeepAliveRequest TaggedReplicateRequest StartRecordingRequest2 ExtendRecordingRequest2 "
+        + "StopRecordingByIdentityRequest ReplicateRequest2 PurgeRecordingRequest MaxRecordedPositionRequest "
+        + "ArchiveIdRequest ReplayTokenRequest UpdateChannelRequest";
+    private static final Set<String> OPENING = Set.of(
+        "SessionConnectRequest", "BackupQuery", "HeartbeatRequest", "ConnectRequest", "AuthConnectRequest");
+
+    /** Clients say these for a connection, whose number stands second in each. */
+    private static final IntHashSet FOR_CONNECTION = new IntHashSet();
+    private static final int CONNECTION_OFFSET = MessageShape.HEADER_LENGTH + Long.BYTES;
+
+    private static final int TERM_LENGTH_MAX = 1 << 24;
+    private static final int SESSIONS_AT_ONCE = 512;
+    private static final int SESSIONS_PER_SECOND = 512;
+
+    private static final int CLIENTS_STREAM = AeronCluster.Configuration.ingressStreamId();
+    private static final int MEMBERS_STREAM = ConsensusModule.Configuration.consensusStreamId();
+    private static final int ARCHIVE_STREAM = AeronArchive.Configuration.controlStreamId();
+    private static final Set<MessageShape> OPENING_SHAPES = new HashSet<>();
+    private static final Int2ObjectHashMap<Int2ObjectHashMap<MessageShape>> SHAPES = new Int2ObjectHashMap<>();
+
+    static {
+        final String cluster = "io.aeron.cluster.codecs.";
+        SHAPES.put(CLIENTS_STREAM, shapes(cluster, CLIENTS));
+        SHAPES.put(MEMBERS_STREAM, shapes(cluster, MEMBERS));
+        SHAPES.put(ARCHIVE_STREAM, shapes("io.aeron.archive.codecs.", ARCHIVE));
+        FOR_CONNECTION.add(SessionMessageHeaderDecoder.TEMPLATE_ID);
+        FOR_CONNECTION.add(SessionKeepAliveDecoder.TEMPLATE_ID);
+        FOR_CONNECTION.add(SessionCloseRequestDecoder.TEMPLATE_ID);
+        FOR_CONNECTION.add(AdminRequestDecoder.TEMPLATE_ID);
+        FOR_CONNECTION.add(ChallengeResponseDecoder.TEMPLATE_ID);
+    }
+
+    private final Shares sessions = new Shares(SESSIONS_AT_ONCE, SESSIONS_PER_SECOND);
+
+    private static Int2ObjectHashMap<MessageShape> shapes(final String codecs, final String names) {
+        final Int2ObjectHashMap<MessageShape> shapes = new Int2ObjectHashMap<>();
+        for (final String name : names.split(" ")) {
+            final MessageShape shape = MessageShape.of(decoder(codecs + name + "Decoder"));
+            shapes.put(shape.templateId(), shape);
+            if (OPENING.contains(name)) {
+                OPENING_SHAPES.add(shape);
+            }
+        }
+        return shapes;
+    }
+
+    private static Class<?> decoder(final String name) {
+        try {
+            return Class.forName(name);
+        } catch (final ClassNotFoundException ex) {
+            throw new IllegalStateException("this version of Aeron has no " + name, ex);
+        }
+    }
+
+    /** Whether a stream carries such messages. */
+    static boolean areOn(final int stream) {
+        return SHAPES.containsKey(ConsensusStream.plain(stream));
+    }
+
+    /** Whether only sites send on a stream. */
+    static boolean isOfSites(final int stream) {
+        return ConsensusStream.plain(stream) == MEMBERS_STREAM || stream == ARCHIVE_STREAM;
+    }
+
+    /** Whether an admitted message is one that a client says for a connection of its own. */
+    static boolean isForConnection(final int stream, final DirectBuffer buffer, final int offset) {
+        return stream == CLIENTS_STREAM && FOR_CONNECTION.contains(MessageShape.templateId(buffer, offset));
+    }
+
+    /** For which connection. */
+    static long connection(final DirectBuffer buffer, final int offset) {
+        return buffer.getLong(offset + CONNECTION_OFFSET, ByteOrder.LITTLE_ENDIAN);
+    }
+
+    /** Whether a message may be read, or the beginning of one that goes on in the next frame. */
+    boolean admit(
+        final int stream,
+        final DirectBuffer buffer,
+        final int offset,
+        final int length,
+        final InetSocketAddress source,
+        final long nowNs) {
+        if (length < MessageShape.HEADER_LENGTH) {
+            return false;
+        }
+        final MessageShape shape =
+            SHAPES.get(ConsensusStream.plain(stream)).get(MessageShape.templateId(buffer, offset));
+        if (shape == null || shape.measure(buffer, offset, length) == MessageShape.REFUSED) {
+            return false;
+        }
+        return !OPENING_SHAPES.contains(shape)
+            || sessions.take(source, nowNs) && isModest(shape.firstText(buffer, offset));
+    }
+
+    /** Whether a channel asks for no more than those of ordinary clients. */
+    static boolean isModest(final String channel) {
+        try {
+            final ChannelUri uri = ChannelUri.parse(channel);
+            final String termLength = uri.get(CommonContext.TERM_LENGTH_PARAM_NAME, "0");
+            return SystemUtil.parseSize(CommonContext.TERM_LENGTH_PARAM_NAME, termLength) <= TERM_LENGTH_MAX
+                && !uri.containsKey(CommonContext.LINGER_PARAM_NAME)
+                && !"false".equals(uri.get(CommonContext.SPARSE_PARAM_NAME));
+        } catch (final IllegalArgumentException | IllegalStateException ex) {
+            return false;
+        }
+    }
+}

@@ -1,0 +1,4 @@
+/**
+ * Measures what comes from outside before it is believed.
+ */
+package io.everbook.site.validation;

@@ -1,0 +1,101 @@
+package io.everbook.standby;
+
+import io.everbook.site.PeerStatus;
+import io.everbook.site.SiteConfig;
+import io.everbook.site.SiteList;
+import io.everbook.site.SiteMember;
+import io.everbook.site.SiteSurvey;
+
+import java.time.Duration;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
+
+/**
+ * What the sites say while a {@link Replacement} goes on.
+ */
+final class ReplacementStatusPoller implements AutoCloseable {
+    private static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(10);
+
+    private final SiteConfig config;
+    private final SiteSurvey survey;
+
+    ReplacementStatusPoller(final SiteConfig config, final String host) {
+        this.config = config;
+        survey = new SiteSurvey(config, host);
+    }
+
+    /** Asks until a condition holds; false if it doesn't in time. */
+    boolean sees(final BooleanSupplier condition, final Duration patience) {
+        final long startNs = System.nanoTime();
+        while (!look(condition)) {
+            if (System.nanoTime() - startNs > patience.toNanos()) {
+                return false;
+            }
+            LockSupport.parkNanos(POLL_NS);
+        }
+        return true;
+    }
+
+    /** Takes what has come, and tells whether a condition holds by now. */
+    boolean look(final BooleanSupplier condition) {
+        while (survey.poll() > 0) {
+            Thread.onSpinWait();
+        }
+        return condition.getAsBoolean();
+    }
+
+    void alsoAsk(final SiteSet sites) {
+        survey.alsoAsk(sites.all());
+    }
+
+    SiteList list() {
+        return survey.list();
+    }
+
+    SiteSet listed() {
+        return SiteSet.of(list());
+    }
+
+    /** Whether all these say that they go by that list. */
+    boolean have(final SiteSet sites, final SiteList wanted) {
+        return sites.stream().allMatch(site -> of(site).map(SiteList::toldBy).filter(wanted::equals).isPresent());
+    }
+
+    Optional<PeerStatus> of(final SiteMember site) {
+        return Optional.ofNullable(survey.statuses().get(site.id()));
+    }
+
+    /** Of the newest generation. */
+    Optional<PeerStatus> leader() {
+        final Collection<PeerStatus> all = survey.statuses().values();
+        final int generation = all.stream().mapToInt(PeerStatus::generation).max().orElse(0);
+        return all.stream().filter(each -> each.leads() && each.generation() == generation)
+            .max(Comparator.comparingLong(PeerStatus::epoch));
+    }
+
+    /** Empty while nobody leads. */
+    SiteSet members() {
+        return leader().map(leader -> new SiteSet(leader.members(config))).orElse(SiteSet.NONE);
+    }
+
+    /** Why there is no leader with all these sites ready; empty if there is. */
+    String trouble(final SiteSet sites) {
+        return leader().isEmpty() ? "no site leads" : sites.stream().filter(site -> !notReady(site).isEmpty())
+            .map(site -> site.name() + " isn't ready: " + notReady(site)).collect(Collectors.joining("; "));
+    }
+
+    private String notReady(final SiteMember site) {
+        return of(site).map(status -> status.notReady().isEmpty() && status.standby() != null && !status.caughtUp()
+            ? "catching up" : status.notReady()).orElse("no answer");
+    }
+
+    @Override
+    public void close() {
+        survey.close();
+    }
+}

@@ -1,0 +1,53 @@
+package io.everbook.site.consensus;
+
+import io.aeron.cluster.ClusterMember;
+import io.everbook.site.driver.CatchupEndpoint;
+import org.junit.jupiter.api.Test;
+
+import java.util.concurrent.TimeUnit;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+class CatchupCompletionTest {
+    private static final long LOG = 100 << 20;
+    private static final long HEARD_NS = TimeUnit.DAYS.toNanos(1);
+    private static final int REPLAY = 7;
+
+    private final FakeConductor conductor = new FakeConductor(0);
+    private final ClusterMember returning = conductor.activeMembers[1];
+    private final CatchupCompletion level = new CatchupCompletion(conductor.members(0));
+
+    CatchupCompletionTest() {
+        conductor.activeMembers[0].logPosition(LOG);
+        returning.catchupReplaySessionId(REPLAY).timeOfLastAppendPositionNs(HEARD_NS);
+    }
+
+    @Test
+    void shouldEndTheCatchUpOfWhoIsNearAndCountForACommitOnlyWhatItHolds() {
+        returning.logPosition(LOG - 1_000);
+        level.apply(HEARD_NS);
+        assertThat(returning.catchupReplaySessionId()).isEqualTo(REPLAY);
+
+        hearLater();
+        level.apply(returning.timeOfLastAppendPositionNs());
+        assertThat(returning.catchupReplaySessionId()).isEqualTo(-1);
+        assertThat(returning.logPosition()).isEqualTo(LOG - 1_000);
+    }
+
+    @Test
+    void shouldWaitForWhoIsFarBehindOrAway() {
+        returning.logPosition(LOG - CatchupEndpoint.NEAR);
+        level.apply(HEARD_NS);
+        hearLater();
+        level.apply(returning.timeOfLastAppendPositionNs());
+        returning.logPosition(LOG - 1_000);
+        level.apply(returning.timeOfLastAppendPositionNs() + TimeUnit.SECONDS.toNanos(1));
+        level.apply(returning.timeOfLastAppendPositionNs() + TimeUnit.SECONDS.toNanos(2));
+
+        assertThat(returning.catchupReplaySessionId()).isEqualTo(REPLAY);
+    }
+
+    private void hearLater() {
+        returning.timeOfLastAppendPositionNs(returning.timeOfLastAppendPositionNs() + TimeUnit.SECONDS.toNanos(1));
+    }
+}

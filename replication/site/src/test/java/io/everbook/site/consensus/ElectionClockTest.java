@@ -1,0 +1,167 @@
+package io.everbook.site.consensus;
+
+import io.aeron.Counter;
+import io.aeron.cluster.ClusterMember;
+import io.aeron.cluster.ConsensusModule;
+import io.aeron.cluster.ElectionState;
+import io.everbook.site.Deadline;
+import io.everbook.site.SiteClock;
+import io.everbook.site.SiteConfig;
+import io.everbook.site.SiteConfigTest;
+import io.everbook.site.SnapshotRule;
+import io.everbook.site.log.LogSnapshots;
+import io.everbook.site.state.Roster;
+import io.everbook.site.validation.Speakers;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.agrona.concurrent.status.CountersManager;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.locks.LockSupport;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+class ElectionClockTest {
+    private static final long MS = 1_000_000;
+    private static final int COUNTERS = 16;
+
+    private final CountersManager counters = new CountersManager(
+        new UnsafeBuffer(ByteBuffer.allocateDirect(COUNTERS * CountersManager.METADATA_LENGTH)),
+        new UnsafeBuffer(ByteBuffer.allocateDirect(COUNTERS * CountersManager.COUNTER_LENGTH)));
+    private final Counter state = new Counter(counters, counters.allocate("state"));
+    private final ConsensusModule.Context context = new ConsensusModule.Context()
+        .electionStateCounter(state)
+        .clusterNodeRoleCounter(new Counter(counters, counters.allocate("role")));
+    private final FakeConductor conductor = new FakeConductor(MS);
+    private final ElectionClock clock = CompletableFuture.supplyAsync(this::create).join();
+
+    @ParameterizedTest
+    @EnumSource(names = {"FOLLOWER_CATCHUP", "FOLLOWER_LOG_AWAIT", "LEADER_READY"})
+    void shouldBeThreeTimesAsPatientWhileTheNewLeadersLogIsJoined(final ElectionState joining) {
+        enter(ElectionState.CLOSED);
+        assertThat(silenceMs()).isEqualTo(200);
+
+        conductor.timeOfLastLeaderUpdateNs = clock.timeNanos();
+        enter(joining);
+        assertThat(silenceMs()).isEqualTo(600);
+        enter(ElectionState.CLOSED);
+        assertThat(silenceMs()).isEqualTo(200);
+    }
+
+    @Test
+    void shouldStayAsPatientForAWhileAfterTheFirstElectionOfANewGeneration() {
+        clock.founds();
+        enter(ElectionState.CLOSED);
+        clock.time();
+        assertThat(silenceMs()).isEqualTo(600);
+
+        Deadline.await(20, () -> "the usual limit", () -> clock.time() > 0 && silenceMs() == 200);
+
+        enter(ElectionState.CANVASS);
+        enter(ElectionState.CLOSED);
+        clock.time();
+        assertThat(silenceMs()).isEqualTo(200);
+    }
+
+    @Test
+    void shouldHurryTheModuleInAnElectionAndNotForLongAfterIt() {
+        conductor.slowTickDeadlineNs = Long.MAX_VALUE;
+        enter(ElectionState.CANVASS);
+        assertThat(conductor.slowTickDeadlineNs).isZero();
+
+        enter(ElectionState.CLOSED);
+        Deadline.await(20, () -> "its own pace", () -> {
+            conductor.slowTickDeadlineNs = Long.MAX_VALUE;
+            return clock.time() > 0 && conductor.slowTickDeadlineNs == Long.MAX_VALUE;
+        });
+    }
+
+    @Test
+    void shouldNotCatchUpWithALeaderThatIsLost() {
+        enter(ElectionState.CLOSED);
+        conductor.timeOfLastLeaderUpdateNs = clock.timeNanos() - 201 * MS;
+        enter(ElectionState.FOLLOWER_CATCHUP);
+
+        assertThat(conductor.silenceLimitNs()).isZero();
+    }
+
+    @Test
+    void shouldGiveEveryBallotTwiceTheTimeOfTheLostOneBefore() {
+        enter(ElectionState.CLOSED);
+        for (final long ms : new long[] {20, 40, 80, 160, 200, 200}) {
+            enter(ElectionState.CANVASS);
+            assertThat(context.electionTimeoutNs()).isEqualTo(ms * MS);
+            enter(ElectionState.CANDIDATE_BALLOT);
+        }
+        enter(ElectionState.CLOSED);
+        assertThat(context.electionTimeoutNs()).isEqualTo(20 * MS);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void shouldEndABallotAsSoonAsItIsDecided(final boolean vote) {
+        enter(ElectionState.CLOSED);
+        ClusterMember.becomeCandidate(conductor.activeMembers, 7, 0);
+        enter(ElectionState.CANDIDATE_BALLOT);
+        assertThat(context.electionTimeoutNs()).as("late votes count").isEqualTo(60 * MS);
+
+        conductor.activeMembers[2].candidateTermId(7).vote(vote);
+        clock.time();
+        assertThat(context.electionTimeoutNs()).isZero();
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"FOLLOWER_CATCHUP", "FOLLOWER_BALLOT"})
+    void shouldGiveTimeToALeaderThatIsNewAndNoneToOneThatItReturnsTo(final ElectionState way) {
+        enter(ElectionState.CLOSED);
+        enter(ElectionState.CANVASS);
+        enter(way);
+        enter(ElectionState.FOLLOWER_READY);
+        enter(ElectionState.CLOSED);
+
+        final long aheadNs = conductor.timeOfLastLogUpdateNs - clock.timeNanos();
+        assertThat(aheadNs > 300 * MS).isEqualTo(way == ElectionState.FOLLOWER_BALLOT);
+    }
+
+    @Test
+    void shouldWaitForNoLeaderWhereAQuorumCanvasses() {
+        enter(ElectionState.CLOSED);
+        enter(ElectionState.CANVASS);
+        assertThat(context.leaderHeartbeatTimeoutNs()).isEqualTo(200 * MS);
+
+        for (int report = 1; report <= 4; report++) {
+            conductor.activeMembers[1].timeOfLastAppendPositionNs(report);
+            clock.time();
+            LockSupport.parkNanos(10 * MS);
+        }
+        assertThat(context.leaderHeartbeatTimeoutNs()).isZero();
+        enter(ElectionState.CLOSED);
+        assertThat(context.leaderHeartbeatTimeoutNs()).isEqualTo(200 * MS);
+    }
+
+    private void enter(final ElectionState next) {
+        state.set(next.code());
+        clock.time();
+    }
+
+    /** The module's own copy, which its context doesn't reach. */
+    private long silenceMs() {
+        final long copyNs = conductor.silenceLimitNs();
+        assertThat(copyNs).isEqualTo(context.leaderHeartbeatTimeoutNs());
+        return copyNs / MS;
+    }
+
+    private ElectionClock create() {
+        final SiteConfig config = SiteConfigTest.load("site.dir", "/x");
+        return new ElectionClock(
+            new SiteClock(), new Nomination(Roster.of(config), config.timers(), () -> -1), conductor.members(0),
+            new ConsensusSessions(new Speakers(), () -> 0),
+            new TimerFit(config.timers(), System.err), new Pauses(),
+            new LogSnapshots(new SnapshotRule(0, 2), Path.of("/x"), Path.of("/x")), context);
+    }
+}

@@ -1,0 +1,129 @@
+package io.everbook.site.driver;
+
+import io.aeron.Aeron;
+import io.aeron.CommonContext;
+import io.aeron.ExclusivePublication;
+import io.aeron.Subscription;
+import io.aeron.driver.MediaDriver;
+import io.aeron.driver.ThreadingMode;
+import io.everbook.site.Deadline;
+import io.everbook.site.SiteTimers;
+import io.everbook.site.idle.SocketSleeper;
+import io.everbook.site.idle.ThreadWaker;
+import io.everbook.site.validation.Speakers;
+import io.everbook.testing.FreePorts;
+import org.agrona.CloseHelper;
+import org.agrona.concurrent.SystemNanoClock;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.SocketAddress;
+import java.nio.ByteBuffer;
+import java.nio.channels.DatagramChannel;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+class SocketSleeperTest {
+    private static final String FIRST = "aeron:udp?endpoint=" + FreePorts.endpoint();
+    private static final String SECOND = "aeron:udp?endpoint=" + FreePorts.endpoint();
+    private static final int STREAM = 5;
+    private static final int MESSAGE = 100;
+
+    @Test
+    @Timeout(30)
+    void shouldBeWokenByAPacketWhateverItsLongestSleep() throws IOException {
+        final ThreadWaker alarm = new ThreadWaker(SystemNanoClock.INSTANCE, TimeUnit.HOURS.toNanos(1));
+        try (SocketSleeper sleeper = new SocketSleeper(alarm);
+            DatagramChannel socket = DatagramChannel.open()) {
+            socket.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
+            socket.configureBlocking(false);
+            sleeper.listen(socket);
+
+            socket.send(ByteBuffer.allocate(MESSAGE), socket.getLocalAddress());
+            sleeper.sleep(alarm.longestNs(ThreadWaker.DRIVER));
+
+            assertThat(socket.receive(ByteBuffer.allocate(MESSAGE))).isNotNull();
+        }
+    }
+
+    @Test
+    void shouldGiveBackThePortOfASocketThatItForgot() throws IOException {
+        try (SocketSleeper sleeper = new SocketSleeper(new ThreadWaker(SystemNanoClock.INSTANCE, 1));
+            DatagramChannel first = DatagramChannel.open(); DatagramChannel second = DatagramChannel.open()) {
+            first.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0)).configureBlocking(false);
+            final SocketAddress address = first.getLocalAddress();
+            sleeper.listen(first);
+
+            sleeper.forget(first);
+            CloseHelper.close(first);
+
+            assertThat(second.bind(address).getLocalAddress()).isEqualTo(address);
+        }
+    }
+
+    /** As in every election: the destination of a catch-up comes and goes. */
+    @Test
+    @Timeout(30)
+    void shouldGiveBackThePortOfADestinationThatWasRemoved() {
+        final ThreadWaker alarm = new ThreadWaker(SystemNanoClock.INSTANCE, TimeUnit.MILLISECONDS.toNanos(1));
+        try (MediaDriver driver = MediaDriver.launch(context(alarm)); Aeron aeron = connect(driver);
+            Subscription log = aeron.addSubscription("aeron:udp?control-mode=manual", STREAM)) {
+            for (int i = 0; i < 20; i++) {
+                log.addDestination(FIRST);
+                log.addDestination(SECOND);
+                log.removeDestination(FIRST);
+                log.removeDestination(SECOND);
+            }
+            log.addDestination(FIRST);
+
+            bring(aeron, log);
+        }
+    }
+
+    @Test
+    @Timeout(30)
+    void shouldGiveBackThePortOfASubscriptionThatWasClosed() {
+        final ThreadWaker alarm = new ThreadWaker(SystemNanoClock.INSTANCE, TimeUnit.MILLISECONDS.toNanos(1));
+        try (MediaDriver driver = MediaDriver.launch(context(alarm)); Aeron aeron = connect(driver)) {
+            for (int i = 0; i < 20; i++) {
+                aeron.addSubscription(FIRST, STREAM).close();
+            }
+            try (Subscription last = aeron.addSubscription(FIRST, STREAM)) {
+                bring(aeron, last);
+            }
+        }
+    }
+
+    private static void bring(final Aeron aeron, final Subscription subscription) {
+        final UnsafeBuffer message = new UnsafeBuffer(new byte[MESSAGE]);
+        try (ExclusivePublication publication = aeron.addExclusivePublication(FIRST, STREAM)) {
+            Deadline.await(30, () -> "a place", () -> publication.offer(message) > 0);
+            Deadline.await(30, () -> "the message",
+                () -> subscription.poll((buffer, offset, length, header) -> { }, 1) == 1);
+        }
+    }
+
+    private static Aeron connect(final MediaDriver driver) {
+        return Aeron.connect(new Aeron.Context().aeronDirectoryName(driver.aeronDirectoryName()));
+    }
+
+    private static MediaDriver.Context context(final ThreadWaker alarm) {
+        final SocketSleeper sleeper = alarm.add(new SocketSleeper(alarm));
+        return HastenedClock.give(new MediaDriver.Context(), SiteTimers.of(Map.of()))
+            .aeronDirectoryName(CommonContext.generateRandomDirName())
+            .threadingMode(ThreadingMode.SHARED)
+            .asyncExecutorEnabled(false)
+            .dirDeleteOnShutdown(true)
+            .sharedIdleStrategy(sleeper)
+            .sharedThreadFactory(sleeper.closedAfter(Thread::new))
+            .sendChannelEndpointSupplier(WakingSender::new)
+            .receiveChannelEndpointSupplier((channel, dispatcher, status, context) ->
+                new WakingReceiver(new Speakers(), channel, dispatcher, status, context));
+    }
+}
