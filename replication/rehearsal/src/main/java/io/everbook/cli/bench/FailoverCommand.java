@@ -3,6 +3,7 @@ package io.everbook.cli.bench;
 import io.everbook.cli.ExitCode;
 import io.everbook.cli.OptionRange;
 import io.everbook.cli.Report;
+import io.everbook.cli.trial.StallReport;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -66,9 +67,14 @@ public final class FailoverCommand implements Callable<Integer> {
     public Integer call() {
         OptionRange.positive(spec, "--rate");
         OptionRange.within(spec, 0, Integer.MAX_VALUE, "--kills", "--default-kills", "--moves", "--steady", "--calm");
-        final int elections = calmMinutes > 0 ? new CalmTrial(report, settings).run(calmMinutes) : 0;
-        if (calmMinutes == 0) {
-            new FailoverTable(report, rate, steadyMs, settings, directory).measure(kills, moves, defaultKills);
+        int elections = 0;
+        try (StallReport stalls = new StallReport()) {
+            if (calmMinutes > 0) {
+                elections = new CalmTrial(report, settings).run(calmMinutes);
+            } else {
+                new FailoverTable(report, rate, steadyMs, settings, directory).measure(kills, moves, defaultKills);
+            }
+            stalls.addTo(report);
         }
         report.end();
         return elections == 0 ? ExitCode.DONE : ExitCode.CHECK_FAILED;

@@ -3,14 +3,16 @@ package io.everbook.cli.bench;
 import io.everbook.cli.ExitCode;
 import io.everbook.cli.OptionRange;
 import io.everbook.cli.Report;
-import java.io.IOException;
-import java.util.Map;
-import java.util.concurrent.Callable;
+import io.everbook.cli.trial.StallReport;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
+
+import java.io.IOException;
+import java.util.Map;
+import java.util.concurrent.Callable;
 
 /**
  * {@code everbook bench replication}: three sites with matching and journal beside a bare Aeron Cluster echo with the
@@ -87,10 +89,13 @@ public final class ReplicationCommand implements Callable<Integer> {
         FreshMemory.touch();
         final ReplicationSettings settings =
             new ReplicationSettings(rounds, warmUpSeconds, seconds, window, rate, Map.of());
-        if (console) {
-            new ConsoleCost(settings, report).run();
-        } else {
-            compare(settings);
+        try (StallReport stalls = new StallReport()) {
+            if (console) {
+                new ConsoleCost(settings, report).run();
+            } else {
+                compare(settings);
+            }
+            stalls.addTo(report);
         }
         report.end();
         return ExitCode.DONE;

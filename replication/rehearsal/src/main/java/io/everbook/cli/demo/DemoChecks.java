@@ -8,6 +8,7 @@ import io.everbook.cli.verify.check.InDoubt;
 import io.everbook.cli.verify.check.Invariant;
 import io.everbook.cli.verify.check.RunChecks;
 import io.everbook.cli.verify.check.Tally;
+
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -54,6 +55,16 @@ final class DemoChecks {
     /** Did everything hold? */
     boolean isClean() {
         return tally.violations().isEmpty();
+    }
+
+    /** Whether every check held, apart from the minimum rate. */
+    boolean isCorrect() {
+        return tally.violations().stream().allMatch(invariant -> tally.incorrect(invariant) == 0);
+    }
+
+    /** Whether the run reached the minimum rate, which a busy machine can miss. */
+    boolean isTimely() {
+        return tally.isTimely();
     }
 
     /** Commands that were acknowledged and that a journal lacks, and those that never had an answer. */
@@ -149,7 +160,8 @@ final class DemoChecks {
     private void checkRun() {
         run(run.failure() == null, "the run broke off: " + run.failure());
         run(run.clients().failure() == null, "the clients failed: " + run.clients().failure());
-        run(rate() >= DemoConfig.MIN_RATE, "only " + (long) rate() + " commands a second");
+        tally.checkTiming(Invariant.RUN, rate() >= DemoConfig.MIN_RATE,
+            () -> "only " + (long) rate() + " commands a second");
         run(run.failovers().size() == config.kills().size(), "only " + run.failovers().size() + " kills");
         for (int i = 0; i < run.failovers().size(); i++) {
             checkFailover(i, run.failovers().get(i));

@@ -6,6 +6,7 @@ import io.everbook.cli.verify.check.InDoubt;
 import io.everbook.cli.verify.check.InDoubt.Asked;
 import io.everbook.cli.verify.client.Market;
 import io.everbook.protocol.Reason;
+
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -66,7 +67,8 @@ final class DemoReport {
         printFailures(report);
         report.line("%s, %.1f s%s", config.flow(), seconds,
             checks.isClean() ? "" : ", the sites' files and logs are in " + workspace.disk());
-        report.line("%s", verdict());
+        report.line("correctness %s, timing %s", verdict(checks.isCorrect()), verdict(checks.isTimely()));
+        report.line("%s", verdict(checks.isClean()));
     }
 
     /**
@@ -85,8 +87,8 @@ final class DemoReport {
         }
     }
 
-    private String verdict() {
-        return checks.isClean() ? "VALID" : "INVALID";
+    private static String verdict(final boolean holds) {
+        return holds ? "VALID" : "INVALID";
     }
 
     private void printCounts(final Report report) {
@@ -177,7 +179,9 @@ final class DemoReport {
         fields.put("failures", failures());
         fields.put("seconds", Math.round(seconds * 10) / 10.0);
         fields.put("report", workspace.report().toString());
-        fields.put("verdict", verdict());
+        fields.put("correctness", verdict(checks.isCorrect()));
+        fields.put("timing", verdict(checks.isTimely()));
+        fields.put("verdict", verdict(checks.isClean()));
         return fields;
     }
 

@@ -35,6 +35,7 @@ public final class DoorFailover {
     private final List<String> failures = new ArrayList<>();
     private final Providers providers;
     private final Report report;
+    private int lateRecoveries;
 
     private DoorFailover(final Providers providers, final Report report) {
         this.providers = providers;
@@ -66,11 +67,15 @@ public final class DoorFailover {
             }
         }
         final boolean isValid = run.failures.isEmpty();
+        final String correctness = run.failures.size() == run.lateRecoveries ? "VALID" : "INVALID";
+        final String timing = run.lateRecoveries == 0 ? "VALID" : "INVALID";
+        report.line("  correctness %s, timing %s", correctness, timing);
         run.failures.forEach(failure -> report.line("  FAILED %s", failure));
         report.line("  %s, all served again after at most ms %s%n  %s", run.figures, run.longestMs,
             isValid ? "VALID" : "INVALID, files in " + workspace.disk());
         report.field("scenario", name).field("kills", kills).field("figures", run.figures)
             .field("longestRecoveryMs", run.longestMs).field("failures", run.failures)
+            .field("correctness", correctness).field("timing", timing)
             .field("verdict", isValid ? "VALID" : "INVALID").end();
         if (isValid && !keep) {
             workspace.removeFiles();
@@ -126,12 +131,17 @@ public final class DoorFailover {
         return isServed;
     }
 
-    /** Answers that were on their way don't count. */
+    /** Responses already in flight do not count. A late recovery fails the timing, and the run continues. */
     private boolean awaitServed(final Customers customers, final String after) {
         final long sinceNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(50);
+        if (Waiting.holds(() -> customers.areServedSince(sinceNs), RECOVERY_MS)) {
+            return true;
+        }
+        lateRecoveries++;
+        failures.add("not all customers were served within " + RECOVERY_MS + " ms of " + after);
         final boolean isServed = Waiting.holds(() -> customers.areServedSince(sinceNs), RECOVERY_MS);
         if (!isServed) {
-            failures.add("not everybody was served within " + RECOVERY_MS + " ms of " + after);
+            failures.add("service did not return after " + after);
         }
         return isServed;
     }

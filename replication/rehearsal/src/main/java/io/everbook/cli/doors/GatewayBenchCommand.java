@@ -4,6 +4,7 @@ import io.everbook.cli.ExitCode;
 import io.everbook.cli.OptionRange;
 import io.everbook.cli.Report;
 import io.everbook.cli.trial.Cleanup;
+import io.everbook.cli.trial.StallReport;
 import io.everbook.cli.trial.TrialParts;
 import io.everbook.cli.trial.Workspace;
 import picocli.CommandLine.Command;
@@ -51,7 +52,7 @@ public final class GatewayBenchCommand implements Callable<Integer> {
     public Integer call() {
         OptionRange.positive(spec, "--rounds", "--orders");
         final Workspace workspace = new Workspace("bench-gateway", null);
-        try (Cleanup cleanup = new Cleanup(workspace)) {
+        try (Cleanup cleanup = new Cleanup(workspace); StallReport stalls = new StallReport()) {
             if (only != Part.EMBEDDED) {
                 try (Providers providers = new Providers(workspace, TrialParts.measuredSiteJava())) {
                     cleanup.alsoClose(providers);
@@ -61,6 +62,7 @@ public final class GatewayBenchCommand implements Callable<Integer> {
             if (only != Part.SITES) {
                 DoorLoad.measure(workspace.disk(), orders, report);
             }
+            stalls.addTo(report);
         }
         workspace.removeTemporary();
         report.end();

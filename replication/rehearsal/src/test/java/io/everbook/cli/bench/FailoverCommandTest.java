@@ -1,18 +1,19 @@
 package io.everbook.cli.bench;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import io.everbook.cli.Everbook;
 import io.everbook.cli.ExitCode;
 import io.everbook.testing.Suite;
-import java.io.PrintWriter;
-import java.io.StringWriter;
-import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
+
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.util.List;
+
+import static org.assertj.core.api.Assertions.assertThat;
 
 @Tag(Suite.SYSTEM)
 @Tag(Suite.SLOW)
@@ -31,6 +32,7 @@ class FailoverCommandTest {
         final List<String> lines = out.toString().lines().toList();
         final JsonObject calm =
             JsonParser.parseString(lines.get(lines.size() - 1)).getAsJsonObject().getAsJsonObject("calm");
+        assertThat(lines.get(lines.size() - 1)).contains("\"standstills\":{", "\"totalMs\":");
         assertThat(calm.get("elections").getAsInt()).isZero();
         assertThat(calm.get("throughput").getAsLong()).isPositive();
     }

@@ -1,18 +1,19 @@
 package io.everbook.cli.bench;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import io.everbook.cli.Everbook;
 import io.everbook.cli.ExitCode;
 import io.everbook.testing.Suite;
-import java.io.PrintWriter;
-import java.io.StringWriter;
-import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
+
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.util.List;
+
+import static org.assertj.core.api.Assertions.assertThat;
 
 @Tag(Suite.SYSTEM)
 @Tag(Suite.SLOW)
@@ -36,7 +37,7 @@ class ReplicationCommandTest {
             "throughputRatioOneByOne", "throughputRatioWithReaders")) {
             assertThat(report.get(key).getAsDouble()).as(key).isPositive();
         }
-        assertThat(report.keySet()).contains("machine", "jdk", "commit", "flow");
+        assertThat(report.keySet()).contains("machine", "jdk", "commit", "flow", "standstills");
         final JsonObject quiet = report.getAsJsonObject("quiet");
         assertThat(quiet.get("firstAnswerMs").getAsDouble()).isPositive();
         assertThat(quiet.getAsJsonObject("cpuPercent").get("leader").getAsDouble()).isPositive();

@@ -41,8 +41,9 @@ class DemoTest {
     void shouldLoseNothingAndDoNothingTwiceWhenLeadersAreKilled() {
         final JsonObject report = run(TrialParts.real(), "--kills", "2");
 
-        assertThat(exitCode).as(() -> report + "\n" + err).isEqualTo(ExitCode.DONE);
-        assertThat(report.get("verdict").getAsString()).isEqualTo("VALID");
+        assertThat(report.get("correctness").getAsString()).as(() -> report + "\n" + err).isEqualTo("VALID");
+        assertThat(report.get("verdict")).isEqualTo(report.get("timing"));
+        assertThat(exitCode == ExitCode.DONE).isEqualTo(report.get("timing").getAsString().equals("VALID"));
         assertThat(report.get("lost").getAsLong()).isZero();
         assertThat(report.get("duplicated").getAsLong()).isZero();
         assertThat(report.get("sent").getAsLong()).isEqualTo(report.get("acknowledged").getAsLong());
@@ -58,6 +59,7 @@ class DemoTest {
         final JsonObject report = run(BrokenParts.of("resend"), "--kills", "1");
 
         assertThat(exitCode).as(() -> report + "\n" + err).isEqualTo(ExitCode.CHECK_FAILED);
+        assertThat(report.get("correctness").getAsString()).isEqualTo("INVALID");
         assertThat(report.get("lost").getAsLong()).isPositive();
         assertThat(report.get("duplicated").getAsLong()).isZero();
     }
