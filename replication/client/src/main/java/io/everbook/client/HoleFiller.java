@@ -7,6 +7,8 @@ import io.everbook.protocol.ReturnAddressEncoder;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 
+import java.util.concurrent.TimeUnit;
+
 /**
  * Asks one site after another for missed events until there is no hole any more.
  */
@@ -14,6 +16,8 @@ final class HoleFiller implements EgressAdapter.Handler {
     private static final int COMPLETE = 0;
     private static final int DELETED = 4;
     private static final int MOST_DOUBLINGS = 4;
+    /** How long the other sites have to supply events that one site has deleted. A restart takes less. */
+    private static final long DELETED_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(30);
     private static final String[] RESULTS = {"incomplete", "not reached yet", "refused", "no such events", "deleted"};
 
     private final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer();
@@ -46,6 +50,8 @@ final class HoleFiller implements EgressAdapter.Handler {
     private int failures;
     private int silences;
     private long deletedBy;
+    private long firstDeletedNs;
+    private long lastDeletedNs;
     private boolean isRenewed;
 
     HoleFiller(
@@ -81,9 +87,19 @@ final class HoleFiller implements EgressAdapter.Handler {
         }
     }
 
-    /** Whether every site says that it has deleted what is asked for, or the record of the logon. */
+    /**
+     * Whether the missed events, or the record of the logon, are deleted: every site reports it, or sites have kept
+     * reporting it for the whole timeout while no other site supplied the events.
+     */
     boolean isDeleted() {
-        return deletedBy == (1L << link.sites()) - 1;
+        return deletedBy == (1L << link.sites()) - 1
+            || deletedBy != 0 && lastDeletedNs - firstDeletedNs >= DELETED_TIMEOUT_NS;
+    }
+
+    private void onDeleted() {
+        firstDeletedNs = deletedBy == 0 ? nowNs : firstDeletedNs;
+        lastDeletedNs = nowNs;
+        deletedBy |= 1L << site;
     }
 
     /**
@@ -223,8 +239,11 @@ final class HoleFiller implements EgressAdapter.Handler {
         if (COMPLETE == end.result() && events.next() > askedFrom) {
             asked = false;
             nextAskNs = nowNs;
+            onProgress();
         } else {
-            deletedBy |= end.result() == DELETED ? 1L << site : 0;
+            if (DELETED == end.result()) {
+                onDeleted();
+            }
             onFailed(end.result() >= 0 && end.result() < RESULTS.length ? RESULTS[end.result()] : "unknown result");
         }
     }

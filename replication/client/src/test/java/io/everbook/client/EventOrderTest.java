@@ -1,16 +1,19 @@
 package io.everbook.client;
 
+import io.everbook.client.ScriptedInquiries.Asked;
+import io.everbook.client.ScriptedInquiries.Behaviour;
+import io.everbook.protocol.OrderExecutedDecoder;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+import java.util.Arrays;
+
 import static io.everbook.client.ScriptedClient.config;
 import static io.everbook.client.ScriptedClient.loggedOn;
 import static io.everbook.client.ScriptedClient.numbers;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-
-import io.everbook.client.ScriptedInquiries.Asked;
-import io.everbook.client.ScriptedInquiries.Behaviour;
-import io.everbook.protocol.OrderExecutedDecoder;
-import java.util.Arrays;
-import org.junit.jupiter.api.Test;
 
 /**
  * Each event is delivered once and in order, whatever is lost on the way here.
@@ -115,6 +118,38 @@ class EventOrderTest {
 
         assertThat(c.listener.events).isEqualTo(numbers(1, 2));
         assertThat(c.inquiries.asked).extracting(Asked::site).contains(0, 1, 2);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"SILENT", "UNREACHABLE", "LAGS", "REFUSES"})
+    void shouldStopWaitingForDeletedEventsWhenOneSiteNeverHelps(final Behaviour third) {
+        final ScriptedClient c = missingADeletedEvent(third);
+
+        c.run(90_000);
+
+        assertThat(c.client.state()).isEqualTo(ClientState.DIVERGED);
+        assertThat(c.listener.events).isEmpty();
+    }
+
+    @Test
+    void shouldWaitForTheRestartOfTheOnlySiteThatHasTheEvents() {
+        final ScriptedClient c = missingADeletedEvent(Behaviour.UNREACHABLE);
+        c.run(50_000);
+
+        c.inquiries.sites[2] = Behaviour.ANSWERS;
+        c.run(40_000);
+
+        assertThat(c.client.state()).isEqualTo(ClientState.LOGGED_ON);
+        assertThat(c.listener.events).isEqualTo(numbers(1, 2));
+    }
+
+    private static ScriptedClient missingADeletedEvent(final Behaviour third) {
+        final ScriptedClient c = loggedOn();
+        Arrays.fill(c.inquiries.sites, Behaviour.DELETED);
+        c.inquiries.sites[2] = third;
+        lose(c, 1);
+        trade(c, 1);
+        return c;
     }
 
     @Test

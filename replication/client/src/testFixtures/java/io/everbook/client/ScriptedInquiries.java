@@ -4,14 +4,15 @@ import io.everbook.protocol.EventReplayEndEncoder;
 import io.everbook.protocol.EventReplayRequestDecoder;
 import io.everbook.protocol.MessageHeaderDecoder;
 import io.everbook.protocol.MessageHeaderEncoder;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Deque;
 import java.util.List;
-import org.agrona.DirectBuffer;
-import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * Three sites' inquiry endpoints over the scripted exchange's events, each behaving as the test says.
@@ -55,6 +56,7 @@ final class ScriptedInquiries implements InquiryLink {
             case STOPS_HALFWAY -> replay(request, (request.fromEvent() + request.toEvent()) / 2, 0);
             case LAGS -> end(request.correlationId(), 1);
             case REFUSES -> end(request.correlationId(), 2);
+            case DELETED -> end(request.correlationId(), 4);
             default -> {
             }
         }
@@ -101,7 +103,7 @@ final class ScriptedInquiries implements InquiryLink {
         answers.clear();
     }
 
-    enum Behaviour { ANSWERS, STOPS_HALFWAY, LAGS, REFUSES, SILENT, UNREACHABLE }
+    enum Behaviour { ANSWERS, STOPS_HALFWAY, LAGS, REFUSES, DELETED, SILENT, UNREACHABLE }
 
     record Asked(int site, long from, long to, long toSequence, long logonSequence) {
     }
