@@ -4,6 +4,7 @@ import io.everbook.api.EverbookException;
 import io.everbook.engine.EngineConfig;
 import io.everbook.engine.MatchingEngine;
 import io.everbook.engine.SnapshotSource;
+import io.everbook.files.PrivateDirectories;
 import io.everbook.protocol.MessageHeaderDecoder;
 import io.everbook.protocol.SnapshotEndDecoder;
 import io.everbook.protocol.SnapshotStartDecoder;
@@ -77,7 +78,7 @@ public final class SnapshotFile {
         final String name = nameOf(engine.sequence());
         final Path unfinished = directory.resolve(name + UNFINISHED);
         try {
-            Files.createDirectories(directory);
+            PrivateDirectories.create(directory);
             try (FileChannel channel = FileChannel.open(unfinished, CREATE, WRITE, TRUNCATE_EXISTING)) {
                 final SnapshotFrames frames = new SnapshotFrames(channel);
                 engine.writeSnapshot(chain, frames);

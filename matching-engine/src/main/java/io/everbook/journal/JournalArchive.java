@@ -3,6 +3,7 @@ package io.everbook.journal;
 import io.everbook.api.EverbookException;
 import io.everbook.api.JournalRecord;
 import io.everbook.api.RegisteredReader;
+import io.everbook.files.PrivateDirectories;
 import io.everbook.journal.ArchiveManifest.Part;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -72,7 +73,7 @@ public final class JournalArchive {
     public int add(final Path journal, final String name) {
         try (JournalReader files = JournalReader.open(journal);
             RegisteredReader reader = RegisteredReaders.open(journal, name, 0)) {
-            Files.createDirectories(directory);
+            PrivateDirectories.create(directory);
             final ArchiveManifest manifest = ArchiveManifest.read(directory);
             final int full = files.index().filesBelow(Long.MAX_VALUE).size();
             int added = 0;

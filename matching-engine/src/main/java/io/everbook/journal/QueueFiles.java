@@ -1,6 +1,7 @@
 package io.everbook.journal;
 
 import io.everbook.api.EverbookException;
+import io.everbook.files.PrivateDirectories;
 import net.openhft.chronicle.core.time.TimeProvider;
 import net.openhft.chronicle.queue.impl.TableStore;
 import net.openhft.chronicle.queue.impl.single.SingleChronicleQueue;
@@ -134,7 +135,7 @@ final class QueueFiles {
                 made = made.getParent();
                 parents.add(made);
             }
-            Files.createDirectories(directory);
+            PrivateDirectories.create(directory);
             for (final Path parent : parents) {
                 FileForcer.forcePath(parent);
             }

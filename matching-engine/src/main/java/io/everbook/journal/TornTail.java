@@ -1,6 +1,7 @@
 package io.everbook.journal;
 
 import io.everbook.api.EverbookException;
+import io.everbook.files.PrivateDirectories;
 import net.openhft.chronicle.wire.Wires;
 import org.agrona.IoUtil;
 
@@ -152,7 +153,7 @@ final class TornTail {
     private boolean writeAnew(final Path file) throws IOException {
         final Path folder = directory.resolve(ASIDE);
         IoUtil.delete(folder.toFile(), true);
-        Files.createDirectories(folder);
+        PrivateDirectories.create(folder);
         final long before = check.sequence();
         final boolean whole = copy(file, configOf(folder, file));
         if (check.sequence() > before) {

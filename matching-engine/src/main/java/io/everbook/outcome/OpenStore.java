@@ -1,11 +1,11 @@
 package io.everbook.outcome;
 
 import io.everbook.api.JournalRecord;
+import io.everbook.files.PrivateDirectories;
 import io.everbook.journal.BootId;
 import org.agrona.CloseHelper;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -59,7 +59,7 @@ final class OpenStore implements AutoCloseable {
 
     private static void makeDirectory(final Path directory) {
         try {
-            Files.createDirectories(directory);
+            PrivateDirectories.create(directory);
         } catch (final IOException e) {
             throw StoreException.unusable("cannot make " + directory + ": " + e.getMessage(), e);
         }

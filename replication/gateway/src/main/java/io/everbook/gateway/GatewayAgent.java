@@ -1,6 +1,7 @@
 package io.everbook.gateway;
 
 import io.everbook.api.EverbookException;
+import io.everbook.files.PrivateDirectories;
 import io.everbook.gateway.door.Customers;
 import io.everbook.gateway.door.Door;
 import io.everbook.gateway.door.Lobby;
@@ -22,7 +23,6 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
-import java.nio.file.Files;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
@@ -86,7 +86,7 @@ final class GatewayAgent implements AutoCloseable {
 
     private void lockDirectory() {
         try {
-            lock = FileChannel.open(Files.createDirectories(config.directory).resolve("gateway.lock"),
+            lock = FileChannel.open(PrivateDirectories.create(config.directory).resolve("gateway.lock"),
                 StandardOpenOption.CREATE, StandardOpenOption.WRITE);
             GatewayConfig.require(lock.tryLock() != null, "another gateway uses " + config.directory);
         } catch (final IOException | OverlappingFileLockException ex) {
