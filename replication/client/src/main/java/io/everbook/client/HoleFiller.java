@@ -53,6 +53,7 @@ final class HoleFiller implements EgressAdapter.Handler {
     private long firstDeletedNs;
     private long lastDeletedNs;
     private boolean isRenewed;
+    private boolean awaitsLogon;
 
     HoleFiller(
         final ClientConfig config, final InquiryLink link, final EventStream events, final Counters counters) {
@@ -70,6 +71,7 @@ final class HoleFiller implements EgressAdapter.Handler {
     /** Answers to a logon name the participant that may have the events; the leader is the first asked. */
     void onLogon(final long sequence, final int leader, final int newest) {
         generation = newest;
+        awaitsLogon = false;
         logonSequence = Math.max(logonSequence, sequence);
         deletedBy = 0;
         for (int i = 0; i < link.sites(); i++) {
@@ -92,8 +94,8 @@ final class HoleFiller implements EgressAdapter.Handler {
      * reporting it for the whole timeout while no other site supplied the events.
      */
     boolean isDeleted() {
-        return deletedBy == (1L << link.sites()) - 1
-            || deletedBy != 0 && lastDeletedNs - firstDeletedNs >= DELETED_TIMEOUT_NS;
+        return !awaitsLogon && deletedBy != 0
+            && (deletedBy == (1L << link.sites()) - 1 || lastDeletedNs - firstDeletedNs >= DELETED_TIMEOUT_NS);
     }
 
     private void onDeleted() {
@@ -108,6 +110,7 @@ final class HoleFiller implements EgressAdapter.Handler {
     boolean renews() {
         final boolean first = !isRenewed;
         isRenewed = true;
+        awaitsLogon = true;
         return first;
     }
 
