@@ -2,6 +2,7 @@ package io.everbook.cli.disk;
 
 import io.everbook.api.EverbookException;
 import io.everbook.cli.SystemCommand;
+
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.io.UncheckedIOException;
@@ -184,6 +185,13 @@ public final class LoopDisk implements AutoCloseable {
      */
     public void free() {
         delete(directory.resolve(FILLER));
+    }
+
+    /** Returns the blocks of deleted files to the file system that holds the image, where that is supported. */
+    public void trim() {
+        if (SystemCommand.exists("fstrim")) {
+            SystemCommand.succeeds("fstrim", directory.toString());
+        }
     }
 
     /**

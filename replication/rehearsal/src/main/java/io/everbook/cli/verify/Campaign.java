@@ -1,8 +1,13 @@
 package io.everbook.cli.verify;
 
+import com.google.gson.JsonObject;
+import io.everbook.cli.verify.check.Invariant;
+import io.everbook.cli.verify.check.PromotionLosses;
 import io.everbook.cli.verify.fault.FaultKind;
 import io.everbook.cli.verify.stage.Play;
 import io.everbook.cli.verify.stage.Stage;
+import io.everbook.client.Loss;
+
 import java.util.List;
 import java.util.function.Predicate;
 
@@ -19,7 +24,7 @@ final class Campaign implements Play {
      * Prepares it.
      *
      * @param faultyNs     time with a fault in force or being recovered from.
-     * @param kinds        of fault that strike; empty for all.
+     * @param kinds        of fault that strike.
      * @param atPeriodsEnd whether to go on, asked after every period.
      */
     Campaign(final long faultyNs, final List<FaultKind> kinds, final Predicate<Stage> atPeriodsEnd) {
@@ -30,10 +35,24 @@ final class Campaign implements Play {
 
     @Override
     public void play(final Stage stage) {
+        if (kinds.stream().anyMatch(FaultKind::needsStandby)) {
+            stage.upgradeLogic();
+        }
         safety = new SafetyPhase(stage, kinds, atPeriodsEnd);
         if (safety.run(faultyNs)) {
             new LivenessPhase(stage).run();
         }
         stage.measured("faultySeconds", safety.faultyNs() / 1_000_000_000);
+        checkLosses(stage);
+    }
+
+    private static void checkLosses(final Stage stage) {
+        final List<Loss> losses = stage.clients().losses();
+        final List<JsonObject> promotions = stage.rig().roles().promotions();
+        for (final Loss loss : losses) {
+            stage.check(Invariant.I1, promotions.stream().anyMatch(report -> PromotionLosses.explains(report, loss)),
+                () -> loss + " matches no promotion's report");
+        }
+        stage.measured("lostInPromotions", losses.stream().mapToLong(Loss::commands).sum());
     }
 }

@@ -7,6 +7,7 @@ import io.everbook.cli.verify.fault.FaultKind;
 import io.everbook.cli.verify.stage.FaultRecord;
 import io.everbook.cli.verify.stage.Stage;
 import io.everbook.cli.verify.stage.Struck;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -19,7 +20,7 @@ import java.util.concurrent.TimeUnit;
 final class Lane {
     private static final long MAX_PAUSE_MS = 900;
     private static final int BURST = 24;
-    private static final long RECOVERY_NS = TimeUnit.SECONDS.toNanos(90);
+    private static final long RECOVERY_NS = TimeUnit.SECONDS.toNanos(240);
     private final List<FaultKind> deck = new ArrayList<>();
     private final List<FaultKind> kinds;
     private final SplittableRandom random;
@@ -83,11 +84,12 @@ final class Lane {
      * Strikes, lifts, and sees whether all is well again, whatever is due.
      *
      * @param nowNs the time.
+     * @param other the other lane, whose fault may delay the next one here.
      */
-    void duty(final long nowNs) {
+    void duty(final long nowNs, final Lane other) {
         if (fault == null) {
             if (quota > 0 && nowNs - nextNs >= 0 && stage.rig().leader().isPresent()) {
-                strike();
+                strikeUnlessExcluded(other);
             }
         } else if (!lifted) {
             last(nowNs);
@@ -96,14 +98,39 @@ final class Lane {
         } else if (nowNs - liftedNs > RECOVERY_NS) {
             stage.rig().sites().forEach(SiteProcess::printThreads);
             throw new EverbookException(kind.label() + " on " + fault.target() + " was lifted "
-                + TimeUnit.NANOSECONDS.toSeconds(RECOVERY_NS) + " s ago and is not recovered from");
+                + TimeUnit.NANOSECONDS.toSeconds(RECOVERY_NS) + " s ago, and the run still waits for "
+                + fault.awaited() + "; the sites are " + stage.rig().sites().stream().map(SiteProcess::state).toList());
+        }
+    }
+
+    /** Whether the current fault starts a new generation. */
+    boolean changesMembers() {
+        return fault != null && kind.changesMembers();
+    }
+
+    /** Adds a fault to the period if none is left. */
+    void extend() {
+        if (isDone() && !kinds.isEmpty()) {
+            quota = 1;
+        }
+    }
+
+    /** Ends the period with the current fault. */
+    void finish() {
+        quota = 0;
+    }
+
+    private void strikeUnlessExcluded(final Lane other) {
+        final FaultKind next = peek();
+        if (!other.isFaulty() || !next.excludes(other.kind) && !other.kind.excludes(next)) {
+            strike();
         }
     }
 
     private void strike() {
         quota--;
         dealt++;
-        kind = deal();
+        kind = deck.remove(deck.size() - 1);
         fault = kind.make(random.split());
         lifted = false;
         record = stage.strike(kind, fault, random.nextBoolean() ? BURST : 0).record();
@@ -129,7 +156,7 @@ final class Lane {
         nextNs = nowNs + TimeUnit.MILLISECONDS.toNanos(random.nextLong(MAX_PAUSE_MS));
     }
 
-    private FaultKind deal() {
+    private FaultKind peek() {
         if (deck.isEmpty()) {
             deck.addAll(kinds);
             for (int i = deck.size() - 1; i > 0; i--) {
@@ -137,6 +164,6 @@ final class Lane {
                 deck.set(i, deck.set(other, deck.get(i)));
             }
         }
-        return deck.remove(deck.size() - 1);
+        return deck.get(deck.size() - 1);
     }
 }

@@ -4,9 +4,11 @@ import io.everbook.cli.trial.Waiting;
 import io.everbook.cli.verify.fault.FaultKind;
 import io.everbook.cli.verify.fault.Rig;
 import io.everbook.cli.verify.stage.Stage;
+
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 
 /**
@@ -18,6 +20,8 @@ final class SafetyPhase {
     private static final long RESOLVE_MS = 30_000;
     private static final int MIN_ROUNDS = 3;
     private static final long ROUND_NS = TimeUnit.MINUTES.toNanos(10);
+    /** Time without a fault extends a run by at most so much. */
+    private static final long MAX_EXTENSION_NS = TimeUnit.SECONDS.toNanos(30);
     private static final int MAX_SITE_FAULTS = 4;
     private static final int MAX_OTHER_FAULTS = 5;
     private final Predicate<Stage> atPeriodsEnd;
@@ -28,12 +32,13 @@ final class SafetyPhase {
     private final Lane otherFaults;
     private long faultyNs;
     private long periods;
+    private long checkingNs;
 
     /**
      * Prepares the phase.
      *
      * @param stage        to play on.
-     * @param kinds        of fault that strike; empty for all.
+     * @param kinds        of fault that strike.
      * @param atPeriodsEnd whether to go on, asked after every period.
      */
     SafetyPhase(final Stage stage, final List<FaultKind> kinds, final Predicate<Stage> atPeriodsEnd) {
@@ -53,16 +58,22 @@ final class SafetyPhase {
      */
     boolean run(final long wantedNs) {
         final int rounds = (int) Math.min(MIN_ROUNDS, (wantedNs + ROUND_NS / 2) / ROUND_NS);
+        final long endNs = System.nanoTime() + wantedNs + MAX_EXTENSION_NS;
+        final BooleanSupplier isComplete = () -> siteFaults.rounds() >= rounds && otherFaults.rounds() >= rounds
+            && (faultyNs >= wantedNs || System.nanoTime() - checkingNs - endNs > 0);
         boolean goOn = true;
-        while (goOn && (faultyNs < wantedNs || siteFaults.rounds() < rounds || otherFaults.rounds() < rounds)) {
+        while (goOn && !isComplete.getAsBoolean()) {
+            rig.trimDisks();
             rig.snapshot();
             if (periods++ > 0 && random.nextInt(4) == 0) {
                 stage.steady(QUIET_MS);
             } else {
-                period();
+                period(isComplete);
             }
             stage.resolve(RESOLVE_MS);
+            final long checkStartNs = System.nanoTime();
             goOn = atPeriodsEnd.test(stage);
+            checkingNs += System.nanoTime() - checkStartNs;
         }
         return goOn;
     }
@@ -73,13 +84,13 @@ final class SafetyPhase {
 
     /** Those that can't be injected here are told of, at once and in the report. */
     private List<FaultKind> injectable(final List<FaultKind> all, final List<FaultKind> wanted) {
-        final List<FaultKind> kinds = all.stream().filter(kind -> wanted.isEmpty() || wanted.contains(kind)).toList();
+        final List<FaultKind> kinds = all.stream().filter(wanted::contains).toList();
         kinds.stream().filter(kind -> kind.unavailable() != null)
             .forEach(kind -> stage.warn("NOT INJECTED: " + kind.label(), kind.unavailable()));
         return kinds.stream().filter(kind -> kind.unavailable() == null).toList();
     }
 
-    private void period() {
+    private void period(final BooleanSupplier isComplete) {
         siteFaults.begin(1 + random.nextInt(MAX_SITE_FAULTS));
         otherFaults.begin(1 + random.nextInt(MAX_OTHER_FAULTS));
         final boolean snapshotLater = random.nextBoolean();
@@ -88,8 +99,14 @@ final class SafetyPhase {
             final long nowNs = System.nanoTime();
             final boolean faulty = siteFaults.isFaulty() || otherFaults.isFaulty();
             stage.look();
-            siteFaults.duty(nowNs);
-            otherFaults.duty(nowNs);
+            siteFaults.duty(nowNs, otherFaults);
+            otherFaults.duty(nowNs, siteFaults);
+            if (isComplete.getAsBoolean()) {
+                siteFaults.finish();
+                otherFaults.finish();
+            } else if (siteFaults.changesMembers()) {
+                otherFaults.extend();
+            }
             Waiting.pause();
             faultyNs += faulty ? System.nanoTime() - nowNs : 0;
             if (snapshotLater && !taken && siteFaults.isFaulty()) {

@@ -36,8 +36,9 @@ import java.util.stream.Stream;
  */
 @Command(
     name = "verify",
-    description = "Runs three sites in networks of their own, injects faults from a seed, and checks what clients saw "
-        + "and what every journal holds. Exit 0: VALID. 1: INVALID. 2: UNKNOWN, or not able to check. Needs root.")
+    description = "Runs three members and a standby in networks of their own, injects faults, moves and promotions "
+        + "from a seed, and checks what clients saw and what every journal holds. Exit 0: VALID. 1: INVALID. "
+        + "2: UNKNOWN, or not able to check. Needs root.")
 public final class VerifyCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec;

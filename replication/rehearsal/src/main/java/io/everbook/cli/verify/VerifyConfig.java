@@ -4,6 +4,7 @@ import io.everbook.cli.verify.fault.FaultKind;
 import io.everbook.cli.verify.scenario.Scenario;
 
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -48,13 +49,29 @@ record VerifyConfig(
     }
 
     Map<String, String> settings() {
-        return isHeavy() ? Map.of() : SETTINGS;
+        final Map<String, String> settings = new HashMap<>(isHeavy() ? Map.of() : SETTINGS);
+        if (needsStandby()) {
+            // An empty site copies the whole journal, which would take most of the time late in a long run.
+            settings.put("standby.catchUp", "60000");
+        }
+        return settings;
+    }
+
+    /** The kinds of the random schedule. The injected bugs that it must find need only the three members. */
+    List<FaultKind> kinds() {
+        return !faults.isEmpty() ? faults : Stream.of(FaultKind.values())
+            .filter(kind -> !checkEarly || !kind.needsStandby() && kind != FaultKind.RESTORED_DISK).toList();
+    }
+
+    private boolean needsStandby() {
+        return minutes > 0 && kinds().stream().anyMatch(FaultKind::needsStandby);
     }
 
     /** The members, then the others. */
     List<String> sites() {
-        return Stream.concat(SITES.stream(), Stream.ofNullable(scenario).flatMap(it -> it.moreSites().stream()))
-            .toList();
+        final List<String> others =
+            scenario != null ? scenario.moreSites() : needsStandby() ? List.of("standby-oslo") : List.of();
+        return Stream.concat(SITES.stream(), others.stream()).toList();
     }
 
     long faultyNs() {

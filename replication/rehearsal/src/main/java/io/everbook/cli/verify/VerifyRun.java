@@ -27,6 +27,8 @@ import io.everbook.cli.verify.stage.FaultRecord;
 import io.everbook.cli.verify.stage.Play;
 import io.everbook.cli.verify.stage.Stage;
 import io.everbook.journal.JournalReader;
+import org.agrona.CloseHelper;
+
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -35,7 +37,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
-import org.agrona.CloseHelper;
 
 /**
  * A run from the making of the network to the checks.
@@ -116,7 +117,7 @@ final class VerifyRun implements AutoCloseable {
      * The random schedule.
      */
     Play campaign() {
-        return new Campaign(config.faultyNs(), config.faults(), any -> goesOn());
+        return new Campaign(config.faultyNs(), config.kinds(), any -> goesOn());
     }
 
     /**

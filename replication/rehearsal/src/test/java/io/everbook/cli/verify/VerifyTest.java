@@ -1,20 +1,24 @@
 package io.everbook.cli.verify;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import io.everbook.cli.ExitCode;
 import io.everbook.cli.network.VirtualNetwork;
 import io.everbook.testing.Suite;
+import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import picocli.CommandLine;
+
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-import picocli.CommandLine;
+
+import static org.assertj.core.api.Assertions.assertThat;
 
 @Tag(Suite.SYSTEM)
 @Tag(Suite.SLOW)
@@ -42,5 +46,19 @@ class VerifyTest {
             assertThat(report.get("verdict").getAsString()).isEqualTo("UNKNOWN");
             assertThat(err.toString()).contains(VirtualNetwork.unavailable());
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"promotion", "kill-in-move", "replacement", "restored-disk"})
+    void shouldCheckEveryInvariantAcrossAnOperation(final String kind) {
+        Assumptions.assumeTrue(VirtualNetwork.unavailable() == null, VirtualNetwork::unavailable);
+
+        new CommandLine(new VerifyCommand()).setOut(new PrintWriter(out)).setErr(new PrintWriter(err)).execute(
+            "--json", "--minutes", "0.1", "--seed", "1", "--faults", kind + ",loss", "--dir", directory.toString());
+
+        final List<String> lines = out.toString().lines().toList();
+        final JsonObject report = JsonParser.parseString(lines.get(lines.size() - 1)).getAsJsonObject();
+        assertThat(report.get("correctness").getAsString()).as(() -> report + "\n" + err).isEqualTo("VALID");
+        assertThat(report.getAsJsonObject("faults").keySet()).contains(kind);
     }
 }

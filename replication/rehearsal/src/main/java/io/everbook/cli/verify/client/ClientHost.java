@@ -90,7 +90,7 @@ public final class ClientHost implements AutoCloseable {
 
     RawConnection connect(final int participant, final RawConnection.Listener listener) {
         return new RawConnection(
-            aeron, members, address, participant + ":" + market.secret(participant), listener);
+            aeron, members + ";" + standbys, address, participant + ":" + market.secret(participant), listener);
     }
 
     Guest guest(final JavaCommand java) {

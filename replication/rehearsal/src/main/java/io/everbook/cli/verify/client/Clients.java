@@ -193,6 +193,24 @@ public final class Clients implements AutoCloseable {
         return loop.call(() -> sum(SessionRecorder::unansweredAtLogons));
     }
 
+    /**
+     * Suspends the sessions that bypass the client library, since only the library handles a {@link Loss}.
+     *
+     * @return whether they have disconnected, and every other session has one client that has resolved its logon.
+     */
+    public boolean prepareForLoss() {
+        return loop.call(() -> {
+            unruly.forEach(session -> session.suspend(true));
+            return unruly.stream().allMatch(UnrulySession::isDisconnected)
+                && traded.stream().allMatch(TradedSession::isSettled);
+        });
+    }
+
+    /** Resumes the sessions that {@link #prepareForLoss()} suspended. */
+    public void resumeAfterLoss() {
+        loop.perform(() -> unruly.forEach(session -> session.suspend(false)));
+    }
+
     /** {@return what the sessions were told that promotions have lost} */
     public List<Loss> losses() {
         return loop.call(() -> all.stream().flatMap(session -> session.recorder().losses().stream()).toList());

@@ -5,8 +5,9 @@ import io.everbook.api.CommandDigest;
 import io.everbook.api.TradingSession;
 import io.everbook.cli.trial.OrderFlow;
 import io.everbook.client.InDoubt;
-import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.UnsafeBuffer;
+
+import java.util.concurrent.TimeUnit;
 
 /**
  * A session with open-loop flow: when a command is due is set by the clock alone. Its client can be closed and
@@ -64,6 +65,10 @@ final class TradedSession implements SessionActor {
             return nowNs - reopenNs < 0 ? 0 : open();
         }
         return client.poll() + pollChallenger(nowNs) + send(nowNs);
+    }
+
+    boolean isSettled() {
+        return client != null && challenger == null && isLoggedOn();
     }
 
     boolean isLoggedOn() {

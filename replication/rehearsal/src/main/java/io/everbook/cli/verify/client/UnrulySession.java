@@ -10,11 +10,12 @@ import io.everbook.protocol.AlreadyDecidedDecoder;
 import io.everbook.protocol.CommandRefusedDecoder;
 import io.everbook.protocol.LogonAcceptedDecoder;
 import io.everbook.protocol.Reason;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
-import org.agrona.DirectBuffer;
-import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * A session that speaks the protocol by itself and tries what a faulty client might: decided commands again, the same
@@ -48,6 +49,7 @@ final class UnrulySession implements SessionActor {
     private long logonNs;
     private long movedNs;
     private boolean flowing;
+    private boolean isSuspended;
     private long dueNs;
     private int ghostsLeft;
 
@@ -73,6 +75,10 @@ final class UnrulySession implements SessionActor {
 
     @Override
     public int duty(final long nowNs) {
+        if (isSuspended && recorder.open() == 0) {
+            close();
+            return 0;
+        }
         if (connection == null) {
             connect();
         }
@@ -82,7 +88,7 @@ final class UnrulySession implements SessionActor {
         } else {
             work += sendAgain(nowNs);
         }
-        while (flowing && loggedOn && dueNs - nowNs <= 0) {
+        while (flowing && !isSuspended && loggedOn && dueNs - nowNs <= 0) {
             dueNs = Math.max(dueNs + intervalNs, nowNs - 4 * intervalNs);
             act(nowNs);
             work++;
@@ -105,7 +111,18 @@ final class UnrulySession implements SessionActor {
      */
     void disconnect() {
         loggedOn = false;
-        connection.drop();
+        if (connection != null) {
+            connection.drop();
+        }
+    }
+
+    /** A suspended session sends nothing new, and disconnects once all its commands are acknowledged. */
+    void suspend(final boolean suspended) {
+        isSuspended = suspended;
+    }
+
+    boolean isDisconnected() {
+        return connection == null;
     }
 
     @Override
@@ -114,6 +131,7 @@ final class UnrulySession implements SessionActor {
         if (connection != null) {
             connection.close();
             recorder.closed(tape.client(), "");
+            connection = null;
         }
     }
 

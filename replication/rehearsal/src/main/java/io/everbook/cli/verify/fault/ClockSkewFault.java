@@ -1,6 +1,8 @@
 package io.everbook.cli.verify.fault;
 
 import io.everbook.cli.trial.SiteProcess;
+
+import java.util.List;
 import java.util.SplittableRandom;
 
 /**
@@ -31,7 +33,8 @@ final class ClockSkewFault extends Fault {
     @Override
     public void strike(final Rig rig) {
         leader = rig.leaderNow();
-        victim(rig.sites().get((leader.member() + 1) % rig.sites().size()));
+        final List<SiteProcess> members = rig.roles().members();
+        victim(members.get((members.indexOf(leader) + 1) % members.size()));
         rig.kill(victim());
         rig.start(victim(), -random().nextLong(MIN_BEHIND_MS, MAX_BEHIND_MS));
     }

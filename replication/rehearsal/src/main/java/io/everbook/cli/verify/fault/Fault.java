@@ -1,6 +1,7 @@
 package io.everbook.cli.verify.fault;
 
 import io.everbook.cli.trial.SiteProcess;
+
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
@@ -114,6 +115,16 @@ public abstract class Fault {
      */
     public List<String> complaints() {
         return List.of();
+    }
+
+    /** {@return what the fault is waiting for, for the message if it never ends} */
+    public String awaited() {
+        return "recovery";
+    }
+
+    /** Marks a fault that harms no site. */
+    final void atNoSite() {
+        place = "exchange";
     }
 
     final SplittableRandom random() {

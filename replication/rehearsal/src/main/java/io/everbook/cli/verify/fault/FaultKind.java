@@ -1,6 +1,7 @@
 package io.everbook.cli.verify.fault;
 
 import io.everbook.cli.network.SendFaults;
+
 import java.util.List;
 import java.util.Locale;
 import java.util.SplittableRandom;
@@ -82,6 +83,20 @@ public enum FaultKind {
     BUSY_NEIGHBOUR(Where.SITE, NeighbourFault::of),
     /** A site may open no further file. */
     NO_DESCRIPTORS(Where.SITE, DescriptorFault::of, DiskFault.EXPECTED),
+    /** The standby's process is killed. */
+    KILL_STANDBY(Where.SITE, KillStandbyFault::new),
+    /** The standby and a member swap roles by a planned move. */
+    PLANNED_MOVE(Where.SITE, MoveFault::plain),
+    /** The leader is killed during a planned move. */
+    KILL_IN_MOVE(Where.SITE, MoveFault::withKill),
+    /** The quorum is lost, and the standby is promoted. */
+    PROMOTION(Where.SITE, PromotionFault::new, Procedure.SEED_REFUSED),
+    /** A member is replaced, and a new standby is added. */
+    REPLACEMENT(Where.SITE, ReplacementFault::new),
+    /** A member restarts from an older cold copy of its directory. */
+    RESTORED_DISK(Where.SITE, RestoredDiskFault::new),
+    /** The standby is cut off from all other hosts. */
+    ISOLATE_STANDBY(Where.BESIDE, NetworkFault::isolateStandby),
     /** Packets of a site to and from the others come late. */
     DELAY(Where.BESIDE, NetworkFault::delay),
     /** Packets are lost. */
@@ -204,7 +219,28 @@ public enum FaultKind {
      * @return true if the sites can't answer until it is lifted.
      */
     public boolean takesQuorum() {
-        return this == KILL_TWO || strikesAll();
+        return this == KILL_TWO || this == PROMOTION || strikesAll();
+    }
+
+    /** {@return whether it starts a new generation} */
+    public boolean changesMembers() {
+        return this == PLANNED_MOVE || this == KILL_IN_MOVE || this == PROMOTION || this == REPLACEMENT;
+    }
+
+    /** {@return whether a run needs a standby for it} */
+    public boolean needsStandby() {
+        return changesMembers() || this == KILL_STANDBY || this == ISOLATE_STANDBY;
+    }
+
+    /**
+     * Whether another kind must not overlap this one. A loss names its commands only to the client that sent them, so
+     * clients are not replaced during a promotion; and an isolated standby cannot copy what a surviving member holds.
+     *
+     * @param other a kind of {@link #ofOthers()}.
+     * @return true if the two must not overlap.
+     */
+    public boolean excludes(final FaultKind other) {
+        return this == PROMOTION && (other == CLIENT_DISCONNECT || other == SECOND_LOGON || other == ISOLATE_STANDBY);
     }
 
     /**
@@ -223,7 +259,7 @@ public enum FaultKind {
      */
     public boolean isSeenByAll() {
         return strikesAll() || this == LOST_ROUTE || this == SENDS_REFUSED || this == LOST_INTERFACE
-            || this == TUNNEL_CUT || this == NEW_TUNNEL_KEY;
+            || this == TUNNEL_CUT || this == NEW_TUNNEL_KEY || this == PROMOTION;
     }
 
     /**

@@ -1,6 +1,7 @@
 package io.everbook.cli.verify.fault;
 
 import io.everbook.cli.trial.SiteProcess;
+
 import java.util.List;
 import java.util.SplittableRandom;
 
@@ -22,7 +23,7 @@ final class KillTwoFault extends Fault {
     @Override
     public void strike(final Rig rig) {
         final SiteProcess spared = random().nextBoolean() ? rig.leaderNow() : rig.followerNow(random());
-        killed = rig.sites().stream().filter(site -> site != spared).toList();
+        killed = rig.roles().members().stream().filter(site -> site != spared).toList();
         killed.forEach(rig::kill);
         victim(killed.get(0));
     }

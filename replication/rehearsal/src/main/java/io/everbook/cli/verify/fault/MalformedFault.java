@@ -4,6 +4,7 @@ import io.everbook.cli.trial.JavaCommand;
 import io.everbook.cli.trial.MalformedMessages;
 import io.everbook.cli.trial.SiteProcess;
 import io.everbook.cli.verify.client.ClientHost;
+
 import java.util.List;
 import java.util.SplittableRandom;
 
@@ -29,7 +30,7 @@ final class MalformedFault extends Fault {
     public void strike(final Rig rig) {
         final SiteProcess site = rig.sites().get(random().nextInt(rig.sites().size()));
         sender = rig.run(ClientHost.NAME, new JavaCommand().flag("-Xmx64m").flag("-XX:TieredStopAtLevel=1").of(
-            MalformedMessages.class.getName(), rig.members(), Integer.toString(site.member()),
+            MalformedMessages.class.getName(), rig.addresses(), Integer.toString(site.member()),
             rig.strangerAddress(ClientHost.NAME), Long.toString(random().nextLong()), Integer.toString(TO_EACH_PORT),
             Integer.toString(A_SECOND)));
     }

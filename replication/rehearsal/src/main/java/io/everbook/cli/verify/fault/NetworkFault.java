@@ -6,6 +6,7 @@ import io.everbook.cli.network.LinkFault;
 import io.everbook.cli.network.LinkFaults;
 import io.everbook.cli.trial.SiteProcess;
 import io.everbook.cli.verify.client.ClientHost;
+
 import java.time.Duration;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -68,6 +69,11 @@ final class NetworkFault extends Fault {
     static Fault isolateFollower(final SplittableRandom random) {
         return new NetworkFault(random, false,
             (fault, rig) -> rig.links().isolate(fault.victim(rig.followerNow(fault.random())).name()));
+    }
+
+    static Fault isolateStandby(final SplittableRandom random) {
+        return new NetworkFault(random, false,
+            (fault, rig) -> rig.links().isolate(fault.at(rig.roles().standby()).name()));
     }
 
     static Fault unplugLeader(final SplittableRandom random) {

@@ -25,12 +25,17 @@ import picocli.CommandLine;
 
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.io.StringReader;
+import java.io.StringWriter;
+import java.io.UncheckedIOException;
 import java.io.Writer;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Properties;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
@@ -40,6 +45,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * What faults are made on: the sites and their files, the links, the clients. Used by the thread that runs the
@@ -55,6 +61,7 @@ public final class Rig implements AutoCloseable {
     });
     private final Set<String> meantToBeDown = new TreeSet<>();
     private final SiteGroup sites;
+    private final SiteRoles roles;
     private final LinkFaults links;
     private final Clients clients;
     private final Workspace workspace;
@@ -76,6 +83,7 @@ public final class Rig implements AutoCloseable {
     public Rig(final SiteGroup sites, final LinkFaults links, final Clients clients, final Workspace workspace,
         final Map<String, LoopDisk> disks, final ProcessorShares processors) {
         this.sites = sites;
+        this.roles = new SiteRoles(sites.sites());
         this.links = links;
         this.clients = clients;
         this.workspace = workspace;
@@ -87,6 +95,11 @@ public final class Rig implements AutoCloseable {
     /** {@return the links between the hosts} */
     public LinkFaults links() {
         return links;
+    }
+
+    /** {@return which sites vote} */
+    public SiteRoles roles() {
+        return roles;
     }
 
     Clients clients() {
@@ -218,9 +231,58 @@ public final class Rig implements AutoCloseable {
     public Process flood(final SiteProcess site, final int seconds, final int perSecond) {
         final List<String> command = new ArrayList<>(List.of("chrt", "--idle", "0"));
         command.addAll(TrialParts.siteJava().of(MalformedMessages.class.getName(),
-            members() + ";" + sites.standbys(), Integer.toString(site.member()), strangerAddress(ClientHost.NAME), "1",
+            addresses(), Integer.toString(site.member()), strangerAddress(ClientHost.NAME), "1",
             Integer.toString(seconds * perSecond), Integer.toString(perSecond)));
         return run(ClientHost.NAME, command);
+    }
+
+    /**
+     * Runs a command of the launcher on a site's machine, with that site's configuration.
+     *
+     * @param at   the site.
+     * @param line the command and its options, separated by spaces.
+     * @return its report.
+     */
+    public CompletableFuture<JsonObject> type(final SiteProcess at, final String line) {
+        return everbook(at.name(), Stream.concat(Stream.of(line.split(" ")),
+            Stream.of("--config", workspace.configuration(at.name()).toString())).toList());
+    }
+
+    /**
+     * Edits a site's configuration file.
+     *
+     * @param site   whose file it is.
+     * @param change applied to its properties.
+     */
+    public void edit(final SiteProcess site, final Consumer<Properties> change) {
+        final Path file = workspace.configuration(site.name());
+        final Properties properties = new Properties();
+        try {
+            properties.load(new StringReader(Files.readString(file)));
+            change.accept(properties);
+            final StringWriter text = new StringWriter();
+            properties.store(text, null);
+            Files.writeString(file, text.toString());
+        } catch (final IOException e) {
+            throw new UncheckedIOException("cannot change " + file, e);
+        }
+    }
+
+    /** Releases the memory of deleted files, since the images of the disks are in memory. */
+    public void trimDisks() {
+        disks.values().forEach(LoopDisk::trim);
+    }
+
+    /** Kills a site and deletes its directory. */
+    void wipe(final SiteProcess site) {
+        mayEnd(site);
+        site.kill();
+        Workspace.remove(workspace.site(site.name()));
+    }
+
+    /** The addresses of the members and the standbys. */
+    String addresses() {
+        return members() + ";" + sites.standbys();
     }
 
     LoopDisk disk(final SiteProcess site) {
@@ -231,10 +293,8 @@ public final class Rig implements AutoCloseable {
      * Starts a site that has lost its files, or whose files are of no use any more, from the leader's log.
      */
     void startFromLeader(final SiteProcess site) {
-        site.kill();
-        Workspace.remove(workspace.site(site.name()));
-        site.startFrom(leaderNow().name());
-        meantToBeDown.add(site.name());
+        wipe(site);
+        leader().ifPresent(leader -> site.startFrom(leader.name()));
     }
 
     /** The {@code cluster.members} setting. */
@@ -264,7 +324,7 @@ public final class Rig implements AutoCloseable {
 
     SiteProcess followerNow(final SplittableRandom random) {
         final SiteProcess leader = leaderNow();
-        final List<SiteProcess> followers = sites().stream().filter(site -> site != leader).toList();
+        final List<SiteProcess> followers = roles.members().stream().filter(site -> site != leader).toList();
         return followers.get(random.nextInt(followers.size()));
     }
 

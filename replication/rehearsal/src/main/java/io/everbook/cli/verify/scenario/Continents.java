@@ -1,6 +1,5 @@
 package io.everbook.cli.verify.scenario;
 
-import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import io.everbook.api.Reopen;
 import io.everbook.cli.network.FaultInForce;
@@ -9,6 +8,7 @@ import io.everbook.cli.network.LinkFault;
 import io.everbook.cli.trial.SiteGroup;
 import io.everbook.cli.trial.SiteProcess;
 import io.everbook.cli.verify.check.Invariant;
+import io.everbook.cli.verify.check.PromotionLosses;
 import io.everbook.cli.verify.client.ClientHost;
 import io.everbook.cli.verify.fault.Rig;
 import io.everbook.cli.verify.stage.Stage;
@@ -115,10 +115,7 @@ final class Continents {
         final List<Loss> losses = stage.clients().losses().stream()
             .filter(loss -> loss.lastSequence() == report.get("lastSequence").getAsLong()).toList();
         for (final Loss loss : losses) {
-            stage.check(Invariant.I1, report.getAsJsonArray("sessions").asList().stream()
-                .map(JsonElement::getAsJsonObject).anyMatch(row -> row.get("session").getAsInt() == loss.session()
-                    && row.get("keptCommand").getAsLong() + 1 == loss.firstCommand()
-                    && row.get("keptEvent").getAsLong() + 1 == loss.firstEvent()),
+            stage.check(Invariant.I1, PromotionLosses.explains(report, loss),
                 () -> loss + " is not what the report lists: " + report);
         }
         return losses.stream().mapToLong(Loss::commands).sum();

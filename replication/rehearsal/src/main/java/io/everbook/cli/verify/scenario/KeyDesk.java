@@ -1,11 +1,9 @@
 package io.everbook.cli.verify.scenario;
 
-import io.everbook.api.ChangeLogicVersion;
 import io.everbook.api.Command;
 import io.everbook.api.DefineKey;
 import io.everbook.api.RevokeKey;
 import io.everbook.cli.verify.stage.Stage;
-import io.everbook.engine.MatchingEngine;
 import io.everbook.site.access.NewKey;
 
 /**
@@ -13,17 +11,13 @@ import io.everbook.site.access.NewKey;
  */
 final class KeyDesk {
     private static final int PARTICIPANT = 11;
-    private static final long REPORTS_MS = 3_000;
 
     private final Stage stage;
 
     /** Switches to the newest rules, once the sites have had time to tell that they know them. */
     KeyDesk(final Stage stage) {
         this.stage = stage;
-        stage.steady(REPORTS_MS);
-        for (int version = 2; version <= MatchingEngine.LOGIC_VERSION; version++) {
-            send(new ChangeLogicVersion().logicVersion(version));
-        }
+        stage.upgradeLogic();
     }
 
     /** Adds or changes a key, and gives its credentials. */

@@ -7,18 +7,11 @@ import io.everbook.cli.trial.TimeSpan;
 import io.everbook.cli.verify.fault.Rig;
 import io.everbook.cli.verify.stage.Stage;
 
-import java.io.IOException;
-import java.io.StringReader;
-import java.io.StringWriter;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Properties;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 
 /**
  * Types the launcher's commands on the sites' machines, edits their files, and restarts them.
@@ -36,8 +29,7 @@ final class Operator {
 
     /** Types a command with the site's own file. */
     CompletableFuture<JsonObject> type(final SiteProcess at, final String line) {
-        return rig.everbook(at.name(), Stream.concat(Stream.of(line.split(" ")),
-            Stream.of("--config", rig.workspace().configuration(at.name()).toString())).toList());
+        return rig.type(at, line);
     }
 
     JsonObject await(final CompletableFuture<JsonObject> command) {
@@ -82,17 +74,7 @@ final class Operator {
     }
 
     void edit(final SiteProcess site, final Consumer<Properties> change) {
-        final Path file = rig.workspace().configuration(site.name());
-        final Properties properties = new Properties();
-        try {
-            properties.load(new StringReader(Files.readString(file)));
-            change.accept(properties);
-            final StringWriter text = new StringWriter();
-            properties.store(text, null);
-            Files.writeString(file, text.toString());
-        } catch (final IOException e) {
-            throw new UncheckedIOException("cannot change " + file, e);
-        }
+        rig.edit(site, change);
     }
 
     /** Notes a figure, and holds it to its limit. */

@@ -3,6 +3,7 @@ package io.everbook.cli.verify.stage;
 import io.everbook.cli.trial.SiteProcess;
 import io.everbook.cli.verify.check.Invariant;
 import io.everbook.cli.verify.check.Tally;
+
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +23,11 @@ final class PositionWatch {
 
     void look(final List<SiteProcess> sites) {
         sites.stream().filter(site -> site.isAlive() && site.state().ready()).forEach(this::look);
+    }
+
+    /** Forgets the positions that a promotion has abandoned. */
+    void abandonAbove(final long lastSequence) {
+        highest.replaceAll((site, sequence) -> Math.min(sequence, lastSequence));
     }
 
     private void look(final SiteProcess site) {

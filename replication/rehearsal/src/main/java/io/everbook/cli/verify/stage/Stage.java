@@ -1,7 +1,7 @@
 package io.everbook.cli.verify.stage;
 
+import io.everbook.api.ChangeLogicVersion;
 import io.everbook.api.EverbookException;
-import io.everbook.cli.trial.SiteGroup;
 import io.everbook.cli.trial.SiteProcess;
 import io.everbook.cli.trial.Standstills;
 import io.everbook.cli.trial.Waiting;
@@ -11,6 +11,8 @@ import io.everbook.cli.verify.client.Clients;
 import io.everbook.cli.verify.fault.Fault;
 import io.everbook.cli.verify.fault.FaultKind;
 import io.everbook.cli.verify.fault.Rig;
+import io.everbook.cli.verify.fault.SiteRoles;
+import io.everbook.engine.MatchingEngine;
 
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -30,6 +32,7 @@ public final class Stage {
     /** Within what time a quorum without faults must answer again. */
     public static final long BOUND_MS = 15_000;
     private static final int BURST = 24;
+    private static final long REPORTS_MS = 3_000;
     private static final long ASK_NS = TimeUnit.MILLISECONDS.toNanos(40);
     private final Map<String, Object> figures = new LinkedHashMap<>();
     private final SplittableRandom random;
@@ -44,6 +47,7 @@ public final class Stage {
     private final List<Struck> inForce = new ArrayList<>();
     private final Set<String> excused = new HashSet<>();
     private long askedNs;
+    private int promotionsSeen;
     private boolean isPassingOn;
 
     /**
@@ -164,9 +168,14 @@ public final class Stage {
             rig.askStates();
             positions.look(rig.sites());
         }
-        final List<SiteProcess> members =
-            rig.sites().stream().filter(site -> SiteGroup.isMember(site.name())).toList();
-        majority.look(nowNs, isPassingOn ? 0 : members.stream().filter(this::isHealthy).count(), members.size());
+        final SiteRoles roles = rig.roles();
+        if (promotionsSeen < roles.promotions().size()) {
+            positions.abandonAbove(roles.promotions().get(promotionsSeen++).get("lastSequence").getAsLong());
+        }
+        final boolean isExempt =
+            isPassingOn || roles.isHandingOver() && !rig.sites().stream().allMatch(this::isHealthy);
+        final List<SiteProcess> members = roles.members();
+        majority.look(nowNs, isExempt ? 0 : members.stream().filter(this::isHealthy).count(), members.size());
         promised.look(nowNs, rig.sites().stream().mapToLong(SiteProcess::promisedGapMs).max().orElse(0));
         inForce.removeIf(struck -> !struck.tick());
         if (clients.failure() != null) {
@@ -366,6 +375,15 @@ public final class Stage {
      */
     public void requireLive(final boolean holds, final Supplier<String> otherwise) {
         tally.check(Invariant.I10, holds, otherwise);
+    }
+
+    /** Switches to the newest logic version, once the sites have had time to report that they support it. */
+    public void upgradeLogic() {
+        steady(REPORTS_MS);
+        for (int version = 2; version <= MatchingEngine.LOGIC_VERSION; version++) {
+            clients.administer(new ChangeLogicVersion().logicVersion(version));
+            look();
+        }
     }
 
     private boolean isHealthy(final SiteProcess site) {
