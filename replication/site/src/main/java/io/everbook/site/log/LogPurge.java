@@ -1,7 +1,6 @@
 package io.everbook.site.log;
 
 import io.aeron.archive.client.AeronArchive;
-import io.aeron.archive.client.ArchiveException;
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.RecordingLog;
 import io.everbook.site.SiteConfig;
@@ -28,7 +27,6 @@ import java.util.Set;
  * One thread, with an archive session of the owner's.
  */
 public final class LogPurge {
-    private final Set<Long> gone = new HashSet<>();
     private final SiteConfig config;
     private final DeletedLog deleted;
 
@@ -53,8 +51,12 @@ public final class LogPurge {
                 .filter(entry -> entry.isValid && entry.type == RecordingLog.ENTRY_TYPE_SNAPSHOT).toList();
             final long oldest = oldestKept(snapshots);
             purgeLog(archive, recordingId, oldest);
-            snapshots.stream().filter(entry -> entry.logPosition < oldest && !gone.contains(entry.recordingId))
-                .forEach(entry -> purge(archive, entry.recordingId));
+            final Set<Long> present = recordings(archive);
+            for (final RecordingLog.Entry entry : snapshots) {
+                if (entry.logPosition < oldest && present.remove(entry.recordingId)) {
+                    archive.purgeRecording(entry.recordingId);
+                }
+            }
             return archive.getStartPosition(recordingId);
         }
     }
@@ -85,14 +87,13 @@ public final class LogPurge {
         }
     }
 
-    private void purge(final AeronArchive archive, final long recordingId) {
-        try {
-            archive.purgeRecording(recordingId);
-        } catch (final ArchiveException ex) {
-            if (ex.errorCode() != ArchiveException.UNKNOWN_RECORDING) {
-                throw ex;
-            }
-        }
-        gone.add(recordingId);
+    /** The recording log lists every snapshot ever taken, the archive only those that were not purged. */
+    private static Set<Long> recordings(final AeronArchive archive) {
+        final Set<Long> ids = new HashSet<>();
+        archive.listRecordings(0, Integer.MAX_VALUE,
+            (controlSessionId, correlationId, id, startTimestamp, stopTimestamp, startPosition, stopPosition,
+                initialTermId, segmentFileLength, termBufferLength, mtuLength, sessionId, streamId,
+                strippedChannel, originalChannel, sourceIdentity) -> ids.add(id));
+        return ids;
     }
 }
