@@ -13,6 +13,10 @@ import java.time.Instant;
  * Records why a site halted, on the error stream and in a file of the site's directory. Safe for several threads.
  */
 public final class FailureLog {
+    /** In a restart loop, the first reports name the original cause. */
+    private static final int OLDEST_KEPT = 10;
+    private static final int NEWEST_KEPT = 90;
+
     private final Path directory;
     private final PrintStream stream;
 
@@ -29,6 +33,7 @@ public final class FailureLog {
         stream.print(text);
         stream.flush();
         write(text);
+        NumberedFiles.prune(directory, "failure-[0-9]{1,18}[.]txt", OLDEST_KEPT, NEWEST_KEPT);
     }
 
     private void write(final String text) {

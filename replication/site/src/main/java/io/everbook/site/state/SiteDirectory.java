@@ -220,6 +220,7 @@ public final class SiteDirectory implements AutoCloseable {
             throw new EverbookException("can't put the log in " + root + " aside: " + ex, ex);
         }
         SyncedFile.write(mark, generation + "\n");
+        OldLogs.prune(root);
         fresh = true;
         rebootedWithoutStop = false;
     }
