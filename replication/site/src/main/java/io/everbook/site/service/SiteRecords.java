@@ -41,6 +41,8 @@ import java.util.concurrent.CompletableFuture;
  */
 public final class SiteRecords implements AutoCloseable {
     private static final int LONGEST_OF_LOG = 256;
+    /** The follower deletes no snapshot; {@link SiteRetention} does. */
+    private static final int KEEP_ALL = 0;
 
     private final MatchingEngine engine;
     private final JournalWriter journal;
@@ -50,7 +52,7 @@ public final class SiteRecords implements AutoCloseable {
     private final LogCommands commands;
     private final SnapshotFollower follower;
     private final SiteState state;
-    private final Retainer retainer;
+    private final SiteRetention retention;
     private final int partition;
     private final KnownSites known;
     private volatile boolean isClosed;
@@ -62,13 +64,13 @@ public final class SiteRecords implements AutoCloseable {
         known = config.known();
         partition = config.engine().partition();
         follower = new SnapshotFollower(new FollowerSettings(journal.directory(), snapshots,
-            parts.engines().apply(config.engine()), config.quarantine()::contains, config.snapshots().keep(),
+            parts.engines().apply(config.engine()), config.quarantine()::contains, KEEP_ALL,
             parts.stopPoints(), what -> System.err.println(what.startsWith("FATAL ") ? what : "WARN " + what)));
         this.state = state;
         commands = new LogCommands(new UnsafeBuffer(new byte[LONGEST_OF_LOG]), partition);
         engine = start.engine();
-        retainer = new Retainer(config.retention(), journal, snapshots, engine,
-            what -> System.err.println("WARN " + what));
+        retention = new SiteRetention(config, new Retainer(config.retention(), journal, snapshots, engine,
+            what -> System.err.println("WARN " + what)), journal.directory(), snapshots);
         pipeline = new CommandPipeline(engine, start.chain(), journal, state.times().at(parts.stopPoints()),
             config.quarantine()::contains);
         follower.restored(start.finished());
@@ -177,7 +179,7 @@ public final class SiteRecords implements AutoCloseable {
         journal.force();
         final ServiceSnapshot snapshot = present(logPosition, nextConnection);
         final long timeNs = engine.timeNs();
-        follower.take(sequence()).thenAccept(engineSnapshot -> finished(engineSnapshot, timeNs));
+        follower.take(sequence()).thenAccept(engineSnapshot -> finished(engineSnapshot, timeNs, true));
         return snapshot;
     }
 
@@ -193,7 +195,8 @@ public final class SiteRecords implements AutoCloseable {
             if (failure != null) {
                 return snapshot;
             }
-            finished(engineSnapshot, timeNs);
+            // A standby has no log, and so no connection numbers.
+            finished(engineSnapshot, timeNs, nextConnection > 0);
             return snapshot.naming(engineSnapshot);
         });
     }
@@ -219,9 +222,9 @@ public final class SiteRecords implements AutoCloseable {
     }
 
     /** Beside the service's thread; what the snapshot covers may go now. */
-    private void finished(final Finished snapshot, final long timeNs) {
+    private void finished(final Finished snapshot, final long timeNs, final boolean isMember) {
         finished(snapshot);
-        retainer.apply(timeNs);
+        retention.apply(timeNs, isMember);
     }
 
     /** The follower has forced the journal up to there. */
