@@ -1,12 +1,12 @@
 package io.everbook.publish;
 
 import io.everbook.api.EverbookException;
+import io.everbook.files.PrivateDirectories;
 import org.agrona.CloseHelper;
 
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 
 import static java.nio.file.StandardOpenOption.CREATE;
@@ -27,7 +27,7 @@ final class ReadersLock implements AutoCloseable {
         final Path file = directory.resolve("readers.lock");
         FileChannel channel = null;
         try {
-            Files.createDirectories(directory);
+            PrivateDirectories.create(directory);
             channel = FileChannel.open(file, CREATE, WRITE);
             if (channel.tryLock() != null) {
                 return new ReadersLock(channel);

@@ -4,6 +4,7 @@ import io.aeron.Aeron;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
 import io.everbook.client.Credentials;
+import io.everbook.site.driver.PrivateDrivers;
 import io.everbook.site.inquiry.StatusInquiry;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.SleepingMillisIdleStrategy;
@@ -59,7 +60,7 @@ public final class SiteStatuses {
     private static Map<Integer, PeerStatus> ask(
         final SiteList known, final UnaryOperator<byte[]> shown, final String ownHost, final long timeoutNs) {
         final Map<Integer, PeerStatus> answers = new TreeMap<>();
-        try (MediaDriver driver = MediaDriver.launchEmbedded(context());
+        try (MediaDriver driver = PrivateDrivers.launchEmbedded(context());
             Aeron aeron = Aeron.connect(new Aeron.Context().aeronDirectoryName(driver.aeronDirectoryName()));
             StatusInquiry inquiry = new StatusInquiry(aeron, ownHost, RESPONSE_STREAM, known.sites(),
                 status -> answers.put(status.member(), status))) {

@@ -4,6 +4,7 @@ import io.aeron.Aeron;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
 import io.everbook.api.EverbookException;
+import io.everbook.site.driver.PrivateDrivers;
 import io.everbook.site.inquiry.StatusInquiry;
 import io.everbook.site.state.KnownSites;
 import org.agrona.CloseHelper;
@@ -54,7 +55,7 @@ public final class SiteSurvey implements AutoCloseable {
 
     /** A site that can't be reached shows by its silence: that the driver can't send to it is no news. */
     private void connect(final String ownHost) {
-        driver = MediaDriver.launchEmbedded(SiteStatuses.context().threadingMode(ThreadingMode.INVOKER)
+        driver = PrivateDrivers.launchEmbedded(SiteStatuses.context().threadingMode(ThreadingMode.INVOKER)
             .termBufferSparseFile(true).errorHandler(unreachable -> { }));
         aeron = Aeron.connect(new Aeron.Context().aeronDirectoryName(driver.aeronDirectoryName())
             .useConductorAgentInvoker(true).driverAgentInvoker(driver.sharedAgentInvoker())

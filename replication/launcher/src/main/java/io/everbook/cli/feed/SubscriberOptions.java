@@ -7,6 +7,7 @@ import io.everbook.publish.SubscriberConfig;
 import io.everbook.site.IpOnlyResolver;
 import io.everbook.site.ReaderSettings;
 import io.everbook.site.SiteConfig;
+import io.everbook.site.driver.PrivateDrivers;
 import org.agrona.concurrent.BackoffIdleStrategy;
 import org.agrona.concurrent.IdleStrategy;
 import picocli.CommandLine.Option;
@@ -48,7 +49,7 @@ final class SubscriberOptions {
 
     /** A media driver of the command's own; null for IPC. */
     MediaDriver driver() {
-        return ipc != null ? null : MediaDriver.launchEmbedded(new MediaDriver.Context()
+        return ipc != null ? null : PrivateDrivers.launchEmbedded(new MediaDriver.Context()
             .dirDeleteOnShutdown(true)
             .threadingMode(ThreadingMode.SHARED)
             .sharedIdleStrategy(idleStrategy())

@@ -14,6 +14,7 @@ import io.everbook.client.ExchangeClient;
 import io.everbook.protocol.CommandRefusedDecoder;
 import io.everbook.protocol.Reason;
 import io.everbook.site.IpOnlyResolver;
+import io.everbook.site.driver.PrivateDrivers;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.BackoffIdleStrategy;
 import org.agrona.concurrent.IdleStrategy;
@@ -28,7 +29,7 @@ final class OperatorSession implements AutoCloseable, EventListener, ClientObser
     private static final long PATIENCE_S = 20;
 
     private final IdleStrategy idle = new BackoffIdleStrategy();
-    private final MediaDriver driver = MediaDriver.launchEmbedded(new MediaDriver.Context()
+    private final MediaDriver driver = PrivateDrivers.launchEmbedded(new MediaDriver.Context()
         .dirDeleteOnShutdown(true).threadingMode(ThreadingMode.SHARED).termBufferSparseFile(true)
         .publicationTermBufferLength(1 << 16).nameResolver(new IpOnlyResolver()));
     private ExchangeClient client;

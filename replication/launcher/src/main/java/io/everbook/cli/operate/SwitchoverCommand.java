@@ -9,6 +9,7 @@ import io.everbook.cli.Report;
 import io.everbook.protocol.Reason;
 import io.everbook.site.SiteConfig;
 import io.everbook.site.Switchover;
+import io.everbook.site.driver.PrivateDrivers;
 import org.agrona.concurrent.SleepingMillisIdleStrategy;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -96,7 +97,7 @@ public final class SwitchoverCommand implements Callable<Integer> {
     private Switchover.Moved move() {
         final SiteConfig site = SiteConfig.load(config);
         try (OperatorSession session = person.isNamed() ? person.logOn(Sites.client(site, host)) : null;
-            MediaDriver driver = MediaDriver.launchEmbedded(driver());
+            MediaDriver driver = PrivateDrivers.launchEmbedded(driver());
             Switchover switchover = new Switchover(site, host, driver.aeronDirectoryName())) {
             return session == null ? switchover.move(target) : switchover.move(target, member -> ask(session, member));
         }

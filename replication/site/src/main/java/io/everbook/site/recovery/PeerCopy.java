@@ -7,6 +7,7 @@ import io.aeron.Subscription;
 import io.aeron.logbuffer.Header;
 import io.everbook.api.EverbookException;
 import io.everbook.embedded.SnapshotFile;
+import io.everbook.files.PrivateDirectories;
 import io.everbook.journal.JournalWriter;
 import io.everbook.journal.StreamedRecords;
 import io.everbook.protocol.MessageHeaderDecoder;
@@ -29,7 +30,6 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
@@ -110,7 +110,7 @@ final class PeerCopy implements AutoCloseable {
     Path snapshot(final Path directory, final long maxSequence) {
         final Path copy = directory.resolve(config.name() + SnapshotFile.UNFINISHED);
         try {
-            Files.createDirectories(directory);
+            PrivateDirectories.create(directory);
             try (FileChannel to = FileChannel.open(copy, CREATE, WRITE, TRUNCATE_EXISTING)) {
                 return fill(to, maxSequence) && to.position() > 0 ? copy : null;
             }
