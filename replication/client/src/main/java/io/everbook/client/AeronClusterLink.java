@@ -4,6 +4,7 @@ import io.aeron.Aeron;
 import io.aeron.Publication;
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.client.AeronCluster;
+import io.everbook.client.connection.ConnectionToken;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 
@@ -19,6 +20,7 @@ final class AeronClusterLink implements ClusterLink {
     private static final String FAR = "|nak-delay=300us";
     private static final int TIMEOUTS_A_MOVE = 4;
 
+    private final ConnectionToken token = new ConnectionToken();
     private final AeronHolder holder;
     private final ClientConfig config;
     private final Credentials credentials;
@@ -101,7 +103,7 @@ final class AeronClusterLink implements ClusterLink {
             .newLeaderTimeoutNs(config.timeouts().newLeaderTimeoutNs())
             .ingressChannel(IngressStream.CHANNEL)
             .ingressEndpoints(endpoints)
-            .egressChannel("aeron:udp?endpoint=" + config.localAddress() + ":0|alias=everbook-egress"
+            .egressChannel("aeron:udp?endpoint=" + config.localAddress() + ":0|alias=" + token.alias()
                 + (config.hasStandbys() ? FAR : ""))
             .credentialsSupplier(credentials);
     }
@@ -116,7 +118,7 @@ final class AeronClusterLink implements ClusterLink {
         if (null != cluster) {
             search.close();
             search = null;
-            connection = new ClusterConnection(cluster, holder.sites());
+            connection = new ClusterConnection(cluster, holder.sites(), token);
             listener.onConnected(cluster.clusterSessionId(), cluster.leaderMemberId(), cluster.leadershipTermId());
             return 1;
         }

@@ -7,6 +7,7 @@ import io.aeron.cluster.client.EgressListener;
 import io.aeron.cluster.codecs.EventCode;
 import io.aeron.logbuffer.FragmentHandler;
 import io.aeron.logbuffer.Header;
+import io.everbook.client.connection.ConnectionToken;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.NanoClock;
@@ -35,11 +36,11 @@ final class ClusterConnection implements EgressListener, AutoCloseable {
     private long deadlineNs;
     private String end;
 
-    ClusterConnection(final AeronCluster cluster, final KnownAddresses sites) {
+    ClusterConnection(final AeronCluster cluster, final KnownAddresses sites, final ConnectionToken token) {
         this.cluster = cluster;
         this.sites = sites;
         clock = cluster.context().aeron().context().nanoClock();
-        ingress = new Ingress(cluster);
+        ingress = new Ingress(cluster, token);
         decoder = new io.aeron.cluster.client.EgressAdapter(
             this, cluster.clusterSessionId(), cluster.egressSubscription(), FRAGMENT_LIMIT);
     }

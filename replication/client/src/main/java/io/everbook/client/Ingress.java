@@ -7,6 +7,7 @@ import io.aeron.cluster.codecs.MessageHeaderEncoder;
 import io.aeron.cluster.codecs.SessionCloseRequestEncoder;
 import io.aeron.cluster.codecs.SessionKeepAliveEncoder;
 import io.aeron.cluster.codecs.SessionMessageHeaderEncoder;
+import io.everbook.client.connection.ConnectionToken;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -25,6 +26,7 @@ final class Ingress implements AutoCloseable {
     private final UnsafeBuffer keepAlive = headerOf(SessionKeepAliveEncoder.BLOCK_LENGTH);
     private final UnsafeBuffer goodbye = headerOf(SessionCloseRequestEncoder.BLOCK_LENGTH);
     private final Aeron aeron;
+    private final ConnectionToken token;
     private final long connection;
     private final int stream;
     private IngressStream current;
@@ -36,7 +38,8 @@ final class Ingress implements AutoCloseable {
     }
 
     /** Takes over the publication to the first leader. */
-    Ingress(final AeronCluster cluster) {
+    Ingress(final AeronCluster cluster, final ConnectionToken token) {
+        this.token = token;
         aeron = cluster.context().aeron();
         connection = cluster.clusterSessionId();
         stream = cluster.context().ingressStreamId();
@@ -131,9 +134,9 @@ final class Ingress implements AutoCloseable {
         if (null == publication) {
             return Publication.NOT_CONNECTED;
         }
-        long result = publication.offer(head, 0, head.capacity(), body, offset, length);
+        long result = publication.offer(head, 0, head.capacity(), body, offset, length, token);
         if (Publication.ADMIN_ACTION == result) {
-            result = publication.offer(head, 0, head.capacity(), body, offset, length);
+            result = publication.offer(head, 0, head.capacity(), body, offset, length, token);
         }
         isUsedUp |= Publication.MAX_POSITION_EXCEEDED == result;
         return result;

@@ -6,7 +6,7 @@ import io.aeron.CommonContext;
 import io.aeron.ExclusivePublication;
 import io.aeron.Publication;
 import io.everbook.api.EverbookException;
-import io.everbook.site.IpEndpoint;
+import io.everbook.site.validation.ResponseChannels;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 
@@ -27,22 +27,16 @@ final class AnswerPublication implements AutoCloseable {
      *
      * @throws EverbookException if the address is none that an answer may go to.
      */
-    AnswerPublication(final Aeron aeron, final ReturnAddress address) {
+    AnswerPublication(final Aeron aeron, final ReturnAddress address, final String source) {
         this.aeron = aeron;
-        registrationId = aeron.asyncAddExclusivePublication(checked(address.channel()), address.stream());
+        registrationId = aeron.asyncAddExclusivePublication(checked(address, source), address.stream());
     }
 
-    private static String checked(final String channel) {
-        final ChannelUri uri = ChannelUri.parse(channel);
-        final String endpoint = uri.get(CommonContext.ENDPOINT_PARAM_NAME);
-        if (uri.isIpc()) {
-            return "aeron:ipc?" + PARAMETERS;
-        }
-        if (!uri.isUdp() || endpoint == null || !IpEndpoint.isEndpoint(endpoint)) {
-            throw new EverbookException("a request names the response channel '" + channel
-                + "'; expected aeron:udp?endpoint=address:port, or aeron:ipc");
-        }
-        return "aeron:udp?endpoint=" + endpoint + "|" + PARAMETERS;
+    private static String checked(final ReturnAddress address, final String source) {
+        final boolean isLocal = CommonContext.IPC_CHANNEL.equals(source) && ChannelUri.parse(address.channel()).isIpc()
+            && Streams.ipcAnswers(address.stream()) == address.stream();
+        return isLocal ? "aeron:ipc?" + PARAMETERS
+            : ResponseChannels.reduce(address.channel(), address.stream()) + "|" + PARAMETERS;
     }
 
     boolean isConnected() {

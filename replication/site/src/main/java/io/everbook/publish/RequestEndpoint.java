@@ -26,7 +26,6 @@ final class RequestEndpoint implements AutoCloseable {
     /** The most who can ask at a time. */
     static final int ASKERS_MAX = 256;
 
-
     private static final int NEW_PER_SECOND = 500;
     private static final int FRAGMENT_LIMIT = 8;
 
@@ -132,7 +131,7 @@ final class RequestEndpoint implements AutoCloseable {
         if (verdict.refusal() != null) {
             refusals.add(verdict.refusal(), source);
         }
-        final AnswerPublication answers = new AnswerPublication(aeron, address);
+        final AnswerPublication answers = new AnswerPublication(aeron, address, source);
         try {
             askers.add(new Asker(buffer, offset, addressLength, answers,
                 sessions.open(answers, door.firm(verdict.key())), verdict.key(), keyring, nowNs));

@@ -1,19 +1,14 @@
 package io.everbook.site.consensus;
 
-import io.aeron.ChannelUri;
-import io.aeron.CommonContext;
 import io.aeron.cluster.ClusterClientSession;
 import io.everbook.api.EverbookException;
 import io.everbook.api.EverbookException.Category;
-import io.everbook.site.IpEndpoint;
 import io.everbook.site.ParticipantAuthenticator;
 import io.everbook.site.validation.Speakers;
 import org.agrona.LangUtil;
 import org.agrona.collections.LongHashSet;
 
 import java.lang.reflect.Method;
-import java.net.InetAddress;
-import java.net.UnknownHostException;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -67,9 +62,9 @@ public final class SessionSourceTracker implements ParticipantAuthenticator.Door
     /** This site leads, and is about to hear the clients. */
     void tell() {
         if (!isTold && open != null) {
-            final Map<Long, InetAddress> addresses = new HashMap<>();
-            open.forEach(session -> addresses.put(session.id(), address(session)));
-            speakers.begin(addresses);
+            final Map<Long, String> channels = new HashMap<>();
+            open.forEach(session -> channels.put(session.id(), responseChannel(session)));
+            speakers.begin(channels);
             isTold = true;
         }
     }
@@ -122,12 +117,10 @@ public final class SessionSourceTracker implements ParticipantAuthenticator.Door
         }
     }
 
-    private InetAddress address(final ClusterClientSession session) {
+    private String responseChannel(final ClusterClientSession session) {
         try {
-            final String endpoint = ChannelUri.parse((String) channel.invoke(session))
-                .get(CommonContext.ENDPOINT_PARAM_NAME, "");
-            return IpEndpoint.isEndpoint(endpoint) ? InetAddress.getByName(IpEndpoint.host(endpoint)) : null;
-        } catch (final ReflectiveOperationException | UnknownHostException ex) {
+            return (String) channel.invoke(session);
+        } catch (final ReflectiveOperationException ex) {
             LangUtil.rethrowUnchecked(ex);
             return null;
         }

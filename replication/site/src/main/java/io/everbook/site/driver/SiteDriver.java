@@ -43,6 +43,7 @@ public final class SiteDriver {
         final ErrorHandler errors) {
         final SendFailures failures = new SendFailures(errors, System.err, SystemNanoClock.INSTANCE);
         figures.add("sendsRefused", failures::count);
+        speakers.guard(config.clusterSecret()::opens, config.timers().sessionTimeoutNs());
         return HastenedClock.give(new MediaDriver.Context(), config.timers())
             .aeronDirectoryName(config.aeronDirectory())
             .dirDeleteOnStart(true)

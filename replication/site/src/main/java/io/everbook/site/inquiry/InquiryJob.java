@@ -1,12 +1,9 @@
 package io.everbook.site.inquiry;
 
 import io.aeron.Aeron;
-import io.aeron.ChannelUri;
-import io.aeron.CommonContext;
 import io.aeron.ExclusivePublication;
-import io.everbook.api.EverbookException;
-import io.everbook.site.IpEndpoint;
 import io.everbook.site.driver.SiteDriver;
+import io.everbook.site.validation.ResponseChannels;
 import org.agrona.CloseHelper;
 
 import java.util.concurrent.TimeUnit;
@@ -39,7 +36,8 @@ abstract class InquiryJob implements AutoCloseable {
         final int termLength) {
         this.aeron = aeron;
         registrationId = aeron.asyncAddExclusivePublication(
-            sanitised(responseChannel) + "|term-length=" + termLength, responseStream);
+            ResponseChannels.reduce(responseChannel, responseStream)
+                + "|mtu=" + SiteDriver.MTU_LENGTH + "|term-length=" + termLength, responseStream);
         renew(nowNs);
     }
 
@@ -96,15 +94,5 @@ abstract class InquiryJob implements AutoCloseable {
         } else {
             CloseHelper.quietClose(publication);
         }
-    }
-
-    private static String sanitised(final String channel) {
-        final ChannelUri uri = ChannelUri.parse(channel);
-        final String endpoint = uri.get(CommonContext.ENDPOINT_PARAM_NAME);
-        if (!uri.isUdp() || endpoint == null || !IpEndpoint.isEndpoint(endpoint)) {
-            throw new EverbookException("an inquiry names the response channel '" + channel
-                + "'; expected aeron:udp?endpoint=address:port");
-        }
-        return "aeron:udp?endpoint=" + endpoint + "|mtu=" + SiteDriver.MTU_LENGTH;
     }
 }

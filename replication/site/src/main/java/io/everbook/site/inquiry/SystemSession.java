@@ -29,6 +29,7 @@ public final class SystemSession implements AutoCloseable {
     private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[LENGTH]);
     private final SiteReportEncoder report = new SiteReportEncoder();
     private final LeaderMoveEncoder move = new LeaderMoveEncoder();
+    private final TokenIngress ingress = new TokenIngress();
     private final SiteConfig config;
     private final Roster roster;
     private final Aeron aeron;
@@ -103,7 +104,7 @@ public final class SystemSession implements AutoCloseable {
             .maxLogicVersion(state.maxLogicVersion())
             .pad1(policy)
             .header().partition(config.engine().partition());
-        return cluster != null && cluster.offer(buffer, 0, LENGTH) > 0;
+        return cluster != null && ingress.offer(cluster, buffer, LENGTH);
     }
 
     /**
@@ -119,16 +120,20 @@ public final class SystemSession implements AutoCloseable {
         move.wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder())
             .moveId(moveId).target(target).step(step).header().partition(config.engine().partition());
         return cluster != null
-            && cluster.offer(buffer, 0, MessageHeaderEncoder.ENCODED_LENGTH + LeaderMoveEncoder.BLOCK_LENGTH) > 0;
+            && ingress.offer(cluster, buffer, MessageHeaderEncoder.ENCODED_LENGTH + LeaderMoveEncoder.BLOCK_LENGTH);
     }
 
     /** Says a whole command; false if it wasn't sent. */
     public boolean say(final DirectBuffer command) {
-        return cluster != null && cluster.offer(command, 0, command.capacity()) > 0;
+        return cluster != null && ingress.offer(cluster, command, command.capacity());
     }
 
     @Override
     public void close() {
+        if (cluster != null) {
+            // Aeron's close request carries no token, and a new leader may not have seen one yet.
+            ingress.keepAlive(cluster);
+        }
         CloseHelper.quietCloseAll(connecting, cluster);
         connecting = null;
         cluster = null;
@@ -153,7 +158,7 @@ public final class SystemSession implements AutoCloseable {
         cluster.pollEgress();
         cluster.pollStateChanges();
         if (nowNs - keepAliveNs >= 0) {
-            cluster.sendKeepAlive();
+            ingress.keepAlive(cluster);
             keepAliveNs = nowNs + config.timers().sessionTimeoutNs() / 4;
         }
         if (cluster.isClosed()) {
@@ -176,7 +181,7 @@ public final class SystemSession implements AutoCloseable {
             .ingressEndpoints(roster.members().stream()
                 .map(member -> member.id() + "=" + member.ingress())
                 .collect(Collectors.joining(",")))
-            .egressChannel("aeron:udp?term-length=64k|endpoint=" + ownHost + ":0")
+            .egressChannel("aeron:udp?term-length=64k|endpoint=" + ownHost + ":0|alias=" + ingress.alias())
             .messageTimeoutNs(TimeUnit.SECONDS.toNanos(2))
             .newLeaderTimeoutNs(TimeUnit.SECONDS.toNanos(5))
             .credentialsSupplier(config.clusterSecret().supplier())

@@ -7,6 +7,7 @@ import org.agrona.BitUtil;
 import org.agrona.concurrent.UnsafeBuffer;
 
 import java.net.InetSocketAddress;
+import java.nio.ByteOrder;
 
 /**
  * Checks every frame of a packet before Aeron's driver copies it into an image, which it does unchecked.
@@ -19,7 +20,7 @@ import java.net.InetSocketAddress;
  *     connection by somebody else than its {@link Speakers speaker}.
  * </ul>
  *
- * <p>Used by the driver's thread; allocates nothing.
+ * <p>Used by the driver's thread; allocates only for a logon and for the first message to a new leader.
  */
 final class FrameGuard {
     private static final int HEADER_LENGTH = DataHeaderFlyweight.HEADER_LENGTH;
@@ -87,6 +88,9 @@ final class FrameGuard {
         final int length,
         final InetSocketAddress source,
         final long nowNs) {
+        if (SessionMessages.isAuthenticated(first.streamId()) && !image.isFrom(source)) {
+            return false;
+        }
         final long position = image.frames.position(first.termId(), first.termOffset());
         if (DataHeaderFlyweight.isHeartbeat(packet, length) || !image.frames.accepts(position, length)) {
             return true;
@@ -126,7 +130,26 @@ final class FrameGuard {
             return false;
         }
         return (FrameDescriptor.frameFlags(packet, offset) & FrameDescriptor.BEGIN_FRAG_FLAG) == 0
-            || isOwn(packet, offset, source);
+            || isAuthorised(image, packet, offset, source, nowNs);
+    }
+
+    /** Aeron's archive executes a request for any session that it names, whoever sends it. */
+    private boolean isAuthorised(
+        final GuardedImage image,
+        final UnsafeBuffer packet,
+        final int offset,
+        final InetSocketAddress source,
+        final long nowNs) {
+        final int stream = DataHeaderFlyweight.streamId(packet, offset);
+        if (SessionMessages.isForConnection(stream, packet, offset + HEADER_LENGTH)) {
+            return isOwn(packet, offset, source);
+        }
+        final byte[] credentials = SessionMessages.credentials(stream, packet, offset + HEADER_LENGTH);
+        if (credentials == null) {
+            return image.isOfSite || !SessionMessages.isArchive(stream);
+        }
+        image.isOfSite |= speakers.isSite(credentials);
+        return image.isOfSite || speakers.mayLogOn(source.getAddress(), nowNs);
     }
 
     private boolean isSound(
@@ -146,13 +169,10 @@ final class FrameGuard {
 
     /** What is sent for a connection that isn't open here any more does no harm, and is no offence. */
     private boolean isOwn(final UnsafeBuffer packet, final int offset, final InetSocketAddress source) {
-        if (!SessionMessages.isForConnection(
-            DataHeaderFlyweight.streamId(packet, offset), packet, offset + HEADER_LENGTH)) {
-            return true;
-        }
         final Speakers.Verdict verdict = speakers.judge(
             SessionMessages.connection(packet, offset + HEADER_LENGTH),
-            DataHeaderFlyweight.sessionId(packet, offset), source.getAddress());
+            DataHeaderFlyweight.sessionId(packet, offset), source.getAddress(),
+            packet.getLong(offset + DataHeaderFlyweight.RESERVED_VALUE_OFFSET, ByteOrder.LITTLE_ENDIAN));
         foreign += verdict == Speakers.Verdict.FOREIGN ? 1 : 0;
         return verdict == Speakers.Verdict.OWN;
     }

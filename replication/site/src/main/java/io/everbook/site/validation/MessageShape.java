@@ -118,6 +118,18 @@ public final class MessageShape {
             offset + HEADER_LENGTH + blockLength(buffer, offset), ByteOrder.LITTLE_ENDIAN);
     }
 
+    /** The second text of a message that was measured; empty if it has none. */
+    byte[] secondText(final DirectBuffer buffer, final int offset) {
+        if (textsSince.length < 2 || textsSince[1] > version(buffer, offset)) {
+            return new byte[0];
+        }
+        final int first = offset + HEADER_LENGTH + blockLength(buffer, offset);
+        final int second = first + Integer.BYTES + buffer.getInt(first, ByteOrder.LITTLE_ENDIAN);
+        final byte[] text = new byte[buffer.getInt(second, ByteOrder.LITTLE_ENDIAN)];
+        buffer.getBytes(second + Integer.BYTES, text);
+        return text;
+    }
+
     static int blockLength(final DirectBuffer buffer, final int offset) {
         return buffer.getShort(offset, ByteOrder.LITTLE_ENDIAN) & UNSIGNED_SHORT;
     }

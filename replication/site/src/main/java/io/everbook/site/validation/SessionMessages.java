@@ -1,7 +1,5 @@
 package io.everbook.site.validation;
 
-import io.aeron.ChannelUri;
-import io.aeron.CommonContext;
 import io.aeron.archive.client.AeronArchive;
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.client.AeronCluster;
@@ -11,7 +9,6 @@ import io.aeron.cluster.codecs.SessionCloseRequestDecoder;
 import io.aeron.cluster.codecs.SessionKeepAliveDecoder;
 import io.aeron.cluster.codecs.SessionMessageHeaderDecoder;
 import org.agrona.DirectBuffer;
-import org.agrona.SystemUtil;
 import org.agrona.collections.Int2ObjectHashMap;
 import org.agrona.collections.IntHashSet;
 
@@ -25,9 +22,8 @@ import java.util.Set;
  * to the cluster, what its members send each other, and what asks an archive. Each must be one that the port takes, and
  * hold what it claims to.
  *
- * <p>Some open a session before anybody has proven who he is, and name a channel for the answers. The driver would make
- * buffers as large as that channel says, and keep them for as long as it says; so it may not ask for more than
- * ordinary clients do, and each address gets a share of so many sessions a second. Used by the driver's thread.
+ * <p>Some open a session before the sender has authenticated. Their response channel must pass
+ * {@link ResponseChannels}, and each address may send a limited number per second. Used by the driver's thread.
  */
 final class SessionMessages {
     private static final String CLIENTS = "SessionMessageHeader SessionConnectRequest SessionCloseRequest "
@@ -52,7 +48,7 @@ final class SessionMessages {
     private static final IntHashSet FOR_CONNECTION = new IntHashSet();
     private static final int CONNECTION_OFFSET = MessageShape.HEADER_LENGTH + Long.BYTES;
 
-    private static final int TERM_LENGTH_MAX = 1 << 24;
+    private static final int RESPONSE_STREAM_OFFSET = MessageShape.HEADER_LENGTH + Long.BYTES;
     private static final int SESSIONS_AT_ONCE = 512;
     private static final int SESSIONS_PER_SECOND = 512;
 
@@ -133,19 +129,23 @@ final class SessionMessages {
             return false;
         }
         return !OPENING_SHAPES.contains(shape)
-            || sessions.take(source, nowNs) && isModest(shape.firstText(buffer, offset));
+            || sessions.take(source, nowNs) && ResponseChannels.isSafe(shape.firstText(buffer, offset),
+                buffer.getInt(offset + RESPONSE_STREAM_OFFSET, ByteOrder.LITTLE_ENDIAN));
     }
 
-    /** Whether a channel asks for no more than those of ordinary clients. */
-    static boolean isModest(final String channel) {
-        try {
-            final ChannelUri uri = ChannelUri.parse(channel);
-            final String termLength = uri.get(CommonContext.TERM_LENGTH_PARAM_NAME, "0");
-            return SystemUtil.parseSize(CommonContext.TERM_LENGTH_PARAM_NAME, termLength) <= TERM_LENGTH_MAX
-                && !uri.containsKey(CommonContext.LINGER_PARAM_NAME)
-                && !"false".equals(uri.get(CommonContext.SPARSE_PARAM_NAME));
-        } catch (final IllegalArgumentException | IllegalStateException ex) {
-            return false;
-        }
+    /** Whether an image of this stream gains rights by a logon. */
+    static boolean isAuthenticated(final int stream) {
+        return stream == CLIENTS_STREAM || stream == ARCHIVE_STREAM;
+    }
+
+    static boolean isArchive(final int stream) {
+        return stream == ARCHIVE_STREAM;
+    }
+
+    /** Returns the credentials of an admitted message that opens a session, and null for any other message. */
+    static byte[] credentials(final int stream, final DirectBuffer buffer, final int offset) {
+        final MessageShape shape =
+            SHAPES.get(ConsensusStream.plain(stream)).get(MessageShape.templateId(buffer, offset));
+        return OPENING_SHAPES.contains(shape) ? shape.secondText(buffer, offset) : null;
     }
 }

@@ -1,26 +1,32 @@
 package io.everbook.site.validation;
 
+import io.aeron.ChannelUri;
+import io.aeron.CommonContext;
+import io.everbook.client.connection.ConnectionToken;
 import org.agrona.collections.Long2ObjectHashMap;
 
 import java.net.InetAddress;
 import java.util.Map;
 import java.util.function.LongPredicate;
+import java.util.function.Predicate;
 
 /**
  * Who may speak for which connection to the cluster. Aeron takes a message for the connection that it names, whoever
  * sends it, and connections are numbered one by one: a stranger who has never logged on could speak as the operator.
  *
  * <p>A connection belongs to the image by which it logged on. A new leader has heard none of its clients; there it
- * belongs to the first image that names it from the address at which the client is answered. Every machine has
- * loopback's addresses to itself, so that they count as one.
+ * belongs to the first image that shows its {@link ConnectionToken} from the address of its response channel. For a
+ * client without a token, the address alone decides. All loopback addresses count as one.
  *
- * <p>Told by the consensus module's thread, asked by the driver's; asking allocates nothing.
+ * <p>Updated by the consensus module's thread and read by the driver's.
  */
 public final class Speakers {
     /** For a port that no cluster listens to. */
     static final Speakers ANYBODY = new Speakers(null);
 
     private volatile Long2ObjectHashMap<Speaker> all;
+    private Predicate<byte[]> isSite = credentials -> false;
+    private LogonBudget logons;
 
     /**
      * Creates them for a site: nobody may speak yet.
@@ -46,24 +52,26 @@ public final class Speakers {
     /** Who speaks for one connection. */
     private static final class Speaker {
         private final InetAddress address;
+        private final String alias;
         private boolean isHeard;
         private int image;
         /** The number of an image is no secret to who reads along. */
         private InetAddress heardFrom;
 
-        /** @param address null: any. */
-        Speaker(final InetAddress address) {
+        /** A null address allows any. */
+        Speaker(final InetAddress address, final String alias) {
             this.address = address;
+            this.alias = alias;
         }
 
         Speaker(final int image) {
-            this(null);
+            this(null, "");
             isHeard = true;
             this.image = image;
         }
 
-        boolean is(final int session, final InetAddress source) {
-            if (!isHeard && isAt(source)) {
+        boolean is(final int session, final InetAddress source, final long token) {
+            if (!isHeard && isAt(source) && accepts(token)) {
                 isHeard = true;
                 image = session;
             }
@@ -73,6 +81,10 @@ public final class Speakers {
             return isHeard && image == session && heardFrom.equals(source);
         }
 
+        private boolean accepts(final long token) {
+            return !alias.startsWith(ConnectionToken.ALIAS_PREFIX) || alias.equals(ConnectionToken.aliasOf(token));
+        }
+
         private boolean isAt(final InetAddress source) {
             return address == null || address.equals(source)
                 || address.isLoopbackAddress() && source.isLoopbackAddress();
@@ -80,13 +92,36 @@ public final class Speakers {
     }
 
     /**
+     * Sets the rules for logons, before the driver starts.
+     *
+     * @param isClusterSecret  recognises the credentials of a site.
+     * @param sessionTimeoutNs how long Aeron keeps a logon whose sender does not listen.
+     */
+    public void guard(final Predicate<byte[]> isClusterSecret, final long sessionTimeoutNs) {
+        isSite = isClusterSecret;
+        logons = LogonBudget.ofProcess(sessionTimeoutNs);
+    }
+
+    boolean isSite(final byte[] credentials) {
+        return isSite.test(credentials);
+    }
+
+    boolean mayLogOn(final InetAddress source, final long nowNs) {
+        return logons == null || logons.take(source, nowNs);
+    }
+
+    /**
      * A term begins, which this site leads.
      *
-     * @param addresses at which each connection is answered; null where it names none.
+     * @param channels the response channel of each connection.
      */
-    public void begin(final Map<Long, InetAddress> addresses) {
+    public void begin(final Map<Long, String> channels) {
         final Long2ObjectHashMap<Speaker> next = new Long2ObjectHashMap<>();
-        addresses.forEach((connection, address) -> next.put(connection.longValue(), new Speaker(address)));
+        channels.forEach((connection, channel) -> {
+            final ChannelUri uri = ChannelUri.parse(channel);
+            next.put(connection.longValue(),
+                new Speaker(ResponseChannels.address(uri), uri.get(CommonContext.ALIAS_PARAM_NAME, "")));
+        });
         all = next;
     }
 
@@ -98,7 +133,7 @@ public final class Speakers {
      */
     public void open(final long connection, final Integer image) {
         final Long2ObjectHashMap<Speaker> next = new Long2ObjectHashMap<>(all);
-        next.put(connection, image == null ? new Speaker(null) : new Speaker(image));
+        next.put(connection, image == null ? new Speaker(null, "") : new Speaker(image));
         all = next;
     }
 
@@ -123,12 +158,12 @@ public final class Speakers {
     }
 
     /** Whether a stream's session may speak for a connection. */
-    Verdict judge(final long connection, final int image, final InetAddress source) {
+    Verdict judge(final long connection, final int image, final InetAddress source, final long token) {
         final Long2ObjectHashMap<Speaker> known = all;
         if (known == null) {
             return Verdict.OWN;
         }
         final Speaker speaker = known.get(connection);
-        return speaker == null ? Verdict.NOBODYS : speaker.is(image, source) ? Verdict.OWN : Verdict.FOREIGN;
+        return speaker == null ? Verdict.NOBODYS : speaker.is(image, source, token) ? Verdict.OWN : Verdict.FOREIGN;
     }
 }

@@ -5,16 +5,20 @@ import io.aeron.cluster.codecs.MessageHeaderEncoder;
 import io.aeron.cluster.codecs.SessionConnectRequestEncoder;
 import io.aeron.cluster.codecs.SessionKeepAliveEncoder;
 import io.aeron.cluster.codecs.SessionMessageHeaderEncoder;
+import io.everbook.site.replication.Courier;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 import java.util.Arrays;
-import java.util.HashMap;
 import java.util.Map;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 class FrameGuardTest {
     private static final int WHOLE = 0xC0;
@@ -43,13 +47,42 @@ class FrameGuardTest {
         assertThat(term.read(0)).containsExactly(next);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"aeron:ipc", "aeron:ipc?endpoint=10.0.0.1:1", "aeron-spy:aeron:udp?endpoint=10.0.0.1:1",
+        "aeron:udp?endpoint=224.0.1.1:1", "aeron:udp?control-mode=manual", "aeron:udp?endpoint=name:1", "http", ""})
+    void shouldSkipALogonWithoutAUnicastEndpoint(final String channel) {
+        assertThat(term.receive(GuardedTerm.frame(0, WHOLE, connect(channel, 3)))).isTrue();
+
+        assertThat(term.read(0)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"term-length=1g", "term-length=many", "term-length=", "linger=10000s", "sparse=false",
+        "sparse=no", "tags=1,2", "control=10.0.0.2:1", "session-id=tag:1", "so-sndbuf=1g"})
+    void shouldSkipALogonThatConfiguresTheDriver(final String parameter) {
+        shouldSkipALogonWithoutAUnicastEndpoint("aeron:udp?endpoint=10.0.0.1:1|" + parameter);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {10, Courier.BEACONS, Courier.RECORDS, 100, 101, 108, 65_644})
+    void shouldRespondOnNoStreamOfTheSites(final int stream) {
+        final String channel = "aeron:udp?endpoint=10.0.0.1:1";
+        final byte[] logon = connect(channel, 3);
+        new SessionConnectRequestEncoder().wrap(new UnsafeBuffer(logon), MessageHeaderEncoder.ENCODED_LENGTH)
+            .responseStreamId(stream);
+
+        assertThat(term.receive(GuardedTerm.frame(0, WHOLE, logon))).isTrue();
+
+        assertThat(term.read(0)).isEmpty();
+        assertThatThrownBy(() -> ResponseChannels.reduce(channel, stream)).hasMessageContaining("stream " + stream);
+    }
+
     @Test
-    void shouldPassOverALogonWhoseAnswersWouldTakeGigabytes() {
-        assertThat(SessionMessages.isModest("aeron:udp?term-length=64k|endpoint=10.0.0.1:1")).isTrue();
-        for (final String channel : new String[] {"aeron:udp?term-length=1g|endpoint=10.0.0.1:1",
-            "aeron:ipc?linger=10000s", "aeron:ipc?sparse=false", "aeron:udp?term-length=many", "http"}) {
-            assertThat(SessionMessages.isModest(channel)).as(channel).isFalse();
-        }
+    void shouldDropAPacketForTheImageOfAnotherSocket() {
+        assertThat(term.receive(GuardedTerm.frame(0, WHOLE, keepAlive(1)))).isTrue();
+
+        assertThat(term.receive(GuardedTerm.frame(64, WHOLE, keepAlive(1)), new InetSocketAddress("127.0.0.9", 2)))
+            .isFalse();
     }
 
     @Test
@@ -97,13 +130,10 @@ class FrameGuardTest {
     }
 
     @Test
-    void shouldPassOverWhatIsSaidForTheConnectionOfSomebodyElse() throws UnknownHostException {
+    void shouldPassOverWhatIsSaidForTheConnectionOfSomebodyElse() {
         final Speakers speakers = new Speakers();
-        final Map<Long, InetAddress> found = new HashMap<>();
-        found.put(1L, InetAddress.getByName("10.0.0.1"));
-        found.put(2L, InetAddress.getLoopbackAddress());
-        found.put(3L, null);
-        speakers.begin(found);
+        speakers.begin(Map.of(
+            1L, "aeron:udp?endpoint=10.0.0.1:1", 2L, "aeron:udp?endpoint=127.0.0.1:1", 3L, "aeron:udp"));
         speakers.open(4, GuardedTerm.SESSION);
         speakers.open(5, GuardedTerm.SESSION + 1);
         speakers.open(6, null);
@@ -121,8 +151,8 @@ class FrameGuardTest {
         final Speakers speakers = new Speakers();
         speakers.open(1, 77);
 
-        assertThat(speakers.judge(1, 77, InetAddress.getByName("10.0.0.1"))).isEqualTo(Speakers.Verdict.OWN);
-        assertThat(speakers.judge(1, 77, InetAddress.getByName("10.0.0.2"))).isEqualTo(Speakers.Verdict.FOREIGN);
+        assertThat(speakers.judge(1, 77, InetAddress.getByName("10.0.0.1"), 0)).isEqualTo(Speakers.Verdict.OWN);
+        assertThat(speakers.judge(1, 77, InetAddress.getByName("10.0.0.2"), 0)).isEqualTo(Speakers.Verdict.FOREIGN);
     }
 
     @Test
@@ -133,7 +163,7 @@ class FrameGuardTest {
         speakers.keep(connection -> connection == 2);
 
         assertThat(speakers.size()).isEqualTo(1);
-        assertThat(speakers.judge(2, 1, InetAddress.getLoopbackAddress())).isEqualTo(Speakers.Verdict.OWN);
+        assertThat(speakers.judge(2, 1, InetAddress.getLoopbackAddress(), 0)).isEqualTo(Speakers.Verdict.OWN);
     }
 
     private static byte[] command(final int length) {

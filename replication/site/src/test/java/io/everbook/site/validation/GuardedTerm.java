@@ -41,11 +41,15 @@ final class GuardedTerm {
 
     /** Whether the guard let it through. */
     boolean receive(final byte[] bytes) {
+        return receive(bytes, SOURCE);
+    }
+
+    boolean receive(final byte[] bytes, final InetSocketAddress source) {
         packet.putBytes(0, bytes);
         header.wrap(packet);
         if (header.streamId() != STREAM || header.sessionId() != SESSION
             || !FrameGuard.isWhole(header, packet, bytes.length)
-            || !guard.fits(image, header, packet, bytes.length, SOURCE, 0)) {
+            || !guard.fits(image, header, packet, bytes.length, source, 0)) {
             return false;
         }
         final long position = frames.position(header.termId(), header.termOffset());
