@@ -26,7 +26,7 @@ class ModulesTest {
     /** From the top down. The root package holds both entry points and value types, so it has no place here. */
     private static final List<String> SITE_LAYERS = List.of(
         "lifecycle", "promotion", "health", "service", "recovery", "inquiry", "consensus", "log", "driver", "state",
-        "idle", "replication", "protocol", "generation", "access", "validation");
+        "idle", "replication", "protocol", "generation", "access", "validation", "aeron");
 
     @ArchTest
     static final LayeredArchitecture PACKAGES_POINT_ONE_WAY = layeredArchitecture()
@@ -71,6 +71,14 @@ class ModulesTest {
             "io.everbook.site..", "io.everbook.publish..", "io.everbook.client..", "io.everbook.cli..",
             "io.everbook.standby..", "io.everbook.gateway.link..", "io.everbook.console..")))
         .should().dependOnClassesThat().resideInAPackage("io.aeron..");
+
+    @ArchTest
+    static final ArchRule ONLY_ONE_PACKAGE_OF_THE_REPLICATION_MODULES_USES_REFLECTION = noClasses()
+        .that().resideOutsideOfPackages(
+            "io.everbook.site.aeron", "io.everbook.api..", "io.everbook.engine..",
+            "io.everbook.embedded..", "io.everbook.journal..", "io.everbook.testing..")
+        .should().dependOnClassesThat().haveNameMatching(
+            "java.lang.reflect..*|java.lang.invoke.MethodHandle.*|org.agrona.UnsafeApi|.*misc.Unsafe");
 
     @ArchTest
     static final ArchRule ONLY_JOURNAL_AND_OUTCOMES_KNOW_CHRONICLE = noClasses()

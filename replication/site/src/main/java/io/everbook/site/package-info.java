@@ -4,6 +4,6 @@
  *
  * <p>This package is the supported API, except for declarations marked {@code @Internal}. The sub-packages are the
  * implementation and can change in any release. They form layers, from {@code lifecycle} at the top to
- * {@code validation} at the bottom; {@code ModulesTest} lists and enforces the order.
+ * {@code aeron} at the bottom; {@code ModulesTest} lists and enforces the order.
  */
 package io.everbook.site;

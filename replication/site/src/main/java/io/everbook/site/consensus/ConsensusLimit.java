@@ -1,6 +1,6 @@
 package io.everbook.site.consensus;
 
-import org.agrona.UnsafeApi;
+import io.everbook.site.aeron.AeronField;
 
 import java.util.function.IntSupplier;
 
@@ -14,7 +14,6 @@ import java.util.function.IntSupplier;
 final class ConsensusLimit {
     private final IntSupplier inForce;
     private volatile Object manager;
-    private long offset;
     private int applied;
 
     /** Of a limit that is 0 until it is known; the configuration's holds so long. */
@@ -22,8 +21,7 @@ final class ConsensusLimit {
         this.inForce = inForce;
     }
 
-    void attachTo(final Object sessionManager) throws ReflectiveOperationException {
-        offset = UnsafeApi.objectFieldOffset(sessionManager.getClass().getDeclaredField("maxConcurrentSessions"));
+    void attachTo(final Object sessionManager) {
         manager = sessionManager;
     }
 
@@ -31,7 +29,7 @@ final class ConsensusLimit {
     void apply() {
         final int limit = inForce.getAsInt();
         if (limit != applied && manager != null) {
-            UnsafeApi.putInt(manager, offset, limit);
+            AeronField.MAX_SESSIONS.setInt(manager, limit);
             applied = limit;
         }
     }

@@ -2,33 +2,28 @@ package io.everbook.site.consensus;
 
 import io.aeron.cluster.ClusterMember;
 import io.aeron.cluster.ConsensusModule;
-import io.everbook.api.EverbookException;
-import io.everbook.api.EverbookException.Category;
-import org.agrona.LangUtil;
-import org.agrona.UnsafeApi;
+import io.aeron.logbuffer.FragmentHandler;
+import io.everbook.site.aeron.AeronField;
+import io.everbook.site.aeron.AeronMethod;
+import org.agrona.CloseHelper;
 
-import java.lang.invoke.MethodHandle;
-import java.lang.invoke.MethodHandles;
-import java.lang.reflect.Field;
-import java.lang.reflect.Method;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ThreadFactory;
 
 /**
  * What this site's consensus module holds of the cluster's members: their positions, terms, when they were heard, and
  * how long they may be silent. Aeron Cluster keeps it to itself, so that it is taken from the module's fields, and a
  * release of Aeron that has other fields fails at once. To be used on the consensus module's thread alone, but for
- * {@link #attach}.
+ * {@link #launch}.
  */
 public final class ConsensusMembers {
     private static final ClusterMember[] NONE = {};
+    /** Longer ago than any silence that is allowed or measured. */
+    private static final long UNHEARD_NS = 600_000_000_000L;
 
     private final int self;
     private volatile ClusterMember[] all;
     private Object agent;
-    private long leaderHeard;
-    private long leaderTold;
-    private long silenceLimit;
-    private long slowTick;
-    private MethodHandle catchupCheck;
 
     /** Creates the view of the member with this id. */
     public ConsensusMembers(final int self) {
@@ -40,36 +35,38 @@ public final class ConsensusMembers {
         this.all = all;
     }
 
-    /**
-     * Finds them in the consensus module of this site.
-     *
-     * @param module   running.
-     * @param sessions to be found there too.
-     */
-    public void attach(final ConsensusModule module, final ConsensusSessions sessions) {
+    /** Starts the consensus module. Its thread waits until the guards are in place, so that it never runs unguarded. */
+    public ConsensusModule launch(final ConsensusModule.Context context, final ConsensusSessions sessions) {
+        final CompletableFuture<Void> attached = new CompletableFuture<>();
+        final ThreadFactory threads = context.threadFactory();
+        final ConsensusModule module = ConsensusModule.launch(context.threadFactory(task -> threads.newThread(() -> {
+            attached.join();
+            task.run();
+        })));
         try {
-            final Object conductor = read(module, "conductor");
-            attachTo(conductor);
-            sessions.attachTo(conductor, module.context());
-            CutGuard.attachTo(conductor, this);
-        } catch (final ReflectiveOperationException | ClassCastException ex) {
-            throw new EverbookException(Category.FATAL,
-                "this release of Aeron Cluster is not the one that sites are made for; "
-                + "put the release of Everbook's pom on the class path", ex);
+            attachTo(AeronField.AGENT.get(module));
+            sessions.attachTo(agent, context);
+            final Object assembler = AeronField.ASSEMBLER.get(AeronField.CONSENSUS_ADAPTER.get(agent));
+            final FragmentHandler adapter = (FragmentHandler) AeronField.ASSEMBLER_DELEGATE.get(assembler);
+            AeronField.ASSEMBLER_DELEGATE.set(assembler,
+                new TermFence(this, context, new CutGuard(this, adapter, System.err)));
+            return module;
+        } catch (final Throwable ex) {
+            CloseHelper.quietClose(module);
+            throw ex;
+        } finally {
+            attached.complete(null);
         }
     }
 
-    void attachTo(final Object conductor) throws ReflectiveOperationException {
+    void attachTo(final Object conductor) {
         agent = conductor;
-        leaderHeard = UnsafeApi.objectFieldOffset(field(agent, "timeOfLastLogUpdateNs"));
-        leaderTold = UnsafeApi.objectFieldOffset(field(agent, "timeOfLastLeaderUpdateNs"));
-        silenceLimit = UnsafeApi.objectFieldOffset(field(agent, "leaderHeartbeatTimeoutNs"));
-        slowTick = UnsafeApi.objectFieldOffset(field(agent, "slowTickDeadlineNs"));
-        final Method check = agent.getClass().getDeclaredMethod(
-            "trackCatchupCompletion", ClusterMember.class, long.class, short.class);
-        check.setAccessible(true);
-        catchupCheck = MethodHandles.lookup().unreflect(check).bindTo(agent);
-        all = (ClusterMember[]) read(agent, "activeMembers");
+        all = (ClusterMember[]) AeronField.MEMBERS.get(agent);
+    }
+
+    /** Aeron's {@code Election} in progress, or null. */
+    Object election() {
+        return AeronField.ELECTION.get(agent);
     }
 
     /** In the order of their ids; empty until they are attached. */
@@ -120,9 +117,7 @@ public final class ConsensusMembers {
         final long reported = member.logPosition();
         member.logPosition(Long.MAX_VALUE);
         try {
-            catchupCheck.invokeExact(member, member.leadershipTermId(), (short) 0);
-        } catch (final Throwable ex) {
-            LangUtil.rethrowUnchecked(ex);
+            AeronMethod.TRACK_CATCHUP.call(agent, member, member.leadershipTermId(), (short) 0);
         } finally {
             member.logPosition(reported);
         }
@@ -135,28 +130,33 @@ public final class ConsensusMembers {
         }
     }
 
+    /** Makes a leader find its followers silent. Repeat it until the election begins, since reports undo it. */
+    void stepDown(final long nowNs) {
+        heard(nowNs - UNHEARD_NS);
+    }
+
     /** Has the module hear of new streams and tell clients of their leader now, which it else does every 10 ms. */
     void hurry() {
         if (all.length > 0) {
-            UnsafeApi.putLong(agent, slowTick, 0);
+            AeronField.SLOW_TICK_DEADLINE_NS.setLong(agent, 0);
         }
     }
 
     /** The leader counts as heard at a time, which may lie ahead. */
     void leaderHeard(final long atNs) {
         if (all.length > 0) {
-            UnsafeApi.putLong(agent, leaderHeard, atNs);
+            AeronField.LAST_LOG_UPDATE_NS.setLong(agent, atNs);
         }
     }
 
     /** When a follower heard its leader last. */
     long leaderHeardNs() {
-        return UnsafeApi.getLong(agent, leaderHeard);
+        return AeronField.LAST_LOG_UPDATE_NS.getLong(agent);
     }
 
     /** When this site was last told anything by a leader, be it while it joins that one's log. */
     long leaderToldNs() {
-        return all.length > 0 ? UnsafeApi.getLong(agent, leaderTold) : 0;
+        return all.length > 0 ? AeronField.LAST_LEADER_UPDATE_NS.getLong(agent) : 0;
     }
 
     /**
@@ -165,17 +165,7 @@ public final class ConsensusMembers {
      */
     void silenceLimit(final long nanoseconds) {
         if (all.length > 0) {
-            UnsafeApi.putLong(agent, silenceLimit, nanoseconds);
+            AeronField.HEARTBEAT_TIMEOUT_NS.setLong(agent, nanoseconds);
         }
-    }
-
-    static Object read(final Object owner, final String name) throws ReflectiveOperationException {
-        return field(owner, name).get(owner);
-    }
-
-    private static Field field(final Object owner, final String name) throws ReflectiveOperationException {
-        final Field field = owner.getClass().getDeclaredField(name);
-        field.setAccessible(true);
-        return field;
     }
 }

@@ -1,18 +1,16 @@
 package io.everbook.site.consensus;
 
-import io.aeron.Aeron;
 import io.aeron.cluster.ClusterClientSession;
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.client.ClusterException;
 import io.aeron.exceptions.AeronException.Category;
 import io.aeron.exceptions.RegistrationException;
+import io.everbook.site.aeron.AeronField;
+import io.everbook.site.aeron.AeronMethod;
 import io.everbook.site.validation.Speakers;
 import org.agrona.ExpandableArrayBuffer;
-import org.agrona.LangUtil;
 import org.agrona.MutableDirectBuffer;
 
-import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Method;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -45,11 +43,6 @@ public final class ConsensusSessions {
     private final List<ClusterClientSession> connecting = new ArrayList<>();
     private volatile List<ClusterClientSession> all = new ArrayList<>();
     private ConsensusModule.Context context;
-    private Method connect;
-    private Method isConnected;
-    private Method openedAt;
-    private Method open;
-    private Method tellOfLeader;
 
     /** Creates the view; {@code maxConnections} supplies the connection limit in force. */
     public ConsensusSessions(final Speakers speakers, final IntSupplier maxConnections) {
@@ -58,26 +51,12 @@ public final class ConsensusSessions {
     }
 
     @SuppressWarnings("unchecked") // of ClusterSession, which nobody outside may name
-    void attachTo(final Object conductor, final ConsensusModule.Context itsContext)
-        throws ReflectiveOperationException {
+    void attachTo(final Object conductor, final ConsensusModule.Context itsContext) {
         context = itsContext;
-        final Class<?> session = Class.forName("io.aeron.cluster.ClusterSession");
-        connect = method(session, "asyncConnect", Aeron.class, MutableDirectBuffer.class, int.class);
-        isConnected = method(session, "isResponsePublicationConnected", Aeron.class, long.class);
-        openedAt = method(session, "openedLogPosition");
-        open = method(session, "open", long.class);
-        tellOfLeader = method(session, "hasNewLeaderEventPending", boolean.class);
-        final Object manager = ConsensusMembers.read(conductor, "sessionManager");
-        all = (List<ClusterClientSession>) ConsensusMembers.read(manager, "sessions");
+        final Object manager = AeronField.SESSION_MANAGER.get(conductor);
+        all = (List<ClusterClientSession>) AeronField.SESSIONS.get(manager);
         introductions.attachTo(manager, all);
         limit.attachTo(manager);
-    }
-
-    private static Method method(final Class<?> owner, final String name, final Class<?>... parameters)
-        throws NoSuchMethodException {
-        final Method method = owner.getDeclaredMethod(name, parameters);
-        method.setAccessible(true);
-        return method;
     }
 
     /** Who speaks for each of them. */
@@ -105,7 +84,7 @@ public final class ConsensusSessions {
             aside.stream().filter(ClusterClientSession::isOpen).sorted(LAST_ACTIVE_FIRST).forEach(waiting::add);
             waiting.forEach(session -> {
                 session.timeOfLastActivityNs(nowNs);
-                call(tellOfLeader, session, true);
+                AeronMethod.NEW_LEADER_PENDING.call(session, true);
             });
         }
         aside.clear();
@@ -119,7 +98,7 @@ public final class ConsensusSessions {
         while (connecting.size() < AT_ONCE && !waiting.isEmpty()) {
             final ClusterClientSession session = waiting.pop();
             if (session.isOpen()) {
-                call(connect, session, context.aeron(), label, context.clusterId());
+                AeronMethod.CONNECT.call(session, context.aeron(), label, context.clusterId());
                 connecting.add(session);
             }
         }
@@ -131,7 +110,7 @@ public final class ConsensusSessions {
     /** The module means a client that is about to log on, and has it wait for that; so it is opened again. */
     private boolean isDone(final ClusterClientSession session, final long nowNs) {
         try {
-            call(isConnected, session, context.aeron(), nowNs);
+            AeronMethod.IS_CONNECTED.call(session, context.aeron(), nowNs);
         } catch (final RegistrationException ex) {
             context.countedErrorHandler().onError(new ClusterException(
                 "connection " + session.id() + " can't be told of its new leader: " + ex.getMessage(), Category.WARN));
@@ -139,19 +118,8 @@ public final class ConsensusSessions {
         }
         final boolean done = !session.isOpen();
         if (done) {
-            call(open, session, call(openedAt, session));
+            AeronMethod.OPEN.call(session, AeronMethod.OPENED_POSITION.call(session));
         }
         return done;
-    }
-
-    private static Object call(final Method method, final ClusterClientSession session, final Object... arguments) {
-        try {
-            return method.invoke(session, arguments);
-        } catch (final InvocationTargetException ex) {
-            LangUtil.rethrowUnchecked(ex.getCause());
-        } catch (final IllegalAccessException ex) {
-            LangUtil.rethrowUnchecked(ex);
-        }
-        return null;
     }
 }

@@ -1,14 +1,12 @@
 package io.everbook.site.consensus;
 
 import io.aeron.Aeron;
-import io.aeron.FragmentAssembler;
 import io.aeron.archive.client.AeronArchive;
 import io.aeron.cluster.codecs.MessageHeaderDecoder;
 import io.aeron.cluster.codecs.NewLeadershipTermDecoder;
 import io.aeron.logbuffer.FragmentHandler;
 import io.aeron.logbuffer.Header;
 import org.agrona.DirectBuffer;
-import org.agrona.UnsafeApi;
 
 import java.io.PrintStream;
 
@@ -34,16 +32,6 @@ final class CutGuard implements FragmentHandler {
         this.members = members;
         this.module = module;
         this.errors = errors;
-    }
-
-    /** Stands before what reads the other members' messages, which must not have begun to. */
-    static void attachTo(final Object conductor, final ConsensusMembers members) throws ReflectiveOperationException {
-        final Object assembler =
-            ConsensusMembers.read(ConsensusMembers.read(conductor, "consensusAdapter"), "fragmentAssembler");
-        final FragmentHandler module = (FragmentHandler) ConsensusMembers.read(assembler, "delegate");
-        UnsafeApi.putReferenceVolatile(assembler,
-            UnsafeApi.objectFieldOffset(FragmentAssembler.class.getDeclaredField("delegate")),
-            new CutGuard(members, module, System.err));
     }
 
     @Override

@@ -33,6 +33,7 @@ public final class ElectionClock implements ClusterClock {
     private final TermGuard terms;
     private final CatchupCompletion level;
     private final StalledRecording stalled;
+    private final StalledTerm stalledTerm;
     private final TimerFit fit;
     private final Pauses pauses;
     private final LogSnapshots snapshots;
@@ -59,9 +60,10 @@ public final class ElectionClock implements ClusterClock {
         canvass = new PreVoteCheck(members, fit);
         hearing = new HeartbeatIntervalTracker(members, fit);
         patience = new ElectionTimeouts(members, fit, context);
-        terms = new TermGuard(members);
+        terms = new TermGuard(members, context);
         level = new CatchupCompletion(members);
         stalled = new StalledRecording(members, fit, System.err);
+        stalledTerm = new StalledTerm(members);
         this.fit = fit;
         this.pauses = pauses;
         this.snapshots = snapshots;
@@ -109,10 +111,13 @@ public final class ElectionClock implements ClusterClock {
         if (nowNs - electingNs < CLIENTS_COME_NS) {
             members.hurry();
         }
-        if (isSettled && leads()) {
+        if (leads()) {
             terms.apply();
+        }
+        if (isSettled && leads()) {
             level.apply(clock.timeNanos());
             stalled.apply(clock.timeNanos());
+            stalledTerm.apply(context.commitPositionCounter().getPlain(), clock.timeNanos());
             sessions.connect(clock.timeNanos());
         }
     }
@@ -147,6 +152,7 @@ public final class ElectionClock implements ClusterClock {
         nomination.elected(members.leader());
         if (leads()) {
             members.heard(joinedNs);
+            stalledTerm.elected(context.commitPositionCounter().getPlain(), nowNs);
         } else {
             members.leaderHeard(returned ? nowNs : joinedNs);
         }

@@ -4,11 +4,11 @@ import io.aeron.Aeron;
 import io.aeron.AeronCounters;
 import io.aeron.Subscription;
 import io.everbook.site.SiteMember;
+import io.everbook.site.aeron.AeronTexts;
 import io.everbook.site.state.CounterIds;
 import org.agrona.concurrent.status.CountersReader;
 
 import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
  * Frees the ports at which a consensus module that was closed received the log.
@@ -19,7 +19,6 @@ import java.util.regex.Pattern;
 public final class LogPorts {
     /** Nothing is published there. */
     private static final int STREAM = 23;
-    private static final Pattern LOG_CHANNEL = Pattern.compile("(?=.*alias=log-cm).*[?|]tags=(\\d+),");
 
     private LogPorts() {
     }
@@ -28,7 +27,8 @@ public final class LogPorts {
     public static void free(final Aeron aeron, final SiteMember self) {
         final CountersReader counters = aeron.countersReader();
         CounterIds.ofType(counters, AeronCounters.DRIVER_RECEIVE_CHANNEL_STATUS_TYPE_ID)
-            .mapToObj(id -> LOG_CHANNEL.matcher(counters.getCounterLabel(id))).filter(Matcher::lookingAt)
+            .mapToObj(id -> AeronTexts.LOG_CHANNEL.matcher(counters.getCounterLabel(id)))
+            .filter(Matcher::lookingAt)
             .forEach(channel -> free(aeron, self, channel.group(1)));
     }
 

@@ -1,20 +1,19 @@
 package io.everbook.site.consensus;
 
 import io.aeron.cluster.ClusterClientSession;
-import io.everbook.api.EverbookException;
-import io.everbook.api.EverbookException.Category;
 import io.everbook.site.ParticipantAuthenticator;
+import io.everbook.site.aeron.AeronField;
+import io.everbook.site.aeron.AeronMethod;
+import io.everbook.site.aeron.AeronRelease;
+import io.everbook.site.aeron.AeronTexts;
 import io.everbook.site.validation.Speakers;
-import org.agrona.LangUtil;
 import org.agrona.collections.LongHashSet;
 
-import java.lang.reflect.Method;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
  * Tells the guard of the ports who speaks for each connection of the cluster, as the consensus module knows it: by
@@ -23,12 +22,9 @@ import java.util.regex.Pattern;
  * <p>For the consensus module's thread alone, but for {@link #attachTo}.
  */
 public final class SessionSourceTracker implements ParticipantAuthenticator.Doorman {
-    /** Behind whatever a client says of itself. */
-    private static final Pattern SOURCE = Pattern.compile("sourceIdentity=(\\S+) sessionId=(-?\\d+)$");
     private static final int SPARE = 256;
 
     private final Speakers speakers;
-    private Method channel;
     private volatile List<ClusterClientSession> open;
     private volatile Collection<ClusterClientSession> pending;
     private boolean isTold;
@@ -46,11 +42,8 @@ public final class SessionSourceTracker implements ParticipantAuthenticator.Door
      * @param sessions       the open ones.
      */
     @SuppressWarnings("unchecked") // of ClusterSession, which nobody outside may name
-    void attachTo(final Object sessionManager, final List<ClusterClientSession> sessions)
-        throws ReflectiveOperationException {
-        channel = Class.forName("io.aeron.cluster.ClusterSession").getDeclaredMethod("responseChannel");
-        channel.setAccessible(true);
-        pending = (Collection<ClusterClientSession>) ConsensusMembers.read(sessionManager, "pendingUserSessions");
+    void attachTo(final Object sessionManager, final List<ClusterClientSession> sessions) {
+        pending = (Collection<ClusterClientSession>) AeronField.PENDING_SESSIONS.get(sessionManager);
         open = sessions;
     }
 
@@ -92,7 +85,7 @@ public final class SessionSourceTracker implements ParticipantAuthenticator.Door
         final Collection<ClusterClientSession> newcomers = pending == null ? List.of() : pending;
         for (final ClusterClientSession session : newcomers) {
             if (session.id() == connection) {
-                return source(info(session));
+                return source((String) AeronField.SESSION_INFO.get(session));
             }
         }
         return null;
@@ -100,29 +93,14 @@ public final class SessionSourceTracker implements ParticipantAuthenticator.Door
 
     /** Whoever speaks first would be believed if a release of Aeron that words it otherwise went unnoticed. */
     public static Matcher source(final String info) {
-        final Matcher matcher = SOURCE.matcher(info);
+        final Matcher matcher = AeronTexts.SESSION_SOURCE.matcher(info);
         if (!matcher.find()) {
-            throw new EverbookException(Category.FATAL, "this release of Aeron Cluster doesn't tell from where a "
-                + "connection comes, but '" + info + "'; put the release of Everbook's pom on the class path");
+            throw AeronRelease.unsupported("Aeron names no source in a connection's description, '" + info + "'");
         }
         return matcher;
     }
 
-    private static String info(final ClusterClientSession session) {
-        try {
-            return (String) ConsensusMembers.read(session, "sessionInfo");
-        } catch (final ReflectiveOperationException ex) {
-            LangUtil.rethrowUnchecked(ex);
-            return "";
-        }
-    }
-
     private String responseChannel(final ClusterClientSession session) {
-        try {
-            return (String) channel.invoke(session);
-        } catch (final ReflectiveOperationException ex) {
-            LangUtil.rethrowUnchecked(ex);
-            return null;
-        }
+        return (String) AeronMethod.RESPONSE_CHANNEL.call(session);
     }
 }

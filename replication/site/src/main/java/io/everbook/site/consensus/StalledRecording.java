@@ -15,8 +15,6 @@ import java.io.PrintStream;
  * than its own, so that one of them wins. Consensus module's thread.
  */
 final class StalledRecording {
-    /** Longer ago than any silence that is allowed or measured. */
-    private static final long UNHEARD_NS = 600_000_000_000L;
     private static final int SILENCES = 2;
 
     private final ConsensusMembers members;
@@ -50,7 +48,7 @@ final class StalledRecording {
 
     /** In every duty cycle until the module looks, since each report of a follower is a sign of life again. */
     private void giveUp(final long nowNs) {
-        members.heard(nowNs - UNHEARD_NS);
+        members.stepDown(nowNs);
         if (!isGivenUp) {
             isGivenUp = true;
             errors.println("WARN this site's disk has recorded nothing for " + TimerProfile.millis(nowNs - movedNs)

@@ -1,40 +1,53 @@
 package io.everbook.site.consensus;
 
 import io.aeron.cluster.ClusterMember;
+import io.aeron.cluster.ConsensusModule;
+import io.aeron.cluster.RecordingLog;
+import io.everbook.site.aeron.AeronField;
 
 /**
- * Has a leader count only members of its own term toward a commit.
+ * Lets a leader count toward a commit only those parts of its members' logs that are copies of its own.
  *
- * <p>Aeron Cluster 1.51.0 counts a member's position whatever term it is of ({@code ClusterMember.quorumPosition}). A
- * former leader that comes back with a tail which nobody else holds says, as it canvasses, how long its log is; until
- * it has cut that tail off, the new leader takes it for a copy of its own log, for as long as the heartbeat timeout.
- * While the third site lags, commands are then committed that the leader alone holds, and are lost with it: reproduced
- * by {@code OlderTermTest}. So a member of an older term is taken to hold nothing, until it reports in the leader's.
- * Consensus module's thread, right after each report.
+ * <p>Aeron counts the position that a member reports, whichever term its log belongs to
+ * ({@code ClusterMember.quorumPosition}). A former leader that returns with an uncommitted tail therefore seems to hold
+ * records that it has never seen. The leader would apply them, and tell its followers to do so.
+ *
+ * <p>During the election, a log of an older term counts up to where that term ends in the leader's log, which is where
+ * the member will truncate it. It cannot count as empty, because a follower may wait for a commit position before it
+ * reports in the new term. After the election everything before the leader's term is committed, and only reports of
+ * that term count.
+ *
+ * <p>Runs on the consensus module's thread, before each duty cycle and after each report.
  */
 final class TermGuard {
     private final ConsensusMembers members;
+    private final ConsensusModule.Context context;
 
-    TermGuard(final ConsensusMembers members) {
+    TermGuard(final ConsensusMembers members, final ConsensusModule.Context context) {
         this.members = members;
+        this.context = context;
     }
 
-    /** To be called while this site leads and no election is on. */
+    /** Lowers the positions that the members have reported. Call it from the moment this site has won a ballot. */
     void apply() {
-        final long term = ownTerm();
+        final Object election = members.election();
+        final long term =
+            election == null ? members.own().leadershipTermId() : AeronField.ELECTION_TERM.getLong(election);
         for (final ClusterMember member : members.all()) {
-            if (member.leadershipTermId() < term && member.logPosition() > 0) {
-                member.logPosition(0);
+            if (member.id() != members.self() && member.leadershipTermId() != term) {
+                final long shared = election == null ? 0 : endOf(member.leadershipTermId(), election);
+                member.logPosition(Math.min(member.logPosition(), shared));
             }
         }
     }
 
-    private long ownTerm() {
-        for (final ClusterMember member : members.all()) {
-            if (member.id() == members.self()) {
-                return member.leadershipTermId();
-            }
+    /** Where a term ends in this site's log; 0 if that is unknown. */
+    private long endOf(final long term, final Object election) {
+        final long lastTerm = AeronField.ELECTION_LOG_TERM.getLong(election);
+        if (term == lastTerm) {
+            return members.own().logPosition();
         }
-        return Long.MIN_VALUE;
+        final RecordingLog.Entry next = term < lastTerm ? context.recordingLog().findTermEntry(term + 1) : null;
+        return next == null ? 0 : next.termBaseLogPosition;
     }
 }

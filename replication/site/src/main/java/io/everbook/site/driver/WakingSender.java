@@ -5,6 +5,7 @@ import io.aeron.driver.MediaDriver;
 import io.aeron.driver.media.SendChannelEndpoint;
 import io.aeron.driver.media.UdpChannel;
 import io.aeron.protocol.SetupFlyweight;
+import io.everbook.site.aeron.AeronTexts;
 import io.everbook.site.idle.SocketSleeper;
 import io.everbook.site.idle.ThreadWaker;
 import org.agrona.concurrent.status.AtomicCounter;
@@ -24,7 +25,7 @@ class WakingSender extends SendChannelEndpoint {
     WakingSender(final UdpChannel channel, final AtomicCounter status, final MediaDriver.Context context) {
         super(channel, status, context);
         sleeper = SocketSleeper.of(context);
-        isLog = "log".equals(channel.channelUri().get(CommonContext.ALIAS_PARAM_NAME));
+        isLog = AeronTexts.LOG_ALIAS.equals(channel.channelUri().get(CommonContext.ALIAS_PARAM_NAME));
     }
 
     @Override

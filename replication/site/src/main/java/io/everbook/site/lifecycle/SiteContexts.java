@@ -149,9 +149,7 @@ public final class SiteContexts {
      * Starts the consensus module.
      */
     public ConsensusModule launchConsensusModule(final SiteState state) {
-        final ConsensusModule module = ConsensusModule.launch(consensusModule(state));
-        members.attach(module, sessions);
-        return module;
+        return members.launch(consensusModule(state), sessions);
     }
 
     private ConsensusModule.Context consensusModule(final SiteState state) {

@@ -5,6 +5,7 @@ import io.aeron.archive.client.AeronArchive;
 import io.aeron.archive.status.RecordingPos;
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.exceptions.TimeoutException;
+import io.everbook.site.aeron.AeronTexts;
 import io.everbook.site.state.CounterIds;
 import io.everbook.site.state.LogExtent;
 import org.agrona.CloseHelper;
@@ -18,7 +19,6 @@ import java.util.function.Function;
  */
 public final class LogRecording implements AutoCloseable {
     private static final String STREAM = String.valueOf(ConsensusModule.Configuration.logStreamId());
-    private static final int LABEL_STREAM = 3;
 
     private final Aeron aeron;
     private final AeronArchive.Context context;
@@ -114,7 +114,7 @@ public final class LogRecording implements AutoCloseable {
     private int find() {
         final CountersReader counters = aeron.countersReader();
         return CounterIds.ofType(counters, RecordingPos.RECORDING_POSITION_TYPE_ID)
-            .filter(id -> counters.getCounterLabel(id).split(" ")[LABEL_STREAM].equals(STREAM))
+            .filter(id -> AeronTexts.recordedStream(counters.getCounterLabel(id)).equals(STREAM))
             .findFirst().orElse(CountersReader.NULL_COUNTER_ID);
     }
 }

@@ -1,15 +1,14 @@
 package io.everbook.site.state;
 
+import io.everbook.site.aeron.AeronTexts;
+
 import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
  * Up to where the log in this site's archive was deleted, or is about to be, so that what another site asks of it in
  * that moment isn't taken for damage. Safe for several threads.
  */
 public final class DeletedLog {
-    private static final Pattern SEGMENT = Pattern.compile("segmentFile=(\\d+)-(\\d+)\\.rec");
-
     private volatile Beginning deleted = new Beginning(-1, 0);
 
     private record Beginning(long recordingId, long end) {
@@ -32,7 +31,7 @@ public final class DeletedLog {
      */
     boolean covers(final String message) {
         final Beginning beginning = deleted;
-        final Matcher segment = SEGMENT.matcher(String.valueOf(message));
+        final Matcher segment = AeronTexts.SEGMENT.matcher(String.valueOf(message));
         return segment.find() && Long.parseLong(segment.group(1)) == beginning.recordingId
             && Long.parseLong(segment.group(2)) < beginning.end;
     }

@@ -1,6 +1,7 @@
 package io.everbook.site.state;
 
 import io.aeron.exceptions.AeronEvent;
+import io.everbook.site.aeron.AeronTexts;
 import org.agrona.ErrorHandler;
 import org.agrona.concurrent.NanoClock;
 
@@ -11,7 +12,6 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
  * Takes what a media driver reports of packets that the machine refused to send: no route, no permission, no buffer, no
@@ -21,8 +21,6 @@ import java.util.regex.Pattern;
  * <p>The driver's thread, but for {@link #count}.
  */
 public final class SendFailures implements ErrorHandler {
-    private static final Pattern FAILURE = Pattern.compile(
-        "failed to send datagram to [^/]*/(\\S+):\\d+, cause: .*");
     private static final long QUIET_NS = TimeUnit.SECONDS.toNanos(1);
     private static final long FORGOTTEN_NS = TimeUnit.MINUTES.toNanos(1);
     /** Whoever makes a site answer to one unreachable host after the other fills no log. */
@@ -50,7 +48,7 @@ public final class SendFailures implements ErrorHandler {
 
     @Override
     public void onError(final Throwable error) {
-        final Matcher failure = FAILURE.matcher(error instanceof AeronEvent ? error.getMessage() : "");
+        final Matcher failure = AeronTexts.SEND_FAILURE.matcher(error instanceof AeronEvent ? error.getMessage() : "");
         if (failure.find()) {
             count++;
             onFailure(failure.group(1), failure.group());

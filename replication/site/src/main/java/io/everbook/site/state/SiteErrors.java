@@ -3,6 +3,7 @@ package io.everbook.site.state;
 import io.aeron.cluster.service.ClusterTerminationException;
 import io.aeron.exceptions.AeronException;
 import io.everbook.site.Halt;
+import io.everbook.site.aeron.AeronTexts;
 import io.everbook.site.validation.PlainText;
 import io.everbook.site.validation.TokenBucket;
 import org.agrona.ErrorHandler;
@@ -35,22 +36,12 @@ import java.util.stream.Stream;
  * <p>Safe for several threads.
  */
 public final class SiteErrors implements ErrorHandler {
-    private static final Set<String> LOG_READERS =
-        Set.of("io.aeron.cluster.LogAdapter", "io.aeron.cluster.service.BoundedLogAdapter");
-
-    private static final Set<String> LOG_REPLAY = Set.of("io.aeron.archive.ReplaySession");
-    private static final Set<String> LOG_RECORDING = Set.of("io.aeron.archive.RecordingWriter");
-    private static final Set<String> DAMAGED =
-        Set.of("unexpected end of recording", "recording segment not found", "CRC checksum mismatch");
 
     private static final int TOLD_AT_ONCE = 100;
     private static final int TOLD_PER_SECOND = 1;
     /** They may go in a circle. */
     private static final int MOST_CAUSES = 100;
-    private static final String MISSED = "Cluster log must be contiguous";
     private static final String NO_FILES = "Too many open files";
-    /** What Aeron's archive says of a disk with less than 128 MiB free, where a recording should begin. */
-    private static final String LOW_STORAGE = "low storage threshold";
 
     private final String part;
     private final PrintStream stream;
@@ -120,17 +111,17 @@ public final class SiteErrors implements ErrorHandler {
 
     private boolean isWarning(final Throwable error) {
         return error instanceof AeronException aeronError && aeronError.category() == AeronException.Category.WARN
-            || passed(error, LOG_REPLAY) && deleted.covers(error.getMessage());
+            || passed(error, AeronTexts.LOG_REPLAY) && deleted.covers(error.getMessage());
     }
 
     private static String whyFatal(final Throwable error) {
         if (error.getCause() instanceof ClosedByInterruptException) {
             return null;
         }
-        if (passed(error, LOG_RECORDING) && isFromDisk(error)) {
+        if (passed(error, AeronTexts.LOG_RECORDING) && isFromDisk(error)) {
             return "the log can't be recorded: the site halts. Mend what is named here, and start it again";
         }
-        if (passed(error, LOG_READERS) && String.valueOf(error).contains(LOW_STORAGE)) {
+        if (passed(error, AeronTexts.LOG_READERS) && String.valueOf(error).contains(AeronTexts.LOW_STORAGE)) {
             return "too little room is left on the site's disk for a snapshot: the site halts. Make room, and start it"
                 + " again";
         }
@@ -138,11 +129,11 @@ public final class SiteErrors implements ErrorHandler {
             return "this process has as many files open as it may: the site halts. Raise its limit (ulimit -n), and"
                 + " start it again";
         }
-        if (String.valueOf(error.getMessage()).contains(MISSED)) {
+        if (String.valueOf(error.getMessage()).contains(AeronTexts.LOG_GAP)) {
             return "the service didn't read all of the log, and can't join it again: the site halts. Start it again";
         }
-        final boolean isDamaged = passed(error, LOG_REPLAY) && isDamaged(error);
-        return isDamaged || passed(error, LOG_READERS) || passed(error, LOG_RECORDING)
+        final boolean isDamaged = passed(error, AeronTexts.LOG_REPLAY) && isDamaged(error);
+        return isDamaged || passed(error, AeronTexts.LOG_READERS) || passed(error, AeronTexts.LOG_RECORDING)
             ? "the log can't be read or continued, its recording is damaged: the site halts. Move its directory away,"
             + " as evidence, and start it with --seed-from" : null;
     }
@@ -158,7 +149,7 @@ public final class SiteErrors implements ErrorHandler {
     }
 
     private static boolean isDamaged(final Throwable error) {
-        return DAMAGED.stream().anyMatch(String.valueOf(error.getMessage())::contains);
+        return AeronTexts.DAMAGED.stream().anyMatch(String.valueOf(error.getMessage())::contains);
     }
 
     private static boolean isFromDisk(final Throwable error) {

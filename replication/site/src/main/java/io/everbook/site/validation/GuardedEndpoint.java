@@ -10,6 +10,7 @@ import io.aeron.exceptions.AeronEvent;
 import io.aeron.protocol.DataHeaderFlyweight;
 import io.aeron.protocol.RttMeasurementFlyweight;
 import io.aeron.protocol.SetupFlyweight;
+import io.everbook.site.aeron.AeronRelease;
 import org.agrona.concurrent.CachedNanoClock;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.concurrent.status.AtomicCounter;
@@ -26,12 +27,15 @@ import java.nio.ByteBuffer;
  * time itself.
  *
  * <p>For a driver that has one thread (SHARED or INVOKER), which uses it alone: it learns of an image that the setup
- * frame made before the next packet comes.
+ * frame made before the next packet comes. An image that comes about in any other way is reported, and gets no data.
  */
 public class GuardedEndpoint extends ReceiveChannelEndpoint {
     /** Thrown away in one turn of the driver. */
     private static final int IGNORED_A_TURN = 64;
+    private static final int TERMS_AHEAD = 1 << 30;
 
+    private final DataHeaderFlyweight heartbeat =
+        new DataHeaderFlyweight(ByteBuffer.allocateDirect(DataHeaderFlyweight.HEADER_LENGTH));
     private final FrameGuard frames;
     private final MalformedSenderFilter nuisances = new MalformedSenderFilter();
     private final GuardedImages images;
@@ -41,6 +45,7 @@ public class GuardedEndpoint extends ReceiveChannelEndpoint {
     private final Refusals refusals;
     private int imageCount;
     private int imagesMade;
+    private boolean isInSetup;
 
     /**
      * Creates one, as the driver asks for it, for a port that no cluster listens to.
@@ -113,9 +118,12 @@ public class GuardedEndpoint extends ReceiveChannelEndpoint {
         final long driverNs = clock.nanoTime();
         final long nowNs = System.nanoTime();
         final GuardedImage image = images.find(header.streamId(), header.sessionId());
-        if (image == null || image.isDead(driverNs)) {
-            return images.isHeard(header.streamId(), header.sessionId()) && images.mayBeCalled(source, nowNs)
-                ? super.onDataPacket(header, buffer, length, source, transport) : 0;
+        if (image == null) {
+            probe(header, source, transport, nowNs);
+            return 0;
+        }
+        if (image.isDead(driverNs) && !probe(header, source, transport, nowNs)) {
+            return 0;
         }
         final long padded = frames.padded();
         final long foreign = frames.foreign();
@@ -130,6 +138,22 @@ public class GuardedEndpoint extends ReceiveChannelEndpoint {
             count("a message in it is for the connection of somebody else", source);
         }
         return super.onDataPacket(header, buffer, length, source, transport);
+    }
+
+    /**
+     * Passes on a heartbeat far outside the window, in place of a packet that cannot be validated. If the driver has no
+     * such image, it asks the sender for a setup frame. If it has one, it ignores the heartbeat.
+     *
+     * @return whether the driver has the image.
+     */
+    private boolean probe(
+        final DataHeaderFlyweight header, final InetSocketAddress source, final int transport, final long nowNs) {
+        if (!images.isHeard(header.streamId(), header.sessionId()) || !images.mayBeCalled(source, nowNs)) {
+            return false;
+        }
+        heartbeat.putBytes(0, header, 0, DataHeaderFlyweight.HEADER_LENGTH);
+        heartbeat.termId(header.termId() + TERMS_AHEAD).frameLength(0);
+        return super.onDataPacket(heartbeat, heartbeat, DataHeaderFlyweight.HEADER_LENGTH, source, transport) > 0;
     }
 
     @Override
@@ -148,7 +172,12 @@ public class GuardedEndpoint extends ReceiveChannelEndpoint {
             refuse("it asks for an image that no sender has", source);
         } else if (images.find(stream, session) != null || hasPlace(stream, source)) {
             final int before = imagesMade;
-            super.onSetupMessage(setup, buffer, length, source, transport);
+            isInSetup = true;
+            try {
+                super.onSetupMessage(setup, buffer, length, source, transport);
+            } finally {
+                isInSetup = false;
+            }
             if (imagesMade != before) {
                 images.add(setup, source.getAddress(), clock.nanoTime(), context.imageLivenessTimeoutNs());
             }
@@ -207,6 +236,10 @@ public class GuardedEndpoint extends ReceiveChannelEndpoint {
 
     @Override
     public void incRefImages() {
+        if (!isInSetup) {
+            context.errorHandler().onError(
+                AeronRelease.unsupported("the driver created an image outside the handling of its setup frame"));
+        }
         imagesMade++;
         imageCount++;
         super.incRefImages();

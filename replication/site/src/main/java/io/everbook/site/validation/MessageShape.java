@@ -1,10 +1,9 @@
 package io.everbook.site.validation;
 
+import io.everbook.site.aeron.SbeLayout;
 import org.agrona.DirectBuffer;
 
-import java.lang.reflect.Method;
 import java.nio.ByteOrder;
-import java.util.Arrays;
 
 /**
  * What a message of one kind must hold before it is decoded: its block, and behind it every text with its length in
@@ -24,7 +23,6 @@ public final class MessageShape {
     private static final int SCHEMA_OFFSET = 4;
     private static final int VERSION_OFFSET = 6;
     private static final int UNSIGNED_SHORT = 0xFFFF;
-    private static final String TEXT_MARK = "HeaderLength";
 
     private final int schemaId;
     private final int templateId;
@@ -45,30 +43,8 @@ public final class MessageShape {
      * @return the shape.
      */
     public static MessageShape of(final Class<?> decoder) {
-        try {
-            return new MessageShape(
-                decoder.getField("SCHEMA_ID").getInt(null),
-                decoder.getField("TEMPLATE_ID").getInt(null),
-                decoder.getField("BLOCK_LENGTH").getInt(null),
-                textsSince(decoder));
-        } catch (final ReflectiveOperationException ex) {
-            throw new IllegalArgumentException(decoder + " decodes no message", ex);
-        }
-    }
-
-    /** The schema's version that each text came with: texts are only ever added behind the others. */
-    private static int[] textsSince(final Class<?> decoder) throws ReflectiveOperationException {
-        final int[] since = new int[decoder.getMethods().length];
-        int count = 0;
-        for (final Method method : decoder.getMethods()) {
-            if (method.getName().endsWith(TEXT_MARK)) {
-                final String text = method.getName().replace(TEXT_MARK, "SinceVersion");
-                since[count++] = (int) decoder.getMethod(text).invoke(null);
-            }
-        }
-        final int[] sorted = Arrays.copyOf(since, count);
-        Arrays.sort(sorted);
-        return sorted;
+        final SbeLayout layout = SbeLayout.of(decoder);
+        return new MessageShape(layout.schemaId(), layout.templateId(), layout.blockLength(), layout.textsSince());
     }
 
     /**

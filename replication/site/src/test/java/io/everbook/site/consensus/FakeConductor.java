@@ -11,6 +11,7 @@ final class FakeConductor {
     long timeOfLastLogUpdateNs;
     long timeOfLastLeaderUpdateNs;
     long slowTickDeadlineNs;
+    Object election;
 
     FakeConductor(final long leaderHeartbeatTimeoutNs) {
         this.leaderHeartbeatTimeoutNs = leaderHeartbeatTimeoutNs;
@@ -18,11 +19,7 @@ final class FakeConductor {
 
     ConsensusMembers members(final int self) {
         final ConsensusMembers members = new ConsensusMembers(self);
-        try {
-            members.attachTo(this);
-        } catch (final ReflectiveOperationException ex) {
-            throw new AssertionError(ex);
-        }
+        members.attachTo(this);
         return members;
     }
 

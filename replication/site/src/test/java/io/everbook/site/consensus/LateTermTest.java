@@ -57,6 +57,7 @@ class LateTermTest {
             assertThat(sites.process(follower).err()).doesNotContain("Truncating");
 
             Stream.of(third, leader).forEach(sites::start);
+            Stream.of(third, leader).forEach(sites::awaitReady);
             TestFlow.trade(sites, "trader-2", ORDERS + 1, 1);
             Journals.assertEqual(TestFlow.directories(sites, TestFlow.ALL), ORDERS + 1);
             sites.succeeded();

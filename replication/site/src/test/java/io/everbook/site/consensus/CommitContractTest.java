@@ -1,0 +1,127 @@
+package io.everbook.site.consensus;
+
+import io.aeron.cluster.ElectionState;
+import io.everbook.testing.Suite;
+import org.agrona.CloseHelper;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import java.nio.file.Path;
+import java.util.Map;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * How a real consensus module commits during an election. A schedule that runs with and without the guards shows both
+ * that the guard works and that Aeron still needs it.
+ */
+@Tag(Suite.SYSTEM)
+class CommitContractTest {
+    private static final long FAR_AHEAD = 1 << 14;
+
+    @TempDir
+    private Path directory;
+    private ScriptedCluster cluster;
+    private long firstTerm;
+    private long firstEnd;
+
+    @AfterEach
+    void close() {
+        CloseHelper.close(cluster);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void shouldCountAVotersStaleTailOnlyWithoutGuards(final boolean isGuarded) {
+        startWithUncommittedRecord(isGuarded);
+        final long secondEnd = cluster.join(cluster.elect(firstTerm, firstEnd), firstEnd);
+        cluster.depose();
+
+        final long term = cluster.elect(firstTerm, FAR_AHEAD);
+
+        assertThat(cluster.firstCommits).containsEntry(term, isGuarded ? firstEnd : secondEnd);
+        cluster.join(term, secondEnd);
+        assertThat(cluster.committed()).as("once a follower has copied the log").isGreaterThanOrEqualTo(secondEnd);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void shouldCountTheLogOfAnUnknownTermOnlyWithoutGuards(final boolean isGuarded) {
+        startWithUncommittedRecord(isGuarded);
+        vote(firstTerm + 1);
+        final long term = cluster.elect(-1, 0);
+
+        cluster.canvass(2, firstTerm + 1, FAR_AHEAD);
+        cluster.awaitTwoCommitMessages();
+
+        assertThat(cluster.highestCommits).containsEntry(term, isGuarded ? 0 : firstEnd);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void shouldApplyTheCommitPositionOfALaterTermOnlyWithoutGuards(final boolean isGuarded) {
+        startWithUncommittedRecord(isGuarded);
+        cluster.announce(firstTerm + 1);
+        cluster.await(ElectionState.FOLLOWER_REPLAY);
+
+        cluster.commit(firstTerm + 3, FAR_AHEAD);
+
+        cluster.await("the end of the wait", () -> cluster.state() != ElectionState.FOLLOWER_REPLAY);
+        assertThat(cluster.committed()).isEqualTo(isGuarded ? 0 : firstEnd);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void shouldAcknowledgeToAnOlderLeaderAfterAVoteOnlyWithoutGuards(final boolean isGuarded) {
+        startWithUncommittedRecord(isGuarded);
+        vote(firstTerm + 2);
+
+        cluster.announce(firstTerm + 1);
+
+        cluster.await("an acknowledgement, or notice of the newer term",
+            () -> !cluster.acknowledged.isEmpty() || cluster.firstCommits.containsKey(firstTerm + 2));
+        assertThat(cluster.acknowledged).isEqualTo(isGuarded ? Map.of() : Map.of(firstTerm + 1, firstEnd));
+    }
+
+    @Test
+    void shouldStepDownForANewerTermWhileWaitingForFollowers() {
+        startWithUncommittedRecord(true);
+        cluster.elect(-1, 0);
+        cluster.await(ElectionState.LEADER_LOG_REPLICATION);
+
+        cluster.depose();
+
+        assertThat(cluster.committed()).isZero();
+    }
+
+    @Test
+    void shouldStepDownIfItsOnlyFollowerKeepsReportingTheOldTerm() {
+        startWithUncommittedRecord(true);
+        final long secondEnd = cluster.join(cluster.elect(firstTerm, firstEnd), firstEnd);
+
+        cluster.await("a new election", () -> {
+            cluster.append(firstTerm, secondEnd);
+            return cluster.state() == ElectionState.CANVASS;
+        });
+
+        assertThat(cluster.committed()).isEqualTo(firstEnd);
+    }
+
+    private void startWithUncommittedRecord(final boolean isGuarded) {
+        cluster = new ScriptedCluster(directory, isGuarded);
+        firstTerm = cluster.elect(-1, 0);
+        firstEnd = cluster.join(firstTerm, 0);
+        cluster.depose();
+    }
+
+    /** The module votes for a candidate that then falls silent. */
+    private void vote(final long term) {
+        cluster.requestVote(term);
+        cluster.await(ElectionState.FOLLOWER_BALLOT);
+        cluster.await(ElectionState.CANVASS);
+    }
+}
