@@ -8,6 +8,8 @@ import io.everbook.outcome.OutcomeStore;
 import io.everbook.site.IpOnlyResolver;
 import io.everbook.site.OutcomeLimits;
 import io.everbook.site.ReaderKind;
+import io.everbook.site.aeron.AeronRelease;
+import io.everbook.site.driver.DriverDirectory;
 import io.everbook.site.validation.GuardedEndpoint;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.Agent;
@@ -56,7 +58,9 @@ public final class Readers implements AutoCloseable {
     public static Readers launch(final ReadersConfig config) {
         final Readers readers = new Readers(config);
         try {
-            readers.start();
+            synchronized (readers.running) {
+                readers.start();
+            }
             return readers;
         } catch (final Throwable t) {
             readers.close();
@@ -67,10 +71,30 @@ public final class Readers implements AutoCloseable {
     private void start() {
         running.push(ReadersLock.acquire(config.directory()));
         if (config.hasDriver()) {
+            AeronRelease.require();
+            final DriverDirectory directory = DriverDirectory.claim("readers.aeronDir", config.aeronDirectory());
+            running.push(directory);
             running.push(MediaDriver.launch(driver()));
+            directory.watch(this::restart);
         }
         for (final ReaderKind kind : config.kinds()) {
             start(kind);
+        }
+    }
+
+    private void restart(final String cause) {
+        synchronized (running) {
+            if (running.isEmpty()) {
+                return;
+            }
+            close();
+            try {
+                start();
+                config.messages().accept(cause + ": the readers have restarted");
+            } catch (final RuntimeException ex) {
+                close();
+                config.messages().accept(cause + ": the readers have stopped, and cannot restart: " + ex.getMessage());
+            }
         }
     }
 
@@ -118,7 +142,7 @@ public final class Readers implements AutoCloseable {
         return new MediaDriver.Context()
             .aeronDirectoryName(config.aeronDirectory())
             .dirDeleteOnStart(true)
-            .dirDeleteOnShutdown(true)
+            .dirDeleteOnShutdown(false)
             .threadingMode(ThreadingMode.SHARED)
             .sharedIdleStrategy(idleStrategy())
             .termBufferSparseFile(true)

@@ -14,7 +14,7 @@ import static java.nio.file.StandardOpenOption.WRITE;
 
 /**
  * One process of readers a directory: a lock that the operating system gives back when the process ends, however it
- * ends. So the media driver's directory may be emptied at a start.
+ * ends.
  */
 final class ReadersLock implements AutoCloseable {
     private final FileChannel channel;

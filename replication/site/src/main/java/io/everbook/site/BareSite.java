@@ -5,9 +5,11 @@ import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.service.ClusteredService;
 import io.aeron.cluster.service.ClusteredServiceContainer;
 import io.everbook.embedded.StopPoints;
+import io.everbook.site.aeron.AeronRelease;
 import io.everbook.site.consensus.Nomination;
 import io.everbook.site.consensus.Pauses;
 import io.everbook.site.lifecycle.SiteContexts;
+import io.everbook.site.lifecycle.SiteDriverClaim;
 import io.everbook.site.log.ArchiveTail;
 import io.everbook.site.service.SiteResources;
 import io.everbook.site.state.SiteParts;
@@ -22,11 +24,13 @@ import org.agrona.CloseHelper;
  */
 public final class BareSite implements AutoCloseable {
     private final SiteResources ground;
+    private SiteDriverClaim claim;
     private Archive archive;
     private ConsensusModule consensusModule;
     private ClusteredServiceContainer container;
 
     private BareSite(final SiteConfig config, final Halt halt) {
+        AeronRelease.require();
         ground = new SiteResources(config, SiteParts.real(StopPoints.NONE, halt, System.out), () -> halt.halt(0));
     }
 
@@ -50,7 +54,8 @@ public final class BareSite implements AutoCloseable {
     }
 
     private void start(final ClusteredService service) {
-        ground.launchDriver();
+        claim = new SiteDriverClaim(ground);
+        claim.launchDriver();
         final SiteContexts contexts =
             new SiteContexts(ground, new Nomination(ground.roster(), ground.config.timers(), () -> -1), new Pauses());
         archive = ArchiveTail.launch(ground.directory.archive(), contexts::archive, () -> { });
@@ -61,6 +66,6 @@ public final class BareSite implements AutoCloseable {
     @Override
     public void close() {
         ground.beginClosing();
-        CloseHelper.quietCloseAll(consensusModule, container, archive, ground);
+        CloseHelper.quietCloseAll(consensusModule, container, archive, ground, claim);
     }
 }

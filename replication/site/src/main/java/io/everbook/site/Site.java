@@ -2,8 +2,10 @@ package io.everbook.site;
 
 import io.everbook.api.EverbookException;
 import io.everbook.embedded.StopPoints;
+import io.everbook.site.aeron.AeronRelease;
 import io.everbook.site.lifecycle.JitWarmUp;
 import io.everbook.site.lifecycle.MemberRuntime;
+import io.everbook.site.lifecycle.SiteDriverClaim;
 import io.everbook.site.lifecycle.SiteRoleAgent;
 import io.everbook.site.lifecycle.TunnelCheck;
 import io.everbook.site.service.KeyFileAgent;
@@ -28,8 +30,10 @@ public final class Site implements AutoCloseable {
     private final CountDownLatch ended = new CountDownLatch(1);
     private final SiteResources ground;
     private final SiteRoleAgent duties;
+    private SiteDriverClaim claim;
 
     private Site(final SiteConfig config, final SiteParts parts) {
+        AeronRelease.require();
         ground = new SiteResources(config, parts, ended::countDown);
         duties = new SiteRoleAgent(ground);
     }
@@ -168,7 +172,7 @@ public final class Site implements AutoCloseable {
         synchronized (ended) {
             if (!ground.isClosing()) {
                 ground.beginClosing();
-                CloseHelper.closeAll(duties, ground);
+                CloseHelper.closeAll(duties, ground, claim);
             }
         }
         ended.countDown();
@@ -176,8 +180,9 @@ public final class Site implements AutoCloseable {
 
     private void start() {
         new TunnelCheck().run(ground.config, ground.reporter, System.err);
+        claim = new SiteDriverClaim(ground);
         warmUp();
-        ground.launchDriver();
+        claim.launchDriver();
         duties.start();
     }
 

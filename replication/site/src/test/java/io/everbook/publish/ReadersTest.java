@@ -13,6 +13,7 @@ import io.everbook.protocol.QueryResult;
 import io.everbook.site.ReaderKind;
 import io.everbook.testing.Suite;
 import org.agrona.DirectBuffer;
+import org.agrona.IoUtil;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -116,6 +117,24 @@ class ReadersTest {
         });
         assertThatThrownBy(() -> Readers.launch(config)).isInstanceOf(EverbookException.class)
             .hasMessageContaining("readers run already in this process");
+    }
+
+    @Test
+    void shouldKeepTheirDriverDirectoryFromOthersAndRestartWhenItIsDeleted() {
+        rig.run(200);
+        final ReadersConfig config = rig.config().kinds(EnumSet.of(ReaderKind.OUTCOMES)).conclude();
+        rig.startReaders(config);
+        assertThatThrownBy(() -> Readers.launch(rig.config().directory(directory.resolve("other")).conclude()))
+            .hasMessageContaining("readers.aeronDir").hasMessageContaining("is in use");
+
+        IoUtil.delete(Path.of(config.aeronDirectory(), "cnc.dat").toFile(), false);
+
+        PublishRig.until(() -> {
+            synchronized (rig.messages) {
+                return rig.messages.stream().anyMatch(each -> each.contains("the readers have restarted"));
+            }
+        });
+        PublishRig.until(() -> ask(rig.ipc(), "2:two", 11) == QueryResult.ANSWERED);
     }
 
     @Test

@@ -228,6 +228,7 @@ public final class TestCluster implements AutoCloseable {
     public void close() {
         started.stream().filter(SiteProcess::isAlive).forEach(SiteProcess::kill);
         names.forEach(name -> IoUtil.delete(Path.of(aeronDirectory(name)).toFile(), true));
+        names.forEach(name -> IoUtil.delete(Path.of(aeronDirectory(name) + ".lock").toFile(), true));
         if (succeeded) {
             IoUtil.delete(root.toFile(), true);
         }

@@ -21,6 +21,7 @@ import io.everbook.protocol.LogonAcceptedDecoder;
 import io.everbook.protocol.LogonDecoder;
 import io.everbook.protocol.MessageHeaderDecoder;
 import io.everbook.site.IpOnlyResolver;
+import io.everbook.site.driver.DriverDirectory;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.agrona.IoUtil;
@@ -54,6 +55,8 @@ public final class SitesLink extends Link implements JournalListener {
     private final Venue venue;
     private final EngineConfig engine;
     private final Consumer<String> messages;
+    private DriverDirectory driverDirectory;
+    private volatile String driverLoss;
     private MediaDriver driver;
     private Aeron aeron;
     private JournalClient client;
@@ -79,11 +82,14 @@ public final class SitesLink extends Link implements JournalListener {
     }
 
     private void connect(final ClientConfig config, final Path directory) {
+        final String name = directory.resolve("aeron").toString();
+        driverDirectory = DriverDirectory.claim("the gateway's driver directory", name);
         driver = MediaDriver.launch(new MediaDriver.Context()
-            .aeronDirectoryName(directory.resolve("aeron").toString()).dirDeleteOnStart(true).dirDeleteOnShutdown(true)
+            .aeronDirectoryName(name).dirDeleteOnStart(true).dirDeleteOnShutdown(false)
             .threadingMode(ThreadingMode.INVOKER).termBufferSparseFile(true).nameResolver(new IpOnlyResolver())
             .socketRcvbufLength(receiveBuffer()).initialWindowLength(receiveBuffer())
             .errorHandler(error -> onTrouble(String.valueOf(error))));
+        driverDirectory.watch(cause -> driverLoss = cause);
         aeron = Aeron.connect(new Aeron.Context().aeronDirectoryName(driver.aeronDirectoryName())
             .useConductorAgentInvoker(true).driverAgentInvoker(driver.sharedAgentInvoker())
             .errorHandler(error -> onTrouble(String.valueOf(error))));
@@ -103,6 +109,9 @@ public final class SitesLink extends Link implements JournalListener {
 
     @Override
     public int poll() {
+        if (driverLoss != null) {
+            throw new EverbookException(driverLoss + ": start the gateway again");
+        }
         if (aeron.isClosed()) {
             throw new EverbookException("the gateway stood still for so long that its media driver gave it up");
         }
@@ -214,6 +223,6 @@ public final class SitesLink extends Link implements JournalListener {
         if (driver != null) {
             driver.sharedAgentInvoker().invoke();
         }
-        CloseHelper.quietCloseAll(aeron, driver);
+        CloseHelper.quietCloseAll(aeron, driver, driverDirectory);
     }
 }

@@ -32,7 +32,7 @@ public final class SiteDriver {
     private SiteDriver() {
     }
 
-    /** Builds the configuration of a site's media driver. */
+    /** Builds the configuration of a site's media driver, whose {@link DriverDirectory} must have been claimed. */
     public static MediaDriver.Context context(
         final SiteConfig config,
         final SiteFigures figures,
@@ -47,7 +47,7 @@ public final class SiteDriver {
         return HastenedClock.give(new MediaDriver.Context(), config.timers())
             .aeronDirectoryName(config.aeronDirectory())
             .dirDeleteOnStart(true)
-            .dirDeleteOnShutdown(true)
+            .dirDeleteOnShutdown(false)
             .threadingMode(ThreadingMode.SHARED)
             .sharedIdleStrategy(sleeper)
             .asyncExecutorEnabled(false)

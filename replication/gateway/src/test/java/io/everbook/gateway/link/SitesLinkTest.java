@@ -1,0 +1,46 @@
+package io.everbook.gateway.link;
+
+import io.everbook.client.ClientConfig;
+import io.everbook.engine.EngineConfig;
+import io.everbook.gateway.venue.Venue;
+import io.everbook.site.access.NewKey;
+import io.everbook.testing.FreePorts;
+import org.agrona.IoUtil;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+class SitesLinkTest {
+    @TempDir
+    private Path directory;
+
+    @Test
+    void shouldKeepItsDriverDirectoryFromOthersAndFailWhenItIsDeleted() {
+        try (SitesLink link = open()) {
+            assertThatThrownBy(this::open).hasMessageContaining("is in use");
+
+            IoUtil.delete(directory.resolve("aeron").resolve("cnc.dat").toFile(), false);
+
+            final long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(30);
+            assertThatThrownBy(() -> {
+                while (System.nanoTime() - deadlineNs < 0) {
+                    link.poll();
+                    Thread.yield();
+                }
+            }).hasMessageContaining("was deleted");
+        }
+    }
+
+    private SitesLink open() {
+        final EngineConfig engine = EngineConfig.builder().maxOrders(1 << 10).conclude();
+        final ClientConfig sites =
+            new ClientConfig().members("a=0@127.0.0.1:" + FreePorts.reserve(6)).participant(1)
+                .secret(NewKey.pair().own());
+        return new SitesLink(new Venue(Map.of(), engine.partition()), sites, engine, directory, message -> { });
+    }
+}
