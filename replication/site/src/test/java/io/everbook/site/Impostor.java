@@ -19,7 +19,12 @@ public final class Impostor implements AutoCloseable {
     private Thread thread;
     private volatile boolean closed;
 
-    /** Starts a driver of its own that sends to the given member. */
+    /**
+     * Starts a driver of its own that sends to the given member.
+     *
+     * @param sites the cluster.
+     * @param to the index of the member.
+     */
     public Impostor(final TestCluster sites, final int to) {
         driver = MediaDriver.launch(new MediaDriver.Context()
             .aeronDirectoryName(sites.aeronDirectory("impostor"))
@@ -33,7 +38,11 @@ public final class Impostor implements AutoCloseable {
         Deadline.await(30, () -> "the site's consensus endpoint", publication::isConnected);
     }
 
-    /** The whole of the buffer, until it is closed. */
+    /**
+     * The whole of the buffer, until it is closed.
+     *
+     * @param message to repeat.
+     */
     public void say(final DirectBuffer message) {
         thread = new Thread(() -> {
             while (!closed) {

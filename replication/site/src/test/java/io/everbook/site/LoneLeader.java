@@ -35,6 +35,7 @@ public final class LoneLeader implements AutoCloseable {
     public final List<Long> timers = new ArrayList<>();
     /** By which ids, as {@link #timers}. */
     public final List<Long> timerIds = new ArrayList<>();
+    /** The exit statuses with which it halted. */
     public final List<Integer> halts = new ArrayList<>();
     private final SiteDirectory files;
     private final SiteService service;
@@ -43,7 +44,13 @@ public final class LoneLeader implements AutoCloseable {
     private long time;
     private long position;
 
-    /** Starts it: the log has brought a term, and the connection of a participant. */
+    /**
+     * Starts it: the log has brought a term, and the connection of a participant.
+     *
+     * @param directory of the site.
+     * @param participant that is connected.
+     * @param stopPoints reached on the way.
+     */
     public LoneLeader(final Path directory, final int participant, final StopPoints stopPoints) {
         final SiteConfig config = SiteConfigTest.load("site.dir", directory.toString());
         files = SiteDirectory.open(config.directory());
@@ -67,13 +74,23 @@ public final class LoneLeader implements AutoCloseable {
         service.onNewLeadershipTermEvent(terms++, 0, ++time, 0, 0, 0, TimeUnit.NANOSECONDS, 0);
     }
 
-    /** The log brings a timer. */
+    /**
+     * The log brings a timer.
+     *
+     * @param timeNs of the cluster.
+     */
     public void fire(final long timeNs) {
         time = timeNs;
         service.onTimerEvent(1, timeNs);
     }
 
-    /** The log brings a message. */
+    /**
+     * The log brings a message.
+     *
+     * @param message the buffer.
+     * @param offset of the message.
+     * @param length in bytes.
+     */
     public void bring(final DirectBuffer message, final int offset, final int length) {
         position += 1_000;
         service.onSessionMessage(client, ++time, message, offset, length, null);

@@ -180,7 +180,13 @@ public class SiteConfigTest {
         assertThatThrownBy(() -> load("site.dir", "/x").name("other")).isInstanceOf(EverbookException.class);
     }
 
-    /** Loads a valid configuration with one setting replaced. */
+    /**
+     * Loads a valid configuration with one setting replaced.
+     *
+     * @param key of the setting.
+     * @param value that replaces it.
+     * @return the concluded configuration.
+     */
     public static SiteConfig load(final String key, final String value) {
         return SiteProperties.of(properties(key, value)).conclude();
     }

@@ -22,6 +22,7 @@ public final class TestFlow {
     public static final int TRADER = 10;
     static final int OPERATOR = 1;
     static final int INSTRUMENT = 7;
+    /** The indexes of all members. */
     public static final List<Integer> ALL = List.of(0, 1, 2);
 
     private TestFlow() {
@@ -44,7 +45,15 @@ public final class TestFlow {
         }
     }
 
-    /** Logs on as a trader, submits orders and returns the events received. */
+    /**
+     * Logs on as a trader, submits orders and returns the events received.
+     *
+     * @param sites the cluster.
+     * @param name of the client's driver.
+     * @param firstNumber of the first command.
+     * @param orders how many to submit.
+     * @return the encoded events.
+     */
     public static List<byte[]> trade(
         final TestCluster sites, final String name, final long firstNumber, final int orders) {
         try (BareClient trader = new BareClient(sites, name, "2:trader")) {
@@ -78,7 +87,13 @@ public final class TestFlow {
         }
     }
 
-    /** The data directories of the given members. */
+    /**
+     * The data directories of the given members.
+     *
+     * @param sites the cluster.
+     * @param which the indexes of the members.
+     * @return the directories, in that order.
+     */
     public static List<Path> directories(final TestCluster sites, final List<Integer> which) {
         return which.stream().map(sites::directory).toList();
     }
