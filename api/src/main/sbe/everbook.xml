@@ -349,7 +349,7 @@
       <validValue name="NAME_HEIR" description="The target has the right to be promoted, if nobody had it, or the sender.">1</validValue>
       <validValue name="FORCE_HEIR" description="The same, whoever had it.">2</validValue>
       <validValue name="HAND_OVER" description="This generation ends here, and the target begins the next with those members.">3</validValue>
-      <validValue name="OVERRIDE" description="An operator let the members start without word from those standbys.">4</validValue>
+      <validValue name="OVERRIDE" description="An operator let the members start without word from those standbys, or removed those sites from the list.">4</validValue>
       <validValue name="OUTAGE" description="The members have started cold, and instruments wait for a plan.">5</validValue>
     </enum>
     <enum name="StandbyAction" encodingType="uint8" description="What an operator asks of one site.">
@@ -357,12 +357,22 @@
       <validValue name="MOVE" description="Take over from members that run.">2</validValue>
       <validValue name="PASS_RIGHT" description="Pass the right to be promoted on.">3</validValue>
       <validValue name="OVERRIDE" description="Start without word from the standbys.">4</validValue>
+      <validValue name="CHANGE_LIST" description="Put the SiteList in force that was sent just before.">5</validValue>
     </enum>
     <enum name="PolicyKind" encodingType="uint8" description="What a policy of the integrator decides.">
       <validValue name="RISK">1</validValue>
       <validValue name="FEES">2</validValue>
       <validValue name="ALLOCATION">3</validValue>
     </enum>
+    <composite name="ancestry" description="The newest generations of a history, oldest first. Each array has one place per generation.">
+      <type name="exchangeId" primitiveType="int64" description="The checksum of the first record; 0: not known."/>
+      <type name="links" primitiveType="int64" description="How many places are used."/>
+      <type name="generation" primitiveType="int32" length="12"/>
+      <type name="marks" primitiveType="int32" length="12" description="Bit 0: it began with a planned move. Bit 1: none of its records was kept."/>
+      <type name="sequence" primitiveType="int64" length="12" description="The last record that it kept of its parent."/>
+      <type name="checksum" primitiveType="int64" length="12" description="The checksum of that record."/>
+      <type name="promotedNs" primitiveType="int64" length="12" description="The time of its promotion; 0: none, or not known."/>
+    </composite>
     <type name="policyName" primitiveType="char" length="32" characterEncoding="US-ASCII" description="As the engine's configuration names it, cut to 32 characters."/>
     <type name="keyName" primitiveType="char" length="32" characterEncoding="US-ASCII" description="Of the person or the program that holds a key: letters, digits and . _ @ -, a letter or digit first."/>
     <type name="keyText" primitiveType="char" length="128" characterEncoding="US-ASCII"/>
@@ -1539,7 +1549,7 @@
   <sbe:message name="SiteFigures" id="307" description="Stands behind a SiteStatus in one message with it: what the site counts. Older sites send none.">
     <data name="figures" id="1" type="varDataEncoding" description="Whole numbers, a line 'name=value' each."/>
   </sbe:message>
-  <sbe:message name="SiteBeacon" id="330" sinceVersion="2" description="What sites with standbys tell each other, ten times a second. An HMAC by their secret follows it.">
+  <sbe:message name="SiteBeacon" id="330" sinceVersion="2" description="What sites tell each other, ten times a second. An HMAC by their secret follows it.">
     <field name="sentNs" id="1" type="count64" description="By the sender's own clock."/>
     <field name="echoNs" id="2" type="count64" description="The receiver's last sentNs, plus how long ago it came; 0: none did."/>
     <field name="sequence" id="3" type="id64"/>
@@ -1560,6 +1570,21 @@
     <data name="generation" id="15" type="varDataEncoding" description="As its file has it."/>
     <data name="sessions" id="16" type="varDataEncoding" description="Pairs of int64: a session, and its last command, which the receiver may lack."/>
   </sbe:message>
+  <sbe:message name="BeaconDetails" id="336" sinceVersion="2" description="Embedded, with its header, at the end of the block of a SiteBeacon, where older builds skip it.">
+    <field name="ancestry" id="1" type="ancestry"/>
+    <field name="commitPosition" id="2" type="id64"/>
+    <field name="logEnd" id="3" type="id64" description="An upper bound for the end of the sender's log."/>
+    <field name="proposal" id="4" type="timeNs" description="Of a generation that the sender is about to begin; 0: none."/>
+    <field name="promise" id="5" type="timeNs" description="The proposal for which the sender has stopped voting; 0: none."/>
+    <field name="siteListHash" id="6" type="id32"/>
+    <field name="spent" id="7" type="siteSet" description="The sites that were in service with site.acceptLostTail still set."/>
+    <field name="trust" id="8" type="count32" description="Its directory is 0: intact; 1: after a power cut; 2: a copy; 3: lost."/>
+    <field name="marks" id="9" type="count32" description="Bit 0: it started in an empty directory. Bit 1: site.acceptLostTail is set."/>
+  </sbe:message>
+  <sbe:message name="HistoryAnnounced" id="337" sinceVersion="2" description="From the leader, ahead of the answer to a Logon. It is not journaled.">
+    <field name="header" id="1" type="eventHeader"/>
+    <field name="ancestry" id="2" type="ancestry"/>
+  </sbe:message>
   <sbe:message name="FedRecords" id="331" sinceVersion="2" description="Records for a standby. They follow the block, each as it differs from the one before: see the class Packing.">
     <field name="wantId" id="1" type="id64"/>
     <field name="firstSequence" id="2" type="id64"/>
@@ -1573,7 +1598,7 @@
     <field name="correlationId" id="1" type="id64"/>
     <field name="sentNs" id="2" type="timeNs" description="It is good for a minute, and once."/>
     <field name="site" id="3" type="id32" description="That is asked."/>
-    <field name="sites" id="4" type="siteSet" description="Members, or the heir."/>
+    <field name="sites" id="4" type="siteSet" description="Members, or the heir. For CHANGE_LIST, the hash of the list."/>
     <field name="responseStream" id="5" type="id32"/>
     <field name="action" id="6" type="StandbyAction"/>
     <field name="force" id="7" type="pad8" description="1: yes."/>

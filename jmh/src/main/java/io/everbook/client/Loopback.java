@@ -1,6 +1,8 @@
 package io.everbook.client;
 
 import io.everbook.api.CommandBatchReader;
+import io.everbook.client.link.ClusterLink;
+import io.everbook.client.link.InquiryLink;
 import io.everbook.protocol.EventHeaderEncoder;
 import io.everbook.protocol.LogonAcceptedEncoder;
 import io.everbook.protocol.LogonDecoder;

@@ -9,6 +9,7 @@ import io.everbook.journal.JournalCompare;
 
 import java.util.Arrays;
 import java.util.List;
+import java.util.Random;
 
 import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
@@ -79,6 +80,12 @@ class ModulesTest {
             "io.everbook.embedded..", "io.everbook.journal..", "io.everbook.testing..")
         .should().dependOnClassesThat().haveNameMatching(
             "java.lang.reflect..*|java.lang.invoke.MethodHandle.*|org.agrona.UnsafeApi|.*misc.Unsafe");
+
+    @ArchTest
+    static final ArchRule THE_STATE_MACHINE_USES_ONLY_ITS_PORTS = noClasses()
+        .that().resideInAPackage("io.everbook.site.protocol")
+        .should().dependOnClassesThat().resideInAnyPackage("io.aeron..", "java.io..", "java.nio.file..", "java.net..")
+        .orShould().dependOnClassesThat().belongToAnyOf(System.class, Thread.class, Random.class);
 
     @ArchTest
     static final ArchRule ONLY_JOURNAL_AND_OUTCOMES_KNOW_CHRONICLE = noClasses()

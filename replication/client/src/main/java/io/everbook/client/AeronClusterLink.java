@@ -5,6 +5,7 @@ import io.aeron.Publication;
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.client.AeronCluster;
 import io.everbook.client.connection.ConnectionToken;
+import io.everbook.client.link.ClusterLink;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 

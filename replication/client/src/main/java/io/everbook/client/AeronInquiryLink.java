@@ -5,6 +5,7 @@ import io.aeron.ExclusivePublication;
 import io.aeron.FragmentAssembler;
 import io.aeron.Subscription;
 import io.aeron.exceptions.RegistrationException;
+import io.everbook.client.link.InquiryLink;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 

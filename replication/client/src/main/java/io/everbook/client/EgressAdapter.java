@@ -1,10 +1,13 @@
 package io.everbook.client;
 
+import io.everbook.client.history.Lineage;
+import io.everbook.client.history.LineageCodec;
 import io.everbook.protocol.AlreadyDecidedDecoder;
 import io.everbook.protocol.CommandRefusedDecoder;
 import io.everbook.protocol.CommandRejectedDecoder;
 import io.everbook.protocol.EventReplayEndDecoder;
 import io.everbook.protocol.ExchangeMovedDecoder;
+import io.everbook.protocol.HistoryAnnouncedDecoder;
 import io.everbook.protocol.LeaderMovingDecoder;
 import io.everbook.protocol.LogonAcceptedDecoder;
 import io.everbook.protocol.MessageHeaderDecoder;
@@ -27,6 +30,7 @@ final class EgressAdapter {
     private final AlreadyDecidedDecoder alreadyDecided = new AlreadyDecidedDecoder();
     private final EventReplayEndDecoder replayEnd = new EventReplayEndDecoder();
     private final SessionRestatedDecoder restated = new SessionRestatedDecoder();
+    private final HistoryAnnouncedDecoder history = new HistoryAnnouncedDecoder();
     private final Handler handler;
 
     EgressAdapter(final Handler handler) {
@@ -63,6 +67,14 @@ final class EgressAdapter {
         }
     }
 
+    private void onHistory(final DirectBuffer buffer, final int offset) {
+        if (header.blockLength() < HistoryAnnouncedDecoder.BLOCK_LENGTH) {
+            handler.onUnknown();
+        } else {
+            handler.onHistory(LineageCodec.decode(history.wrapAndApplyHeader(buffer, offset, header).ancestry()));
+        }
+    }
+
     private void onSignal(final int templateId, final DirectBuffer buffer, final int offset) {
         switch (templateId) {
             case LogonAcceptedDecoder.TEMPLATE_ID ->
@@ -77,6 +89,7 @@ final class EgressAdapter {
             case ExchangeMovedDecoder.TEMPLATE_ID -> handler.onExchangeMoved();
             case SessionRestatedDecoder.TEMPLATE_ID ->
                 handler.onRestated(restated.wrapAndApplyHeader(buffer, offset, header));
+            case HistoryAnnouncedDecoder.TEMPLATE_ID -> onHistory(buffer, offset);
             case EventReplayEndDecoder.TEMPLATE_ID ->
                 handler.onReplayEnd(replayEnd.wrapAndApplyHeader(buffer, offset, header));
             default -> handler.onUnknown();
@@ -108,6 +121,10 @@ final class EgressAdapter {
         }
 
         default void onExchangeMoved() {
+            onUnknown();
+        }
+
+        default void onHistory(final Lineage lineage) {
             onUnknown();
         }
 

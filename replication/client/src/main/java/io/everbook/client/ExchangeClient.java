@@ -3,6 +3,9 @@ package io.everbook.client;
 import io.aeron.Publication;
 import io.everbook.api.Command;
 import io.everbook.api.TradingSession;
+import io.everbook.api.internal.Internal;
+import io.everbook.client.link.ClusterLink;
+import io.everbook.client.link.InquiryLink;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.NanoClock;
 
@@ -54,6 +57,18 @@ public final class ExchangeClient implements TradingSession {
      */
     public ExchangeClient(final ClientConfig config) {
         this(config, RecoveryPolicy.FULL);
+    }
+
+    /**
+     * Creates a client on a simulated transport.
+     *
+     * @param config    a concluded configuration.
+     * @param link      the connection to the leader.
+     * @param inquiries the connection to the sites' inquiry ports.
+     */
+    @Internal
+    public ExchangeClient(final ClientConfig config, final ClusterLink link, final InquiryLink inquiries) {
+        this(config, RecoveryPolicy.FULL, () -> { }, link, inquiries, () -> inquiries);
     }
 
     ExchangeClient(final ClientConfig config, final RecoveryPolicy policy) {

@@ -1,5 +1,6 @@
 package io.everbook.client;
 
+import io.everbook.client.link.InquiryLink;
 import io.everbook.protocol.EventReplayEndDecoder;
 import io.everbook.protocol.EventReplayRequestEncoder;
 import io.everbook.protocol.MessageHeaderEncoder;

@@ -1,6 +1,7 @@
 package io.everbook.client;
 
 import io.everbook.api.EverbookException;
+import io.everbook.client.link.ClusterLink;
 import io.everbook.protocol.ExchangeMovedDecoder;
 import io.everbook.protocol.LeaderMovingDecoder;
 import io.everbook.protocol.LiveRecordsDecoder;

@@ -1,6 +1,7 @@
 package io.everbook.client;
 
 import io.everbook.api.EverbookException;
+import io.everbook.client.link.InquiryLink;
 import io.everbook.protocol.MessageHeaderDecoder;
 import io.everbook.protocol.MessageHeaderEncoder;
 import io.everbook.protocol.SiteCopyPartDecoder;

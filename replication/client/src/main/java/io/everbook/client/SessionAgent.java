@@ -1,5 +1,8 @@
 package io.everbook.client;
 
+import io.everbook.client.history.Lineage;
+import io.everbook.client.link.ClusterLink;
+import io.everbook.client.link.InquiryLink;
 import io.everbook.protocol.AlreadyDecidedDecoder;
 import io.everbook.protocol.CommandRefusedDecoder;
 import io.everbook.protocol.LogonAcceptedDecoder;
@@ -164,7 +167,7 @@ final class SessionAgent implements ClusterLink.Listener, EgressAdapter.Handler 
             giveUp("no answer to the logon");
             return 1;
         }
-        return logonTimer.isDue(nowNs) && publisher.logon(logon.generation()) ? onLogonSent() : 0;
+        return logonTimer.isDue(nowNs) && publisher.logon(logon.sharedGeneration()) ? onLogonSent() : 0;
     }
 
     private int onLogonSent() {
@@ -286,7 +289,8 @@ final class SessionAgent implements ClusterLink.Listener, EgressAdapter.Handler 
     public void onConnected(final long id, final int member, final long term) {
         counters.increment(ClientCounter.CONNECTS);
         connection = id;
-        isGenerationKnown = !config.hasStandbys();
+        isGenerationKnown = false;
+        logon.ancestry().onConnected();
         leader = member;
         observer.onConnected(id, member, term);
         logOn("connected");
@@ -339,23 +343,23 @@ final class SessionAgent implements ClusterLink.Listener, EgressAdapter.Handler 
             return;
         }
         logonTimer.answered();
-        if (logon.isOfLowerGeneration(event)) {
+        if (logon.isOutdated(event)) {
             counters.increment(ClientCounter.LOWER_GENERATIONS_REFUSED);
             link.shun(leader);
             drop("the site's generation is below one already seen");
         } else if (ClientState.LOGGING_ON == state) {
             onAnswer(event);
-        } else {
+        } else if (isGenerationKnown) {
             events.reached(event.lastEventNumber(), event.lastEventSequence());
         }
     }
 
     private void onAnswer(final LogonAcceptedDecoder event) {
-        final int known = logon.generation();
+        final boolean isNewGeneration = logon.isOfAnotherGeneration(event);
         switch (logon.onAnswer(event)) {
             case OUTDATED -> counters.increment(ClientCounter.LOGON_REPEATS);
             case BEHIND -> end(ClientState.DIVERGED, logon.whyBehind());
-            case USABLE -> onLoggedOn(event, logon.generation() != known);
+            case USABLE -> onLoggedOn(event, isNewGeneration);
             default -> throw new IllegalStateException("verdict without an action");
         }
     }
@@ -379,7 +383,7 @@ final class SessionAgent implements ClusterLink.Listener, EgressAdapter.Handler 
 
     @Override
     public void onTestResponse(final TestResponseDecoder event) {
-        if (!isListening()) {
+        if (!isListening() || !isGenerationKnown) {
             return;
         }
         events.reached(event.lastEventNumber(), event.lastEventSequence());
@@ -443,6 +447,11 @@ final class SessionAgent implements ClusterLink.Listener, EgressAdapter.Handler 
     public void onExchangeMoved() {
         hasMoved = true;
         drop("the exchange has moved to other sites");
+    }
+
+    @Override
+    public void onHistory(final Lineage lineage) {
+        logon.ancestry().onAnnounced(lineage);
     }
 
     @Override

@@ -9,6 +9,7 @@ import io.everbook.protocol.SessionRestatedDecoder;
  */
 final class SessionLogon {
     private final LogonAnswer answer = new LogonAnswer();
+    private final AncestryCheck ancestry = new AncestryCheck();
     private final ClientConfig config;
     private final RecoveryPolicy policy;
     private final PendingCommands pending;
@@ -46,13 +47,26 @@ final class SessionLogon {
         return Epoch.generation(epoch);
     }
 
-    boolean isOfLowerGeneration(final LogonAcceptedDecoder event) {
-        return Epoch.generation(event.epoch()) < generation();
+    AncestryCheck ancestry() {
+        return ancestry;
+    }
+
+    /** The generation whose end the exchange has to restate. After a fork it is older than the session's own. */
+    int sharedGeneration() {
+        return ancestry.sharedGeneration(generation());
+    }
+
+    boolean isOutdated(final LogonAcceptedDecoder event) {
+        return ancestry.isOutdated(generation(), Epoch.generation(event.epoch()));
+    }
+
+    boolean isOfAnotherGeneration(final LogonAcceptedDecoder event) {
+        return Epoch.generation(event.epoch()) != sharedGeneration();
     }
 
     /** Comes before the answer of a later generation. */
     void onRestated(final SessionRestatedDecoder event) {
-        if (event.generation() == generation()) {
+        if (event.generation() == sharedGeneration()) {
             restatedAt = event.header().sequence();
             restated = new Loss(config.session(), event.lastSequence(), event.lastCommandNumber() + 1,
                 Math.max(0, pending.first() - 1), event.lastEventNumber() + 1, lastEventTold());
@@ -70,7 +84,10 @@ final class SessionLogon {
 
     /** Gives up what the new generation hasn't kept; false if that isn't known, or there is nobody to tell. */
     private boolean crossOver() {
-        final boolean isLoss = restated.commands() + restated.events() > 0;
+        // Commands that an earlier Loss has named need their stand-ins again, but are not reported twice.
+        final Loss loss = new Loss(restated.session(), restated.lastSequence(), restated.firstCommand(),
+            pending.lost().keptOf(restated.lastCommand()), restated.firstEvent(), restated.lastEvent());
+        final boolean isLoss = loss.commands() + loss.events() > 0;
         if (restated.lastSequence() < 0 || isLoss && null == config.lossListener()) {
             return false;
         }
@@ -79,14 +96,17 @@ final class SessionLogon {
         resumeFromEvent = Math.min(resumeFromEvent, restated.firstEvent());
         config.observer().onNewGeneration(Epoch.generation(answer.epoch()), restated.lastSequence());
         if (isLoss) {
-            listener.onLoss(config.lossListener(), restated);
+            listener.onLoss(config.lossListener(), loss);
         }
         restated = null;
         return true;
     }
 
     Verdict onAnswer(final LogonAcceptedDecoder event) {
-        final boolean crosses = Epoch.generation(event.epoch()) > generation() && hasNumbersOfItsGeneration();
+        if (null != ancestry.conflict()) {
+            return Verdict.BEHIND;
+        }
+        final boolean crosses = isOfAnotherGeneration(event) && hasNumbersOfItsGeneration();
         final long sequence = event.header().sequence();
         if (crosses ? null == restated || sequence != restatedAt : sequence < events.deliveredSequence()) {
             return Verdict.OUTDATED;
@@ -96,7 +116,8 @@ final class SessionLogon {
         if (crosses && !crossOver() || isBehind()) {
             return Verdict.BEHIND;
         }
-        epoch = Math.max(epoch, answer.epoch());
+        epoch = crosses ? answer.epoch() : Math.max(epoch, answer.epoch());
+        ancestry.accept(generation());
         start();
         return Verdict.USABLE;
     }
@@ -113,6 +134,9 @@ final class SessionLogon {
 
     /** Why the last answer was {@link Verdict#BEHIND}. */
     String whyBehind() {
+        if (null != ancestry.conflict()) {
+            return ancestry.conflict();
+        }
         if (null != restated) {
             return restated.lastSequence() < 0
                 ? "the exchange doesn't descend from generation " + generation() + ", or has forgotten it"

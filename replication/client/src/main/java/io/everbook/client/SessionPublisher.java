@@ -2,6 +2,7 @@ package io.everbook.client;
 
 import io.everbook.api.Command;
 import io.everbook.api.CommandBatchWriter;
+import io.everbook.client.link.ClusterLink;
 import io.everbook.protocol.CommandHeaderEncoder;
 import io.everbook.protocol.LogonEncoder;
 import io.everbook.protocol.LostCommandEncoder;

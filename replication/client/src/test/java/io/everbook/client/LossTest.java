@@ -54,19 +54,22 @@ class LossTest {
 
     @Test
     void shouldSendStandInsAgainThatALostConnectionTookAlong() {
-        final ScriptedClient c = client(telling()).submit(5).run(1);
-        exchange.promote(3, 3);
-        c.link.lose("promotion");
-        for (int ms = 0; ms < 100 && losses.isEmpty(); ms++) {
-            c.link.sequenceAll();
-            c.tick(1);
-        }
+        final ScriptedClient c = justToldOfALoss();
         c.link.lose("failover");
         c.run(100);
 
         assertThat(losses).hasSize(1);
         assertThat(exchange.commands).hasSize(5);
         assertThat(c.client.state()).isEqualTo(ClientState.LOGGED_ON);
+    }
+
+    @Test
+    void shouldNotReportACommandAgainIfTheNextGenerationBeginsBeforeItsStandIn() {
+        final ScriptedClient c = justToldOfALoss();
+        promote(c, 3, 3);
+
+        assertThat(losses).extracting(Loss::firstCommand, Loss::lastCommand).containsExactly(tuple(4L, 5L));
+        assertThat(exchange.commands).hasSize(5);
     }
 
     @Test
@@ -115,5 +118,16 @@ class LossTest {
         exchange.promote(commands, events);
         c.link.lose("promotion");
         c.run(100);
+    }
+
+    private ScriptedClient justToldOfALoss() {
+        final ScriptedClient c = client(telling()).submit(5).run(1);
+        exchange.promote(3, 3);
+        c.link.lose("promotion");
+        for (int ms = 0; ms < 100 && losses.isEmpty(); ms++) {
+            c.link.sequenceAll();
+            c.tick(1);
+        }
+        return c;
     }
 }

@@ -1,7 +1,9 @@
 package io.everbook.client;
 
-import java.util.function.Predicate;
+import io.everbook.client.link.ClusterLink;
 import org.agrona.DirectBuffer;
+
+import java.util.function.Predicate;
 
 /**
  * A link that loses received messages as the test says.

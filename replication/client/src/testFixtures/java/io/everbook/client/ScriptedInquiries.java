@@ -1,5 +1,6 @@
 package io.everbook.client;
 
+import io.everbook.client.link.InquiryLink;
 import io.everbook.protocol.EventReplayEndEncoder;
 import io.everbook.protocol.EventReplayRequestDecoder;
 import io.everbook.protocol.MessageHeaderDecoder;

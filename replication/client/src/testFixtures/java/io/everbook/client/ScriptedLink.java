@@ -1,11 +1,13 @@
 package io.everbook.client;
 
 import io.aeron.Publication;
+import io.everbook.client.link.ClusterLink;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.function.Predicate;
-import org.agrona.DirectBuffer;
-import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * A client's link to the scripted exchange. What is sent waits in {@link #ingress} until the test lets it be sequenced.

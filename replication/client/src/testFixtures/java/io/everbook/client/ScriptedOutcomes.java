@@ -1,5 +1,6 @@
 package io.everbook.client;
 
+import io.everbook.client.link.InquiryLink;
 import io.everbook.protocol.MessageHeaderDecoder;
 import io.everbook.protocol.MessageHeaderEncoder;
 import io.everbook.protocol.OutcomeAnswerEncoder;

@@ -1,6 +1,6 @@
 package io.everbook.cli;
 
-import io.everbook.embedded.StopPoints;
+import io.everbook.api.EverbookException;
 import io.everbook.cli.feed.ReadersCommand;
 import io.everbook.publish.Readers;
 import io.everbook.site.Site;
@@ -52,13 +52,31 @@ public final class SiteCommand implements Callable<Integer> {
         if (peer != null) {
             SiteSeed.prepare(SiteConfig.load(config), peer);
         }
+        int exitCode = run();
+        while (peer != null) {
+            seedAfterFork();
+            exitCode = run();
+        }
+        report.field("config", config.toString()).field("exitCode", exitCode).end();
+        return exitCode;
+    }
+
+    /** Sets {@link #peer} if the site has ended because an operator has chosen another branch of the history. */
+    private int run() {
         final Readers readers = readers(SiteConfig.load(config));
+        peer = null;
         try {
-            final int exitCode = Site.run(config, StopPoints.NONE);
-            report.field("config", config.toString()).field("exitCode", exitCode).end();
-            return exitCode;
+            return Site.runUntilAbandoned(config, chosen -> peer = chosen);
         } finally {
             CloseHelper.close(readers);
+        }
+    }
+
+    private void seedAfterFork() {
+        try {
+            SiteSeed.prepare(SiteConfig.load(config), peer);
+        } catch (final EverbookException ex) {
+            System.err.println("WARN the site stays superseded: " + ex.getMessage());
         }
     }
 

@@ -15,6 +15,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -24,7 +25,7 @@ class LostDiskTest {
     private static final int LOST = 2;
 
     @Test
-    void shouldComeBackSeededFromAPeer() {
+    void shouldComeBackSeededFromAPeer() throws IOException {
         try (TestCluster sites = new TestCluster("lostdisk")) {
             sites.startAll();
             TestFlow.define(sites);
@@ -42,6 +43,8 @@ class LostDiskTest {
             sites.await(() -> "caught up", () -> sites.process(LOST).out().contains("CAUGHT_UP gamma"));
 
             assertThat(sites.directory(LOST).resolve("seed")).exists();
+            assertThat(Files.getPosixFilePermissions(sites.directory(LOST)))
+                .isEqualTo(PosixFilePermissions.fromString("rwx------"));
             assertThat(sites.directory(LOST).resolve("incomplete")).doesNotExist();
             TestFlow.trade(sites, "trader-3", 31, 10);
             Journals.assertEqual(TestFlow.directories(sites, TestFlow.ALL), 45);

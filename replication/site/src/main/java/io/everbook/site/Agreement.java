@@ -1,5 +1,6 @@
 package io.everbook.site;
 
+import io.everbook.api.internal.Internal;
 import io.everbook.client.Credentials;
 import io.everbook.site.driver.SiteDriver;
 

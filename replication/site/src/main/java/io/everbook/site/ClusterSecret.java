@@ -5,6 +5,7 @@ import io.aeron.security.AuthorisationService;
 import io.aeron.security.CredentialsSupplier;
 import io.aeron.security.SessionProxy;
 import io.everbook.api.EverbookException;
+import io.everbook.api.internal.Internal;
 import io.everbook.site.generation.Stamp;
 import org.agrona.collections.LongHashSet;
 

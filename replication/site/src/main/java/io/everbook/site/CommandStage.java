@@ -1,5 +1,7 @@
 package io.everbook.site;
 
+import io.everbook.api.internal.Internal;
+
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.IntStream;

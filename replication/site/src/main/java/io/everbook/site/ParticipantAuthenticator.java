@@ -3,6 +3,7 @@ package io.everbook.site;
 import io.aeron.security.Authenticator;
 import io.aeron.security.SessionProxy;
 import io.everbook.api.ParticipantKey;
+import io.everbook.api.internal.Internal;
 import io.everbook.engine.Genesis;
 import io.everbook.site.access.Claim;
 import io.everbook.site.access.CredentialVerifier;

@@ -1,6 +1,7 @@
 package io.everbook.site;
 
 import io.everbook.api.EverbookException;
+import io.everbook.api.internal.Internal;
 import io.everbook.client.Credentials;
 import io.everbook.site.access.Claim;
 import io.everbook.site.access.Proofs;

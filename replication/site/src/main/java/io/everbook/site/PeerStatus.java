@@ -1,9 +1,10 @@
 package io.everbook.site;
 
+import io.everbook.api.internal.Internal;
 import io.everbook.protocol.MessageHeaderDecoder;
 import io.everbook.protocol.SiteStatusDecoder;
 import io.everbook.site.generation.Obstacle;
-import io.everbook.site.replication.Beacon;
+import io.everbook.site.protocol.Beacon;
 import io.everbook.site.state.KnownSites;
 import io.everbook.site.state.RoleProbe;
 import io.everbook.site.state.Roster;
@@ -64,6 +65,9 @@ public record PeerStatus(
     /** Metric: the generation's number. */
     @Internal
     public static final String GENERATION = "generation";
+    /** The figure that a site reports if its build compares histories by ancestry. */
+    @Internal
+    public static final String PROTOCOL = "protocolVersion";
     /** Metric: the generation's members, as a bit mask. */
     @Internal
     public static final String MEMBERS = "generationMembers";

@@ -1,6 +1,7 @@
 package io.everbook.site;
 
 import io.everbook.api.EverbookException;
+import io.everbook.api.internal.Internal;
 import io.everbook.embedded.StopPoints;
 import io.everbook.site.aeron.AeronRelease;
 import io.everbook.site.lifecycle.JitWarmUp;
@@ -8,6 +9,7 @@ import io.everbook.site.lifecycle.MemberRuntime;
 import io.everbook.site.lifecycle.SiteDriverClaim;
 import io.everbook.site.lifecycle.SiteRoleAgent;
 import io.everbook.site.lifecycle.TunnelCheck;
+import io.everbook.site.protocol.GenerationState;
 import io.everbook.site.service.KeyFileAgent;
 import io.everbook.site.service.SiteResources;
 import io.everbook.site.state.SiteParts;
@@ -20,6 +22,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 
 /**
  * One site in one process. A member has a media driver, an archive, a consensus module, the exchange as the clustered
@@ -107,13 +111,30 @@ public final class Site implements AutoCloseable {
         return run(configFile, SiteParts.real(stopPoints, Halt.PROCESS, System.out));
     }
 
+    /**
+     * Runs a site like {@link #run(Path, StopPoints)}, but also ends it when an operator resolves a fork against it.
+     *
+     * @param configFile  the site's properties.
+     * @param onAbandoned then receives the name of a site to seed it from.
+     * @return the exit code.
+     */
+    @Internal
+    public static int runUntilAbandoned(final Path configFile, final Consumer<String> onAbandoned) {
+        return run(configFile, SiteParts.real(StopPoints.NONE, Halt.PROCESS, System.out),
+            site -> site.awaitAbandonment(onAbandoned));
+    }
+
     static int run(final Path configFile, final SiteParts parts) {
+        return run(configFile, parts, Site::awaitEnd);
+    }
+
+    private static int run(final Path configFile, final SiteParts parts, final Consumer<Site> wait) {
         try (Site site = launch(SiteConfig.load(configFile), parts)) {
             warnOfReaders(SiteProperties.fileOfSecret(configFile));
             KeyFileAgent.warnOfConfigured(site.ground.config, site.ground.state.keyring(), System.err);
             final Thread hook = new Thread(site::close, "site-close");
             Runtime.getRuntime().addShutdownHook(hook);
-            site.awaitEnd();
+            wait.accept(site);
             return 0;
         } catch (final EverbookException ex) {
             System.err.println("FATAL " + ex.getMessage());
@@ -176,6 +197,21 @@ public final class Site implements AutoCloseable {
             }
         }
         ended.countDown();
+    }
+
+    /** One more interval passes, so that readers notice the end and the other branch becomes ready. */
+    private void awaitAbandonment(final Consumer<String> onAbandoned) {
+        final GenerationState shared = ground.state.standing();
+        try {
+            for (boolean isAbandoned = false; !ended.await(2, TimeUnit.SECONDS); isAbandoned = shared.isAbandoned()) {
+                if (isAbandoned) {
+                    onAbandoned.accept(ground.config.known().name(shared.generation().founder()));
+                    return;
+                }
+            }
+        } catch (final InterruptedException ex) {
+            Thread.currentThread().interrupt();
+        }
     }
 
     private void start() {

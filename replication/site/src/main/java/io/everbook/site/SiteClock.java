@@ -1,6 +1,7 @@
 package io.everbook.site;
 
 import io.aeron.cluster.service.ClusterClock;
+import io.everbook.api.internal.Internal;
 import io.everbook.embedded.SteadyClock;
 import org.agrona.concurrent.EpochNanoClock;
 import org.agrona.concurrent.NanoClock;

@@ -1,6 +1,7 @@
 package io.everbook.site;
 
 import io.everbook.api.EverbookException;
+import io.everbook.api.internal.Internal;
 import io.everbook.embedded.Retention;
 import io.everbook.engine.EngineConfig;
 import io.everbook.journal.JournalCycle;
@@ -307,9 +308,8 @@ public final class SiteConfig {
     }
 
     /**
-     * Lets it vote with no leader to ask, though it may have lost, with its power, the tail of what it acknowledged.
-     *
-     * @param acceptsLostTail true to vote.
+     * Lets members that may have lost acknowledged commands start a new generation. It counts for one start.
+     * @param acceptsLostTail true to accept the loss, of which clients are told.
      * @return this.
      */
     public SiteConfig acceptsLostTail(final boolean acceptsLostTail) {

@@ -1,6 +1,7 @@
 package io.everbook.site;
 
 import io.everbook.api.EverbookException;
+import io.everbook.api.internal.Internal;
 
 import java.util.ArrayList;
 import java.util.HashSet;

@@ -1,6 +1,7 @@
 package io.everbook.site;
 
 import io.everbook.api.EverbookException;
+import io.everbook.api.internal.Internal;
 import io.everbook.engine.EngineConfig;
 import io.everbook.journal.JournalCycle;
 import io.everbook.site.access.SavedText;

@@ -2,6 +2,8 @@ package io.everbook.site;
 
 import io.everbook.api.EverbookException;
 import io.everbook.api.EverbookException.Category;
+import io.everbook.api.internal.Internal;
+import io.everbook.files.PrivateDirectories;
 import io.everbook.site.generation.Generation;
 import io.everbook.site.state.KnownSites;
 import io.everbook.site.state.Roster;
@@ -86,27 +88,25 @@ public final class SiteSeed {
      * @throws EverbookException if the directory isn't empty, or the peer isn't ready.
      */
     public static void prepare(final SiteConfig config, final String peer) {
-        if (!config.known().hasGenerations()) {
-            requireEmpty(config.directory());
-        }
         final SiteMember from = Roster.of(config).others().stream().filter(each -> each.name().equals(peer))
             .findFirst()
             .orElseThrow(() -> new EverbookException("--seed-from " + peer + ": there is no other site of that name"));
         final PeerStatus status = SiteStatuses
             .ask(List.of(from), config.clusterSecret()::forRequest, config.host(), TIMEOUT_NS).get(from.id());
+        if (!isOver(config.directory(), status == null ? 0 : status.generation())
+            && (status != null || config.sites().size() == config.members().size())) {
+            requireEmpty(config.directory());
+        }
         if (status == null || !status.notReady().isEmpty()) {
             throw new EverbookException("can't seed from " + peer + ": "
                 + (status == null ? "it doesn't answer" : "it is not ready: " + status.notReady()));
         }
         final SiteList list = SiteList.toldBy(status);
-        if (status.generation() > 0 && config.standbys().sites().isEmpty() && list.number() == 0) {
-            throw new EverbookException("can't seed from " + peer + " without its cluster.standbys");
-        }
         if (list.number() > 0 && !list.has(config.self())) {
             throw new EverbookException("can't seed from " + peer + ": it doesn't list " + config.name()
                 + ". A new site starts without --seed-from, and 'everbook replace' lists it");
         }
-        if (status.standby() != null && status.members(config).contains(config.self())) {
+        if (status.members(config).contains(config.self()) && status.standby() != null) {
             throw new EverbookException("can't seed a member from " + peer + ": a standby has no log");
         }
         if (isOver(config.directory(), status.generation())) {
@@ -183,7 +183,7 @@ public final class SiteSeed {
 
     private static void write(final Path directory, final PeerStatus status) {
         try {
-            Files.createDirectories(directory);
+            PrivateDirectories.create(directory);
             Files.writeString(directory.resolve(FILE),
                 status.name() + " " + status.sequence() + " " + Long.toHexString(status.chain()) + " "
                     + status.logStart() + " " + status.commitPosition()

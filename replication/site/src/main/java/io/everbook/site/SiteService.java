@@ -13,6 +13,7 @@ import io.everbook.api.Epoch;
 import io.everbook.api.EverbookException;
 import io.everbook.api.EverbookException.Category;
 import io.everbook.api.KeyRight;
+import io.everbook.api.internal.Internal;
 import io.everbook.embedded.StopPoint;
 import io.everbook.embedded.StopPoints;
 import io.everbook.engine.EventBuffer;
@@ -20,6 +21,7 @@ import io.everbook.engine.Genesis;
 import io.everbook.engine.MatchingEngine;
 import io.everbook.protocol.ExchangeMovedEncoder;
 import io.everbook.protocol.LeaderMoveDecoder;
+import io.everbook.protocol.LogonDecoder;
 import io.everbook.protocol.MessageHeaderDecoder;
 import io.everbook.protocol.MessageHeaderEncoder;
 import io.everbook.protocol.MoveLeaderDecoder;
@@ -360,6 +362,7 @@ public final class SiteService implements ClusteredService {
     /** What is done once a message, however many commands it brought. */
     private void complete(final long timestamp) {
         if (state.standing().isEnding()) {
+            tell();
             return;
         }
         noteHash(timestamp);
@@ -380,6 +383,9 @@ public final class SiteService implements ClusteredService {
         final EventBuffer events = records.events();
         if (events.eventsLength() > 0) {
             stopPoints.reached(StopPoint.AFTER_COMMIT_BEFORE_EGRESS, records.sequence());
+            if (records.engine().templateTaken() == LogonDecoder.TEMPLATE_ID) {
+                egress.begin(state.standing().announcement(), connection);
+            }
             egress.publish(events.buffer(), events.eventsOffset(), events.eventsLength(), connection);
         }
         followers.publish(records.sequence(), events, commandLength, records.chain());

@@ -4,17 +4,20 @@ import io.everbook.api.Epoch;
 import io.everbook.api.EverbookException;
 import io.everbook.client.Credentials;
 import io.everbook.protocol.StandbyAction;
+import io.everbook.site.PeerStatus;
 import io.everbook.site.SiteConfig;
 import io.everbook.site.SiteList;
 import io.everbook.site.SiteMember;
 import io.everbook.site.SiteRules;
 import io.everbook.site.generation.AdminRequest;
+import io.everbook.site.generation.Mandate;
 import io.everbook.site.validation.PlainText;
 
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 import static io.everbook.standby.Plan.require;
 
@@ -36,6 +39,7 @@ public final class Replacement {
     private Consumer<String> progress = line -> { };
     private ReplacementStatusPoller sites;
     private Commentary told;
+    private Mandate mandate;
 
     /**
      * Prepares it.
@@ -101,6 +105,7 @@ public final class Replacement {
     public List<SiteMember> run(final SiteChange change) {
         try (ReplacementStatusPoller onlooker = new ReplacementStatusPoller(config, host)) {
             sites = onlooker;
+            mandate = change.mandate();
             told = new Commentary(progress, sites);
             final Plan plan = plan(change);
             final SiteSet unlisted = plan.coming().only(site -> !sites.list().sites().contains(site));
@@ -176,12 +181,16 @@ public final class Replacement {
 
     private PromotionReport ask(final SiteMember site, final AdminRequest order) {
         try (SiteOrders orders = new SiteOrders(config, host, person)) {
-            final CompletableFuture<AdminRequest.Answer> answer =
-                CompletableFuture.supplyAsync(() -> orders.ask(site, order));
-            sites.sees(answer::isDone, Duration.ofDays(1));
-            require(answer.join().isDone(), PlainText.of(answer.join().text()));
-            return PromotionReport.parse(answer.join().text());
+            return PromotionReport.parse(await(() -> orders.ask(site, order)));
         }
+    }
+
+    /** Keeps polling the sites while a request runs. */
+    private String await(final Supplier<AdminRequest.Answer> request) {
+        final CompletableFuture<AdminRequest.Answer> answer = CompletableFuture.supplyAsync(request);
+        sites.sees(answer::isDone, Duration.ofDays(1));
+        require(answer.join().isDone(), PlainText.of(answer.join().text()));
+        return answer.join().text();
     }
 
     /** Only once the new members are well: until then those that leave are the way back. */
@@ -195,13 +204,17 @@ public final class Replacement {
         }
     }
 
-    /** Tells all sites, those that leave too. Who is silent learns it from the others, but for those that must hear. */
+    /** One member checks the new list and adopts it. The other sites learn it from the beacons. */
     private void publish(final SiteSet wanted, final SiteSet mustHear) {
         final SiteList before = sites.list();
         final boolean isKnown = before.number() > 0 && sites.listed().equals(wanted) && sites.have(mustHear, before);
         if (!isKnown) {
             final SiteList next = before.next(wanted.all());
             try (SiteOrders orders = new SiteOrders(config, host, person)) {
+                mustHear.with(sites.members()).only(sites.members()::has).stream()
+                    .filter(site -> sites.of(site).filter(each -> each.figures().containsKey(PeerStatus.PROTOCOL))
+                        .isPresent())
+                    .findFirst().ifPresent(site -> await(() -> orders.changeList(site, next, mandate)));
                 require(orders.tell(sites.listed().with(wanted).all(), next,
                     () -> sites.look(() -> sites.have(mustHear, next))), "not all of " + mustHear + " took the new"
                     + " list of sites: one is gone, or somebody else changes it. Run the same again");

@@ -10,6 +10,7 @@ import io.aeron.logbuffer.Header;
 import io.everbook.client.Credentials;
 import io.everbook.protocol.MessageHeaderDecoder;
 import io.everbook.protocol.MessageHeaderEncoder;
+import io.everbook.protocol.StandbyAction;
 import io.everbook.protocol.StandbyAnswerDecoder;
 import io.everbook.protocol.StandbyOrderEncoder;
 import io.everbook.site.ClusterSecret;
@@ -17,8 +18,11 @@ import io.everbook.site.IpOnlyResolver;
 import io.everbook.site.SiteConfig;
 import io.everbook.site.SiteList;
 import io.everbook.site.SiteMember;
+import io.everbook.site.driver.PrivateDrivers;
 import io.everbook.site.generation.AdminRequest;
+import io.everbook.site.generation.Mandate;
 import io.everbook.site.generation.Stamp;
+import io.everbook.site.state.KnownSites;
 import io.everbook.site.validation.MessageShape;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
@@ -32,6 +36,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -49,7 +54,7 @@ final class SiteOrders implements AutoCloseable {
     private static final long POLL_MS = 5;
 
     private final FragmentAssembler assembler = new FragmentAssembler(this::onFragment);
-    private final MediaDriver driver = MediaDriver.launchEmbedded(new MediaDriver.Context()
+    private final MediaDriver driver = PrivateDrivers.launchEmbedded(new MediaDriver.Context()
         .threadingMode(ThreadingMode.SHARED).sharedIdleStrategy(new SleepingMillisIdleStrategy(POLL_MS))
         .dirDeleteOnShutdown(true).termBufferSparseFile(true).publicationTermBufferLength(1 << 16)
         .asyncExecutorEnabled(false).nameResolver(new IpOnlyResolver()));
@@ -69,11 +74,25 @@ final class SiteOrders implements AutoCloseable {
 
     /** Waits for what comes of it; where no answer does, says what is known. */
     AdminRequest.Answer ask(final SiteMember site, final AdminRequest order) {
+        return ask(site, order, to -> true);
+    }
+
+    /** Sends a site a list, and then the request to put that list in force. */
+    AdminRequest.Answer changeList(final SiteMember site, final SiteList list, final Mandate mandate) {
+        final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer();
+        final int length = stamp().put(buffer, list.encode(buffer));
+        return ask(site, new AdminRequest(StandbyAction.CHANGE_LIST, KnownSites.hash(list), false, false, mandate),
+            to -> to.offer(buffer, 0, length) > 0);
+    }
+
+    private AdminRequest.Answer ask(
+        final SiteMember site, final AdminRequest order, final Predicate<ExclusivePublication> preamble) {
         answer = null;
         correlationId = new SecureRandom().nextLong();
         try (Subscription answers = aeron.addSubscription("aeron:udp?endpoint=" + host + ":0", RESPONSE_STREAM);
             ExclusivePublication to = toward(site)) {
-            if (!holds(() -> send(to, answers.tryResolveChannelEndpointPort(), site, order), REACH_NS)) {
+            if (!holds(() -> preamble.test(to), REACH_NS)
+                || !holds(() -> send(to, answers.tryResolveChannelEndpointPort(), site, order), REACH_NS)) {
                 return new AdminRequest.Answer(false, site.name() + " can't be reached: nothing was done");
             }
             final boolean isAnswered = holds(answers::isConnected, 2 * REACH_NS)
@@ -83,7 +102,7 @@ final class SiteOrders implements AutoCloseable {
         }
     }
 
-    /** Tells sites a list, and waits until a condition holds; false if it doesn't come to. */
+    /** Sends a list, which sites of older builds adopt at once. Returns whether a condition then holds in time. */
     boolean tell(final List<SiteMember> sites, final SiteList list, final BooleanSupplier until) {
         final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer();
         final int length = stamp().put(buffer, list.encode(buffer));

@@ -1,8 +1,6 @@
 package io.everbook.site;
 
-import io.everbook.api.Epoch;
 import io.everbook.site.generation.Generation;
-import io.everbook.site.generation.GenerationState;
 import io.everbook.site.generation.Mandate;
 import io.everbook.site.state.SiteDirectory;
 import org.junit.jupiter.api.Test;
@@ -35,22 +33,6 @@ class GenerationsTest {
 
         Files.writeString(directory.resolve("generation"), "");
         assertThatThrownBy(() -> Generation.read(directory)).hasMessageContaining("names no generation");
-    }
-
-    @ParameterizedTest
-    @CsvSource({"0, 99, 1, false", "0, 100, -7, false", "0, 100, 1, true", "0, 101, -7, true", "35, 101, 1, false"})
-    void shouldSupersedeWhatItHasLeftBehind(final int of, final long last, final long chain, final boolean is) {
-        assertThat(PROMOTED.supersedes(Epoch.of(of, 9), last, chain)).isEqualTo(is);
-    }
-
-    @ParameterizedTest
-    @CsvSource({"35, true, 99, true", "35, true, 100, false", "35, false, 99, false", "67, true, 99, false"})
-    void shouldTakeTheLastRecordsBeforeTheNextMoveAndNoOthers(
-        final int next, final boolean isPlanned, final long sequence, final boolean takes) {
-        final GenerationState standing = new GenerationState();
-        assertThat(standing.goesOnBehind(sequence)).isTrue();
-        standing.hear(new Generation(next, 8, 100, -7, isPlanned, false, Mandate.NONE));
-        assertThat(standing.goesOnBehind(sequence)).isEqualTo(takes);
     }
 
     @Test

@@ -12,6 +12,7 @@ import io.everbook.api.Command;
 import io.everbook.api.CommandBatchWriter;
 import io.everbook.client.Credentials;
 import io.everbook.protocol.EventHeaderDecoder;
+import io.everbook.protocol.HistoryAnnouncedDecoder;
 import io.everbook.protocol.LogonEncoder;
 import io.everbook.protocol.MessageHeaderDecoder;
 import io.everbook.protocol.MessageHeaderEncoder;
@@ -208,7 +209,9 @@ public final class BareClient implements AutoCloseable, EgressListener {
         eventHeader.wrap(message, offset + MessageHeaderDecoder.ENCODED_LENGTH);
         final byte[] bytes = new byte[MessageHeaderDecoder.ENCODED_LENGTH + messageHeader.blockLength()];
         message.getBytes(offset, bytes);
-        (eventHeader.eventNumber() == 0 ? signals : numbered).add(bytes);
+        if (messageHeader.templateId() != HistoryAnnouncedDecoder.TEMPLATE_ID) {
+            (eventHeader.eventNumber() == 0 ? signals : numbered).add(bytes);
+        }
         return bytes.length;
     }
 

@@ -11,7 +11,7 @@ import io.everbook.embedded.StopPoints;
 import io.everbook.engine.FaultyEngine;
 import io.everbook.engine.PlantedEngine;
 import io.everbook.journal.SkippingJournal;
-import io.everbook.site.state.Safeguards;
+import io.everbook.site.protocol.Safeguard;
 import io.everbook.site.state.SiteParts;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.EpochNanoClock;
@@ -56,8 +56,8 @@ public final class FaultySites {
             case "STANDSTILL" -> real.withServices(StandingStill::new);
             case "ACK_BEFORE_COMMIT" -> early(config, real, true);
             case "STALE_LEADER" -> early(config, real, false);
-            case "NO_GENERATION_CHECK" -> real.with(new Safeguards(false, true));
-            case "PROMOTION_BELOW" -> real.with(new Safeguards(true, false));
+            case "NO_GENERATION_CHECK" -> real.without(Safeguard.GENERATION_FENCE);
+            case "PROMOTION_BELOW" -> real.without(Safeguard.COPY_BEFORE_PROMOTION);
             case "POISONED" -> real.withEngines(
                 PlantedSites.engines(PlantedEngine.POISONED::create, PlantedEngine.POISONED::restore));
             default -> real.withEngines(PlantedSites.engines(

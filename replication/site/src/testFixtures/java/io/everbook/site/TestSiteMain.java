@@ -10,9 +10,11 @@ import io.everbook.site.state.SiteParts;
 import org.agrona.concurrent.EpochNanoClock;
 import org.agrona.concurrent.SystemEpochNanoClock;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 
 /**
@@ -56,6 +58,7 @@ public final class TestSiteMain {
                 return JournalWriter.open(config);
             });
             case "halt" -> SiteParts.real(halting(args), Halt.PROCESS, System.out);
+            case "stall" -> SiteParts.real(stalling(Path.of(args[2])), Halt.PROCESS, System.out);
             case "clock" -> real.with(off(TimeUnit.MILLISECONDS.toNanos(Long.parseLong(args[2]))));
             default -> SiteParts.real(failing(args), Halt.PROCESS, System.out);
         };
@@ -67,6 +70,16 @@ public final class TestSiteMain {
         return (point, sequence) -> {
             if (point == where && sequence >= from) {
                 Runtime.getRuntime().halt(HALTED);
+            }
+        };
+    }
+
+    /** Once a planned move has begun to sync the journal, no append returns for as long as the file exists. */
+    private static StopPoints stalling(final Path file) {
+        return (point, sequence) -> {
+            while (point == StopPoint.AFTER_APPEND && Files.exists(file) && Thread.getAllStackTraces().keySet().stream()
+                .anyMatch(thread -> thread.getName().equals("journal-to-disk"))) {
+                LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(50));
             }
         };
     }

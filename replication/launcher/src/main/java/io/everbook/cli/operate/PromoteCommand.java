@@ -36,7 +36,8 @@ public final class PromoteCommand implements Callable<Integer> {
         description = "The sites that vote from now on; default: the promoted one alone.")
     private List<String> members = List.of();
 
-    @Option(names = "--force", description = "Without the right to be promoted: " + Obstacle.RISK + ".")
+    @Option(names = "--force", description = "Without the right to be promoted: " + Obstacle.RISK
+        + ". On a site that reports a FORK, keeps its history and drops the other.")
     private boolean force;
 
     @Option(names = "--keep-trading", description = "Instruments don't halt to wait for 'everbook reopen'.")

@@ -274,7 +274,7 @@ final class EveryMessage implements AutoCloseable {
 
     private void appendOutage() {
         final Mandate mandate = new Mandate("alice", "fire");
-        appendWithoutAnswer(new Decree(1, DecreeKind.NAME_HEIR, 3, 0, 0, mandate).command(1, 0, 1));
+        appendWithoutAnswer(new Decree(1, DecreeKind.NAME_HEIR, 3, 0, 0, mandate, false).command(1, 0, 1));
         appendWithoutAnswer(new Generation(35, 8, 0, 0, false, true, mandate).command(1));
         final UnsafeBuffer lost =
             new UnsafeBuffer(new byte[MessageHeaderEncoder.ENCODED_LENGTH + LostCommandEncoder.BLOCK_LENGTH]);

@@ -35,7 +35,7 @@ public final class Nomination {
     private final SiteTimers timers;
     private final int self;
     private final IntSupplier lastLeader;
-    private int elected = -1;
+    private volatile int elected = -1;
     private volatile Preference preference;
     private volatile boolean isHeld;
     private long canvassNs;
@@ -84,6 +84,11 @@ public final class Nomination {
     void elected(final int leader) {
         elected = leader;
         isFounding = false;
+    }
+
+    /** The winner of the last election, or -1. Any thread may ask. */
+    public int leader() {
+        return elected;
     }
 
     /** Keeps this site from asking for votes, or lets it; any thread. */

@@ -15,7 +15,7 @@ public record AdminRequest(StandbyAction action, int sites, boolean isForced, bo
     }
 
     /** One that waits for the site's answer, since a time of {@link System#nanoTime()}. */
-    public record Taken(AdminRequest order, long sinceNs, CompletableFuture<Answer> answer) {
+    public record Taken(AdminRequest order, long sinceNs, boolean needsTwoPersons, CompletableFuture<Answer> answer) {
     }
 
     /** {@return the same, in the name of who has proved to be that person} */

@@ -4,23 +4,14 @@ import io.everbook.protocol.DecreeKind;
 import io.everbook.protocol.MessageHeaderEncoder;
 import io.everbook.protocol.SiteDecreeEncoder;
 import org.agrona.DirectBuffer;
-import org.agrona.concurrent.SystemEpochNanoClock;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * What a site wants the log to say. It is sent until the site sees it there, by its id.
+ * What a site wants the log to say. It is sent until the site sees it there, by its id. If it comes first, no
+ * client is let in until then.
  */
-public record Decree(long id, DecreeKind kind, int target, int members, long namedAt, Mandate mandate) {
-    /** {@return a new one, whose id is the time} */
-    public static Decree of(
-        final DecreeKind kind, final int target, final int members, final long namedAt, final Mandate mandate) {
-        return new Decree(SystemEpochNanoClock.INSTANCE.nanoTime(), kind, target, members, namedAt, mandate);
-    }
-
-    /** Whether no client is let in before it is in the log. */
-    public boolean comesFirst() {
-        return kind == DecreeKind.OVERRIDE || kind == DecreeKind.OUTAGE;
-    }
+public record Decree(
+    long id, DecreeKind kind, int target, int members, long namedAt, Mandate mandate, boolean comesFirst) {
 
     /** {@return its command} */
     public DirectBuffer command(final int partition, final int generation, final int site) {

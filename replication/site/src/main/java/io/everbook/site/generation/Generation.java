@@ -29,8 +29,11 @@ public record Generation(
     /** That of {@code cluster.members}. */
     public static final Generation FIRST = planned(0, 0, 0, 0);
 
-    private static final String FILE = "generation";
-    private static final String SUPERSEDED = "superseded";
+    /** The file that holds it. */
+    public static final String FILE = "generation";
+    /** The file that says why the site serves nobody. */
+    public static final String SUPERSEDED = "superseded";
+
     private static final Pattern FORM = Pattern.compile("number=(\\d{1,5})\\Rmembers=([01]{1,32})\\R"
         + "sequence=(\\d{1,18})\\Rchain=(\\p{XDigit}{1,16})\\Rplanned=(true|false)\\Routage=(true|false)\\R"
         + "person=(.*)\\Rreason=(.*)\\s*");
@@ -88,12 +91,6 @@ public record Generation(
     /** Whether the members of that generation handed over to this one. */
     public boolean isMoveFrom(final Generation before) {
         return isPlanned && number / Epoch.SITES == before.number / Epoch.SITES + 1;
-    }
-
-    /** Whether a journal whose last record is this one holds what the generation has left behind. */
-    public boolean supersedes(final long lastEpoch, final long lastSequence, final long lastChain) {
-        return Epoch.generation(lastEpoch) < number
-            && (lastSequence > sequence || lastSequence == sequence && lastChain != chain);
     }
 
     /** {@return the command of its first record} */

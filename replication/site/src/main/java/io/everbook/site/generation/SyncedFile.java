@@ -30,6 +30,17 @@ public final class SyncedFile {
         }
     }
 
+    /** Returns once the file is gone from the disk. */
+    public static void delete(final Path file) {
+        try {
+            if (Files.deleteIfExists(file)) {
+                force(file.toAbsolutePath().getParent());
+            }
+        } catch (final IOException ex) {
+            throw new EverbookException("can't remove " + file + ": " + ex, ex);
+        }
+    }
+
     /** {@return empty where there is no such file} */
     public static String read(final Path file) {
         return Files.exists(file) ? SavedText.read("the site's file", file).strip() : "";

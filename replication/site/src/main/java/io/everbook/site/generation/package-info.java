@@ -1,5 +1,2 @@
-/**
- * Which sites vote, and how that changes: a {@code Generation} and its file, what operators order and sites decree, and
- * the {@code GenerationState} that a site's threads share. Not promised.
- */
+/** The values of the protocol between sites: generations, requests of operators and decrees. Internal. */
 package io.everbook.site.generation;

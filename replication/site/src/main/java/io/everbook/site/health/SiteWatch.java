@@ -51,7 +51,6 @@ public final class SiteWatch implements Agent {
     private final SiteConfig config;
     private final SiteState state;
     private final SiteClock clock;
-    private final Runnable caughtUp;
     private final Aeron aeron;
     private final RoleProbe probe;
     private final StatusInquiry peers;
@@ -88,12 +87,10 @@ public final class SiteWatch implements Agent {
         final SiteConfig config,
         final SiteState state,
         final SiteClock clock,
-        final Runnable caughtUp,
         final LeaderMoves moves,
         final Nomination nomination,
         final Pauses pauses,
         final Monitored monitored) {
-        this.caughtUp = caughtUp;
         this.config = config;
         this.state = state;
         this.clock = clock;
@@ -126,7 +123,7 @@ public final class SiteWatch implements Agent {
         ask(nowNs);
         checkReach();
         if (probe.isSettled() && (probe.role() == RoleProbe.LEADER || others.isEmpty())) {
-            noteCaughtUp();
+            state.caughtUp(true);
         }
         state.notReady(whyNotReady());
         reports.poll(nowNs, probe.isSettled(), mover.isMoving(nowNs));
@@ -232,7 +229,7 @@ public final class SiteWatch implements Agent {
         clockAheadNs = skew.ns();
         leaderLogStart = status.leads() ? status.logStart() : leaderLogStart;
         if (status.leads() && probe.isSettled() && state.read().sequence() >= status.sequence()) {
-            noteCaughtUp();
+            state.caughtUp(true);
         }
     }
 
@@ -242,13 +239,6 @@ public final class SiteWatch implements Agent {
             final long start = leaderLogStart;
             leaderLogStart = 0;
             reach.onLeader(start, state.caughtUp());
-        }
-    }
-
-    private void noteCaughtUp() {
-        if (!state.caughtUp()) {
-            caughtUp.run();
-            state.caughtUp(true);
         }
     }
 

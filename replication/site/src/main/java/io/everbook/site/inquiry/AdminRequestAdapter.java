@@ -5,13 +5,14 @@ import io.aeron.ExclusivePublication;
 import io.everbook.api.EverbookException;
 import io.everbook.protocol.MessageHeaderDecoder;
 import io.everbook.protocol.MessageHeaderEncoder;
+import io.everbook.protocol.MoveLeaderDecoder;
 import io.everbook.protocol.StandbyAnswerEncoder;
 import io.everbook.protocol.StandbyOrderDecoder;
 import io.everbook.site.SiteClock;
 import io.everbook.site.SiteConfig;
 import io.everbook.site.generation.AdminRequest;
-import io.everbook.site.generation.GenerationState;
 import io.everbook.site.generation.Mandate;
+import io.everbook.site.state.SiteState;
 import io.everbook.site.validation.MessageShape;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
@@ -38,7 +39,7 @@ final class AdminRequestAdapter {
 
     private final Set<Long> seen = new HashSet<>();
     private final SiteConfig config;
-    private final GenerationState standing;
+    private final SiteState state;
     private final SiteClock clock;
     private final InquiryDoor door;
     private CompletableFuture<AdminRequest.Answer> last = CompletableFuture.completedFuture(null);
@@ -72,9 +73,9 @@ final class AdminRequestAdapter {
     }
 
     AdminRequestAdapter(
-        final SiteConfig config, final GenerationState standing, final SiteClock clock, final InquiryDoor door) {
+        final SiteConfig config, final SiteState state, final SiteClock clock, final InquiryDoor door) {
         this.config = config;
-        this.standing = standing;
+        this.state = state;
         this.clock = clock;
         this.door = door;
     }
@@ -101,9 +102,6 @@ final class AdminRequestAdapter {
     }
 
     private String refusal(final StandbyOrderDecoder order) {
-        if (!config.known().hasGenerations()) {
-            return config.name() + " was started without cluster.standbys";
-        }
         if (Math.abs(clock.wallNs() - order.sentNs()) > FRESH_NS) {
             return "this machine's clock and that of " + config.name() + " are more than a minute apart";
         }
@@ -119,7 +117,8 @@ final class AdminRequestAdapter {
             message.keepTrading() == 1, new Mandate("", new String(bytes(message::wrapReason), UTF_8)));
         person.whenComplete((name, failure) -> {
             if (failure == null) {
-                standing.orders().add(new AdminRequest.Taken(order.by(name), sinceNs, answer));
+                state.standing().requests().add(new AdminRequest.Taken(order.by(name), sinceNs,
+                    state.keyring().view().approvals().contains(MoveLeaderDecoder.TEMPLATE_ID), answer));
             } else {
                 answer.complete(new AdminRequest.Answer(false, failure.getCause().getMessage()));
             }

@@ -18,8 +18,7 @@ import io.everbook.site.SiteMember;
 import io.everbook.site.access.Claim;
 import io.everbook.site.driver.InquiryClient;
 import io.everbook.site.driver.StreamIds;
-import io.everbook.site.generation.GenerationState;
-import io.everbook.site.replication.Beacon;
+import io.everbook.site.protocol.Beacon;
 import io.everbook.site.state.RoleProbe;
 import io.everbook.site.state.SiteReporter;
 import io.everbook.site.state.SiteState;
@@ -88,7 +87,7 @@ public final class InquiryAgent implements Agent {
         this.reporter = reporter;
         refusals = new Refusals("inquiries", text -> errors.println("WARN " + text));
         door = new InquiryDoor(config, state, clock, refusals);
-        orders = new AdminRequestAdapter(config, state.standing(), clock, door);
+        orders = new AdminRequestAdapter(config, state, clock, door);
         ofSites = new InquiryPlaces(refusals);
         ofOthers = new InquiryPlaces(refusals);
         aeron = InquiryClient.connect(config, "inquiry");
@@ -189,7 +188,7 @@ public final class InquiryAgent implements Agent {
     }
 
     private void copy(final String source, final DirectBuffer buffer, final int offset) {
-        if (state.standing().duty() == GenerationState.Duty.SUPERSEDED) {
+        if (state.standing().state().isFinal()) {
             throw new EverbookException("a superseded site gives no copies");
         }
         final CopyRequest request =

@@ -20,9 +20,8 @@ import io.everbook.site.health.SiteWatch;
 import io.everbook.site.idle.ThreadWaker;
 import io.everbook.site.log.ArchiveTail;
 import io.everbook.site.log.ServiceSnapshot;
-import io.everbook.site.promotion.ColdStart;
+import io.everbook.site.protocol.Beacon;
 import io.everbook.site.recovery.LogSeed;
-import io.everbook.site.replication.Peers;
 import io.everbook.site.service.ClusterSide;
 import io.everbook.site.service.LeaderMoves;
 import io.everbook.site.service.SiteResources;
@@ -45,7 +44,7 @@ import java.util.concurrent.locks.LockSupport;
 /**
  * A site as a member of one generation: archive, watch, consensus module, and the exchange as the clustered service.
  *
- * <p>Start: archive and watch start, and only behind the {@link Admission} does the consensus module start and the site
+ * <p>Start: archive and watch start, and only after its admission does the consensus module start and the site
  * vote. End: the consensus module closes first, while the driver lives on, so that the others learn at once that their
  * leader left, and elect without waiting for it.
  */
@@ -64,13 +63,11 @@ public final class MemberRuntime implements AutoCloseable {
     private final SiteDirectory directory;
     private final Generation generation;
     private final Roster roster;
-    private final ColdStart cold;
     private final RoleProbe probe;
     private final LeaderMoves moves;
     private final Nomination nomination;
     private final SiteContexts contexts;
     private Archive archive;
-    private Admission admission;
     private WatchStandIn standIn;
     private ConsensusModule consensusModule;
     private ClusteredServiceContainer container;
@@ -87,14 +84,13 @@ public final class MemberRuntime implements AutoCloseable {
         }
     }
 
-    MemberRuntime(final SiteResources ground, final Peers peers) {
+    MemberRuntime(final SiteResources ground) {
         this.ground = ground;
         config = ground.config;
         state = ground.state;
         directory = ground.directory;
         generation = state.standing().generation();
         roster = ground.roster();
-        cold = new ColdStart(ground::roster, peers, state.standing(), config.standbys().coldOutage());
         probe = new RoleProbe(ground.counters());
         moves = new LeaderMoves(ground.clock, ground.alarm::hastenWatch);
         nomination = new Nomination(roster, config.timers(), state::leader);
@@ -108,7 +104,6 @@ public final class MemberRuntime implements AutoCloseable {
         state.log(logExtent());
         startWatch();
         LogRehearsal.run(config);
-        admission = new Admission(ground, generation, cold);
     }
 
     /**
@@ -119,34 +114,31 @@ public final class MemberRuntime implements AutoCloseable {
     void found(final Runnable secure) {
         awaitTheLastOnesEnd();
         state.log(LogExtent.NOTHING);
-        cold.begin(false);
         nomination.founds();
         SideBySide.run(() -> voteAfter(secure), this::launchArchive);
         ground.answer();
         standIn = new WatchStandIn(state);
     }
 
-    /** Goes on with the start, or sees to it that no election comes too late; true once the site votes. */
-    boolean poll() {
-        if (admission == null) {
-            holdElections();
-        } else if (admission.poll()) {
-            admission.close();
-            admission = null;
-            vote();
-            allocateErrorLogs();
-        }
+    /** Takes part in the log, after {@link #start}. */
+    void join() {
+        vote();
+        allocateErrorLogs();
+    }
+
+    /** Called in every step of the protocol while the site votes. */
+    void poll(final boolean holdsElections) {
+        nomination.hold(holdsElections);
         if (standIn != null && standIn.poll(probe.isSettled())) {
             standIn = null;
             allocateErrorLogs();
             startWatch();
         }
-        return admission == null;
     }
 
-    /** Null while the site has a leader. */
-    ColdStart coldStart() {
-        return probe.isSettled() ? null : cold;
+    /** The service cannot tell this: it may be replaying an earlier term, or have skipped the start of this one. */
+    int leader() {
+        return probe.isSettled() ? nomination.leader() : Beacon.NONE;
     }
 
     /** The longest failover outage that the timers in force promise. */
@@ -171,7 +163,7 @@ public final class MemberRuntime implements AutoCloseable {
     }
 
     private void closeArchiveBehindItsUsers() {
-        SideBySide.run(() -> CloseHelper.quietCloseAll(admission, consensusModule),
+        SideBySide.run(() -> CloseHelper.quietClose(consensusModule),
             () -> CloseHelper.quietClose(() -> ground.watch(null)));
         CloseHelper.quietClose(archive);
     }
@@ -180,15 +172,9 @@ public final class MemberRuntime implements AutoCloseable {
         archive = ArchiveTail.launch(directory.archive(), contexts::archive, this::onLastFragmentCut);
     }
 
-    private void holdElections() {
-        final boolean mayElect = cold.mayElect(probe.isSettled(), System.nanoTime());
-        nomination.hold(!mayElect);
-        state.outage(mayElect ? "" : cold.waitingFor());
-    }
-
     private void startWatch() {
         ground.watch(
-            new SiteWatch(config, state, ground.clock, directory::markComplete, moves, nomination, pauses,
+            new SiteWatch(config, state, ground.clock, moves, nomination, pauses,
                 new SiteWatch.Monitored(contexts.watchArchive(), contexts.receivers(), contexts.snapshots(),
                     contexts.fit(), contexts.deletedLog())));
         ground.answer();

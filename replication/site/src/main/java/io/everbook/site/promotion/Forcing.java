@@ -18,7 +18,6 @@ final class Forcing {
     private final Path journal;
     private final LongSupplier written;
     private CompletableFuture<?> running = CompletableFuture.completedFuture(null);
-    private long begunNs = System.nanoTime();
     private volatile long forced;
 
     Forcing(final Path journal, final LongSupplier written) {
@@ -31,11 +30,10 @@ final class Forcing {
         this.written = written;
     }
 
-    /** Begins anew if there is something to force, and the last time is so long ago. Throws if the disk has failed. */
-    void poll(final long nowNs, final long intervalNs) {
-        if (nowNs - begunNs > intervalNs && running.isDone()) {
+    /** Starts a sync if none is running and there are new records. Throws if the disk has failed. */
+    void start() {
+        if (running.isDone()) {
             running.join();
-            begunNs = nowNs;
             final long sequence = written.getAsLong();
             running = sequence == forced ? running : CompletableFuture.runAsync(() -> force(sequence), disk);
         }

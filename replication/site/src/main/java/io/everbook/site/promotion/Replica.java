@@ -61,7 +61,7 @@ final class Replica implements StandbyFeedReceiver.Sink {
         final DirectBuffer command,
         final int offset,
         final int length) {
-        if (records.sequence() >= limit || !state.standing().goesOnBehind(records.sequence()) || failure != null) {
+        if (records.sequence() >= limit || state.standing().isEnding() || failure != null) {
             return false;
         }
         try {

@@ -1,4 +1,2 @@
-/**
- * Runs a site as a standby and guards its promotion.
- */
+/** The journal and the beacons of a real site, as the protocol's state machine uses them. Internal. */
 package io.everbook.site.promotion;

@@ -8,11 +8,12 @@ import io.aeron.Subscription;
 import io.aeron.logbuffer.FragmentHandler;
 import io.aeron.logbuffer.Header;
 import io.everbook.protocol.MessageHeaderDecoder;
-import io.everbook.protocol.MessageHeaderEncoder;
 import io.everbook.protocol.SiteBeaconDecoder;
 import io.everbook.protocol.SiteBeaconEncoder;
-import io.everbook.site.generation.Generation;
 import io.everbook.site.generation.Stamp;
+import io.everbook.site.protocol.Beacon;
+import io.everbook.site.protocol.Peers;
+import io.everbook.site.protocol.SiteProtocol;
 import io.everbook.site.validation.MessageShape;
 import io.everbook.site.validation.Refusals;
 import org.agrona.CloseHelper;
@@ -26,8 +27,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
-import java.util.function.Supplier;
+import java.util.function.LongSupplier;
 
 /**
  * Tells the other sites where this one stands, hears where they do, and feeds those that want it. It reads the journal
@@ -57,8 +57,8 @@ public final class Courier implements Agent {
     private final int catchUp;
     private final Stamp stamp;
     private final Peers peers;
-    private final Supplier<Beacon> own;
-    private final Consumer<Generation> generations;
+    private final SiteProtocol protocol;
+    private final LongSupplier applied;
     private final SessionMarks marks;
     private final Subscription subscription;
     private Beacon now;
@@ -67,8 +67,9 @@ public final class Courier implements Agent {
     private long toldNs = lookedNs;
     private long fedNs = lookedNs - GONE_NS;
     private long round;
-    private int listed;
+    private long sequence;
     private int feeds;
+    private boolean hasStandbys;
 
     /** The way to one other site. */
     private final class Way {
@@ -93,20 +94,18 @@ public final class Courier implements Agent {
         final int catchUp,
         final Stamp stamp,
         final Peers peers,
-        final Supplier<Beacon> own,
-        final Consumer<Generation> generations) {
+        final SiteProtocol protocol, final LongSupplier applied) {
         this.aeron = aeron;
         this.listing = listing;
         this.journal = journal;
         this.catchUp = catchUp;
         this.stamp = stamp;
         this.peers = peers;
-        this.own = own;
-        this.generations = generations;
+        this.protocol = protocol;
+        this.applied = applied;
         marks = new SessionMarks(journal);
-        now = own.get();
+        now = protocol.beacon();
         subscription = aeron.addSubscription("aeron:udp?reliable=false|endpoint=" + endpoint, BEACONS);
-        relist();
     }
 
     /** Whether records have left lately and are still wanted, so that the next are worth looking for often. */
@@ -120,7 +119,7 @@ public final class Courier implements Agent {
         int workCount = 0;
         try {
             workCount += subscription.poll(onFragment, FRAGMENT_LIMIT);
-            workCount += nowNs - lookedNs >= LOOK_NS ? look(nowNs) : 0;
+            workCount += nowNs - lookedNs >= LOOK_NS || protocol.beacon().isNewsAfter(told) ? look(nowNs) : 0;
             feeds = 0;
             for (int i = 0; i < ways.size(); i++) {
                 workCount += feed(ways.get(i), nowNs);
@@ -135,31 +134,31 @@ public final class Courier implements Agent {
 
     private int look(final long nowNs) {
         lookedNs = nowNs;
-        now = own.get();
-        if (listed != listing.number()) {
-            relist();
-        }
+        now = protocol.beacon();
+        sequence = Math.max(now.sequence(), applied.getAsLong());
         final boolean isDue = now.isNewsAfter(told) || nowNs - toldNs >= INTERVAL_NS;
         if (isDue) {
-            if (told != null && told.generation() != now.generation()) {
+            if (told != null && told.history().number() != now.history().number()) {
                 peers.commands().clear();
                 marks.close();
             }
             told = now;
             toldNs = nowNs;
             round++;
+            relist(nowNs);
             ways.forEach(way -> tell(way, nowNs));
         }
         // Before the first record the writer may still be making the journal.
-        if (now.hops() == 0 && now.sequence() > 0) {
-            marks.follow(now.sequence());
+        if (now.hops() == 0 && sequence > 0 && hasStandbys) {
+            marks.follow(sequence);
         }
         return isDue ? 1 : 0;
     }
 
-    private void relist() {
-        listed = listing.number();
+    private void relist(final long nowNs) {
+        final List<Integer> listed = listing.current().ids();
         final Map<Integer, String> endpoints = new HashMap<>(listing.endpoints());
+        endpoints.keySet().removeIf(site -> !protocol.contacts(site, listed.contains(site), nowNs));
         for (final Way way : List.copyOf(ways)) {
             if (!endpoints.remove(way.site, way.endpoint)) {
                 CloseHelper.quietCloseAll(way.feed, way.beacons);
@@ -171,14 +170,13 @@ public final class Courier implements Agent {
 
     private void tell(final Way way, final long nowNs) {
         final Peers.Heard heard = peers.of(way.site);
-        final SiteBeaconEncoder beacon =
-            now.encode(new SiteBeaconEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder()), listed)
-                .sentNs(nowNs).echoNs(heard == null ? 0 : heard.sentNs() + nowNs - heard.atNs());
-        marks.encode(beacon, heard == null ? Long.MAX_VALUE : heard.beacon().sequence(), round);
-        send(way, beacon.limit());
-        if (listed > 0 && (heard == null || nowNs - heard.atNs() > 2 * INTERVAL_NS)) {
+        if (now.list().number() > 0 && (heard == null || nowNs - heard.atNs() > 2 * INTERVAL_NS)) {
             send(way, listing.encode(buffer));
         }
+        final SiteBeaconEncoder beacon = BeaconCodec.encode(now, buffer)
+            .sentNs(nowNs).echoNs(heard == null ? 0 : heard.sentNs() + nowNs - heard.atNs());
+        marks.encode(beacon, heard == null ? Long.MAX_VALUE : heard.beacon().sequence(), round);
+        send(way, beacon.limit());
     }
 
     private void send(final Way way, final int unstamped) {
@@ -190,8 +188,7 @@ public final class Courier implements Agent {
 
     private int feed(final Way way, final long nowNs) {
         final Peers.Heard heard = peers.of(way.site);
-        final boolean isWanted = heard != null && nowNs - heard.atNs() < GONE_NS
-            && heard.beacon().want().source() == now.site() && now.feeds(heard.beacon().generation());
+        final boolean isWanted = heard != null && nowNs - heard.atNs() < GONE_NS && now.feeds(heard.beacon());
         if (way.feed != null && (!isWanted || way.feed.id() != heard.beacon().want().id())) {
             way.feed.close();
             way.feed = null;
@@ -201,7 +198,7 @@ public final class Courier implements Agent {
             fedNs = nowNs;
             return 1;
         }
-        final int sent = isWanted ? way.feed.doWork(now.sequence()) : 0;
+        final int sent = isWanted ? way.feed.doWork(sequence) : 0;
         fedNs = sent > 0 ? nowNs : fedNs;
         return sent;
     }
@@ -215,22 +212,12 @@ public final class Courier implements Agent {
         }
         final SiteBeaconDecoder from =
             new SiteBeaconDecoder().wrapAndApplyHeader(message, offset, new MessageHeaderDecoder());
-        // By another list its ids may mean other sites. It counts as silent, and the silent are told the list.
-        if (from.siteList() == listed && !ways.isEmpty()) {
-            onBeacon(from);
-        }
-    }
-
-    /** The generation is told first: whoever finds a site heard has heard what it said. */
-    private void onBeacon(final SiteBeaconDecoder from) {
-        final Beacon beacon = Beacon.decode(from);
-        if (ways.stream().noneMatch(way -> way.site == beacon.site())) {
-            refusals.add("site " + beacon.site() + " is not among this one's cluster.standbys");
-            return;
-        }
-        generations.accept(beacon.generation());
-        peers.put(beacon, from.sentNs(), from.echoNs(), System.nanoTime());
-        if (beacon.isOf(now.generation())) {
+        final Beacon beacon = BeaconCodec.decode(from);
+        final boolean isListed =
+            beacon.list().matches(listing.current().version()) && listing.endpoints().containsKey(beacon.site());
+        peers.put(beacon, isListed, from.sentNs(), from.echoNs(), System.nanoTime());
+        hasStandbys |= beacon.role() == Beacon.STANDBY;
+        if (beacon.isOf(now.history())) {
             SessionMarks.decode(from, peers.commands());
         }
     }

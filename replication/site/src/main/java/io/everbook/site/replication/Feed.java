@@ -7,6 +7,8 @@ import io.everbook.journal.RecordView;
 import io.everbook.journal.RecordsRemovedException;
 import io.everbook.protocol.FedRecordsEncoder;
 import io.everbook.protocol.MessageHeaderEncoder;
+import io.everbook.site.protocol.Beacon;
+import io.everbook.site.protocol.FeedRefusal;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -69,7 +71,7 @@ final class Feed implements AutoCloseable {
             earn(sequence);
             return reader == null ? 0 : send();
         } catch (final RecordsRemovedException ex) {
-            refuse(StandbyFeedReceiver.Refusal.DELETED);
+            refuse(FeedRefusal.DELETED);
             return 1;
         } catch (final RuntimeException | InternalError ex) {
             isOver = true;
@@ -88,11 +90,11 @@ final class Feed implements AutoCloseable {
         reader = JournalReader.open(journal);
         reader.seek(want.behind() + 1);
         if (reader.chain() != want.chain() && reader.chain() != 0) {
-            refuse(StandbyFeedReceiver.Refusal.OTHER_CHAIN);
+            refuse(FeedRefusal.OTHER_CHAIN);
         }
     }
 
-    private void refuse(final StandbyFeedReceiver.Refusal why) {
+    private void refuse(final FeedRefusal why) {
         block.refusal(why.ordinal());
         length = BLOCK_END;
         isOver = true;

@@ -1,23 +1,22 @@
 package io.everbook.site.replication;
 
+import io.everbook.site.protocol.SiteIds;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 
 import java.util.Map;
 
-/**
- * The list of the sites, which may change while the courier runs.
- */
+/** The list of sites as the courier needs it. The list may change while the courier runs. */
 public interface Listing {
-    /** {@return a higher one for each change} */
-    int number();
+    /** The list in force. */
+    SiteIds current();
 
-    /** {@return where the other sites hear beacons, by id} */
+    /** Where the other sites receive beacons, by id. Includes removed sites and those on offered lists. */
     Map<Integer, String> endpoints();
 
-    /** Writes it as a message, to the beginning of a buffer; gives the length. */
+    /** Writes the list as a message to the start of a buffer, and returns its length. */
     int encode(MutableDirectBuffer buffer);
 
-    /** Takes a newer one; false if the bytes are no list by the sites' secret. */
+    /** Offers a list to the state machine. Returns false unless the bytes are a list signed by the sites' secret. */
     boolean hear(DirectBuffer buffer, int offset, int length);
 }

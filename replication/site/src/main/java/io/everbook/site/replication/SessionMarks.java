@@ -24,7 +24,7 @@ import java.util.Map;
 final class SessionMarks implements AutoCloseable {
     private static final int RECORDS_A_TURN = 4_096;
     /** With all else they fit into one packet. */
-    private static final int TOLD_AT_ONCE = 40;
+    static final int TOLD_AT_ONCE = 20;
     private static final int LENGTH = 2 * Long.BYTES;
     private static final int COMMAND_NUMBER_OFFSET =
         MessageHeaderDecoder.ENCODED_LENGTH + CommandRejectedDecoder.commandNumberEncodingOffset();

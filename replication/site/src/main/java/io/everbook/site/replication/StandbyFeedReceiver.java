@@ -4,6 +4,8 @@ import io.aeron.logbuffer.FragmentHandler;
 import io.aeron.logbuffer.Header;
 import io.everbook.protocol.FedRecordsDecoder;
 import io.everbook.protocol.MessageHeaderDecoder;
+import io.everbook.site.protocol.Beacon;
+import io.everbook.site.protocol.FeedRefusal;
 import io.everbook.site.validation.MessageShape;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -24,13 +26,8 @@ public final class StandbyFeedReceiver implements FragmentHandler {
     private final SecureRandom random = new SecureRandom();
     private final Sink sink;
     private Beacon.Want want = Beacon.Want.NOTHING;
-    private Refusal refusal = Refusal.NONE;
+    private FeedRefusal refusal = FeedRefusal.NONE;
     private long next;
-
-    /** Why a feed brings nothing more; the schema has the ordinals of the first three. */
-    public enum Refusal {
-        NONE, DELETED, OTHER_CHAIN, BROKEN
-    }
 
     /** Takes records. */
     @FunctionalInterface
@@ -48,27 +45,27 @@ public final class StandbyFeedReceiver implements FragmentHandler {
     /** Wants another feed, or none, in place of the one before. */
     public Beacon.Want open(final int source, final long behind, final long chain) {
         want = source == Beacon.NONE ? Beacon.Want.NOTHING : new Beacon.Want(source, random.nextLong(), behind, chain);
-        refusal = Refusal.NONE;
+        refusal = FeedRefusal.NONE;
         next = behind + 1;
         return want;
     }
 
     /** {@return NONE while the feed goes on} */
-    public Refusal refusal() {
+    public FeedRefusal refusal() {
         return refusal;
     }
 
     @Override
     public void onFragment(final DirectBuffer buffer, final int offset, final int length, final Header frame) {
         final int blockEnd = SHAPE.measure(buffer, offset, length);
-        if (blockEnd == MessageShape.REFUSED || want == Beacon.Want.NOTHING || refusal != Refusal.NONE
+        if (blockEnd == MessageShape.REFUSED || want == Beacon.Want.NOTHING || refusal != FeedRefusal.NONE
             || block.wrapAndApplyHeader(buffer, offset, header).wantId() != want.id()) {
             return;
         }
-        if (block.refusal() > 0 && block.refusal() < Refusal.BROKEN.ordinal()) {
-            refusal = Refusal.values()[block.refusal()];
+        if (block.refusal() > 0 && block.refusal() < FeedRefusal.BROKEN.ordinal()) {
+            refusal = FeedRefusal.values()[block.refusal()];
         } else if (block.firstSequence() != next || !take(buffer, offset + blockEnd, length - blockEnd)) {
-            refusal = Refusal.BROKEN;
+            refusal = FeedRefusal.BROKEN;
         }
     }
 

@@ -71,6 +71,12 @@ public final class EgressPublisher {
         }
     }
 
+    /** Starts a new message with a signal, so that it arrives together with the events that follow. */
+    public void begin(final DirectBuffer signal, final long connection) {
+        flush();
+        add(connection, signal, 0, signal.capacity());
+    }
+
     private void add(final long to, final DirectBuffer buffer, final int offset, final int length) {
         if (to != receiver || messageLength + length > MAX_LENGTH) {
             flush();

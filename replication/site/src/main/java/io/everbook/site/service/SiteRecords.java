@@ -17,6 +17,7 @@ import io.everbook.journal.RecordView;
 import io.everbook.site.SiteConfig;
 import io.everbook.site.SiteMember;
 import io.everbook.site.log.ServiceSnapshot;
+import io.everbook.site.protocol.SiteIds;
 import io.everbook.site.recovery.MissingRecords;
 import io.everbook.site.state.KnownSites;
 import io.everbook.site.state.Roster;
@@ -90,7 +91,6 @@ public final class SiteRecords implements AutoCloseable {
                 at == ServiceSnapshot.END ? ServiceSnapshot.at(journal.lastSequence(), journal.chain()) : at;
             final List<SiteMember> peers = Roster.of(config, state.standing().generation()).others();
             new MissingRecords(config, peers, journal, directory.snapshots()).fill(snapshot);
-            state.journalEnd(journal.lastSequence());
             final EngineSnapshot start =
                 EngineSnapshot.restore(directory.snapshots(), parts.engines().apply(config.engine()), snapshot);
             final SiteRecords records =
@@ -210,7 +210,7 @@ public final class SiteRecords implements AutoCloseable {
     /** Those that the log has handed over to. */
     public List<SiteMember> nextMembers() {
         final int bits = engine().outage().nextMembers();
-        return known.ever().stream().filter(site -> (bits & Roster.bit(site.id())) != 0).toList();
+        return known.ever().stream().filter(site -> (bits & SiteIds.bit(site.id())) != 0).toList();
     }
 
     @Override

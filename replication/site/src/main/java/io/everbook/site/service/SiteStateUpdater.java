@@ -2,14 +2,8 @@ package io.everbook.site.service;
 
 import io.everbook.engine.EngineLimits;
 import io.everbook.engine.OutageView;
-import io.everbook.protocol.ChangeLogicVersionDecoder;
-import io.everbook.protocol.CommandHeaderDecoder;
-import io.everbook.protocol.GenerationStartedDecoder;
-import io.everbook.protocol.MessageHeaderDecoder;
-import io.everbook.protocol.SiteDecreeDecoder;
 import io.everbook.site.PeerStatus;
-import io.everbook.site.generation.Generation;
-import io.everbook.site.generation.GenerationState;
+import io.everbook.site.protocol.GenerationState;
 import io.everbook.site.state.SiteState;
 import org.agrona.DirectBuffer;
 
@@ -35,20 +29,12 @@ public final class SiteStateUpdater {
         this.state = state;
         standing = state.standing();
         view = records.engine().outage();
-        lookAtSuccession();
+        standing.onEngine(records.engine(), records.chain());
     }
 
     /** After each record. */
     public void onApplied(final DirectBuffer command, final int offset) {
-        final int taken = records.engine().templateTaken();
-        if (taken == SiteDecreeDecoder.TEMPLATE_ID) {
-            final long id = new CommandHeaderDecoder().wrap(command, offset + MessageHeaderDecoder.ENCODED_LENGTH)
-                .sendTimeNs();
-            lookAtSuccession();
-            standing.decrees().removeIf(decree -> decree.id() == id);
-        } else if (taken == GenerationStartedDecoder.TEMPLATE_ID || taken == ChangeLogicVersionDecoder.TEMPLATE_ID) {
-            lookAtSuccession();
-        }
+        standing.onRecord(records.engine(), records.chain(), command, offset);
     }
 
     /** After as many as came together. */
@@ -83,13 +69,5 @@ public final class SiteStateUpdater {
             }
         }
         return counts;
-    }
-
-    private void lookAtSuccession() {
-        standing.heir(new GenerationState.Heir(view.isInForce(), view.heir(), view.heirNamedAt()));
-        if (view.nextGeneration() != 0) {
-            standing.hear(
-                Generation.planned(view.nextGeneration(), view.nextMembers(), records.sequence(), records.chain()));
-        }
     }
 }

@@ -5,89 +5,125 @@ import io.everbook.site.SiteConfig;
 import io.everbook.site.SiteList;
 import io.everbook.site.SiteMember;
 import io.everbook.site.generation.SyncedFile;
+import io.everbook.site.protocol.Ports;
+import io.everbook.site.protocol.SiteIds;
 import io.everbook.site.replication.Listing;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 
 import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import java.util.zip.CRC32C;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
 
 /**
- * The sites that one site knows of: those of its configuration until it is told a {@link SiteList}, which it keeps in
- * its directory. Safe for several threads.
+ * The sites that one site knows: those of its configuration until it adopts a {@link SiteList}, which it keeps in its
+ * directory. A list that arrives has no effect by itself, so a replayed one is harmless. Thread safe.
  */
-public final class KnownSites implements Listing {
+public final class KnownSites implements Listing, Ports.Lists {
+    /** The name of the file in the site's directory. */
     public static final String FILE = "sites";
 
+    private static final int MAX_OFFERED = 16;
+
+    private final Map<SiteIds, SiteList> offered = new LinkedHashMap<>();
     private final SiteConfig config;
+    private final SiteList configured;
     private final Path file;
     private volatile SiteList list;
-    private volatile List<SiteMember> former;
-    private volatile boolean isRetired;
-    private volatile boolean isListAwaited;
+    private volatile SiteIds ids;
+    private volatile List<SiteMember> ever;
+    private volatile Map<Integer, String> endpoints;
 
-    /** Loads the saved list of sites, or uses the configured one. */
+    /** Reads the stored list, if there is one. */
     public KnownSites(final SiteConfig config) {
         this.config = config;
+        configured = new SiteList(0, configured(config));
         file = config.directory().resolve(FILE);
         final List<String> lines = SyncedFile.read(file).lines().toList();
         try {
-            list = lines.isEmpty() ? new SiteList(0, configured(config)) : SiteList.parse(lines.get(0));
-            former = SiteMember.parseAll(lines.size() > 1 ? lines.get(1) : "");
+            use(lines.isEmpty() ? configured : SiteList.parse(lines.get(0)),
+                SiteMember.parseAll(lines.size() > 1 ? lines.get(1) : ""));
         } catch (final EverbookException ex) {
-            throw new EverbookException(file + " is no list of sites; copy that of a site that is well", ex);
+            throw new EverbookException(file + " is no list of sites; copy the file from a healthy site", ex);
         }
-        isRetired = !list.has(config.self());
     }
 
-    /** As the properties name them: the members, then the standbys. */
+    /** The sites as the properties name them: the members, then the standbys. */
     public static List<SiteMember> configured(final SiteConfig config) {
         return Stream.concat(config.members().stream(), config.standbys().sites().stream()).toList();
     }
 
-    /** The list of sites in force. */
-    public SiteList list() {
-        return list;
-    }
-
-    /** Those that were taken off the list too: a site that was away may still be in a generation where they vote. */
-    public List<SiteMember> ever() {
-        return union(list.sites(), former);
-    }
-
-    /** Where both have an id, it is the newer's. */
+    /** The sites of both lists. Where both have an id, the newer list counts. */
     public static List<SiteMember> union(final List<SiteMember> newer, final List<SiteMember> older) {
         return Stream.concat(newer.stream(),
             older.stream().filter(site -> newer.stream().noneMatch(each -> each.id() == site.id()))).toList();
     }
 
-    /** Whether the exchange has more than its first members, or had: then sites send beacons, and take orders. */
-    public boolean hasGenerations() {
-        return !config.standbys().sites().isEmpty() || list.number() > 0 || isListAwaited;
+    /** Identifies a list's content. Configured lists may differ between sites, and all have the hash 0. */
+    public static int hash(final SiteList list) {
+        final CRC32C crc = new CRC32C();
+        crc.update(list.render().getBytes(UTF_8));
+        return list.number() == 0 ? 0 : (int) crc.getValue() | 1;
     }
 
-    /** Another site says that there is a list. Only one by the sites' secret is believed: beacons will bring it. */
-    public void awaitList() {
-        isListAwaited = true;
+    /** The list in force. */
+    public SiteList list() {
+        return list;
     }
 
-    /** Asked in every duty cycle of a standby. */
-    public boolean isRetired() {
-        return isRetired;
+    /** The listed and the removed sites. A site that was away may still be in a generation where removed ones vote. */
+    public List<SiteMember> ever() {
+        return ever;
     }
 
     @Override
-    public int number() {
-        return list.number();
+    public SiteIds current() {
+        return ids;
+    }
+
+    @Override
+    public synchronized List<SiteIds> offered() {
+        return Stream.concat(offered.keySet().stream(), Stream.of(idsOf(configured))).toList();
+    }
+
+    @Override
+    public synchronized void adopt(final SiteIds chosen) {
+        final SiteList next = chosen.version().number() == 0 ? configured : offered.get(chosen);
+        if (next != null) {
+            SyncedFile.write(file, next.render() + '\n' + SiteMember.renderAll(ever) + '\n');
+            use(next, ever);
+        }
+    }
+
+    @Override
+    public synchronized void relist(final List<Integer> sites) {
+        final SiteList next = new SiteList(list.number() + 1,
+            union(list.sites(), ever.stream().filter(site -> sites.contains(site.id())).toList()));
+        offer(next);
+        adopt(idsOf(next));
+    }
+
+    @Override
+    public boolean knows(final int site) {
+        return ever.stream().anyMatch(each -> each.id() == site);
+    }
+
+    @Override
+    public String name(final int site) {
+        return ever.stream().filter(each -> each.id() == site).map(SiteMember::name).findFirst().orElse("site " + site);
     }
 
     @Override
     public Map<Integer, String> endpoints() {
-        return isRetired() ? Map.of() : list.sites().stream().filter(site -> site.id() != config.member())
-            .collect(Collectors.toMap(SiteMember::id, SiteMember::consensus));
+        return endpoints;
     }
 
     @Override
@@ -99,19 +135,35 @@ public final class KnownSites implements Listing {
     public boolean hear(final DirectBuffer buffer, final int offset, final int length) {
         final boolean isList = config.clusterSecret().stamp().isOn(SiteList.SHAPE, buffer, offset, length);
         if (isList) {
-            adopt(SiteList.decode(buffer, offset));
+            offer(SiteList.decode(buffer, offset));
         }
         return isList;
     }
 
-    /** It is on the disk before anything goes by it. */
-    private synchronized void adopt(final SiteList next) {
-        if (next.number() > list.number()) {
-            final List<SiteMember> before = ever();
-            SyncedFile.write(file, next.render() + '\n' + SiteMember.renderAll(before) + '\n');
-            former = before;
-            isRetired = !next.has(config.self());
-            list = next;
+    private synchronized void offer(final SiteList next) {
+        offered.put(idsOf(next), next);
+        if (offered.size() > MAX_OFFERED) {
+            offered.remove(offered.keySet().iterator().next());
         }
+        findEndpoints();
+    }
+
+    private void use(final SiteList next, final List<SiteMember> former) {
+        ever = union(next.sites(), former);
+        findEndpoints();
+        list = next;
+        ids = idsOf(next);
+    }
+
+    private void findEndpoints() {
+        final Set<String> taken = new HashSet<>();
+        endpoints = offered.values().stream().map(SiteList::sites).reduce(ever, KnownSites::union).stream()
+            .filter(site -> taken.add(site.consensus()) && site.id() != config.member())
+            .collect(Collectors.toUnmodifiableMap(SiteMember::id, SiteMember::consensus));
+    }
+
+    private SiteIds idsOf(final SiteList of) {
+        return new SiteIds(new SiteIds.Version(of.number(), hash(of)),
+            of.sites().stream().map(SiteMember::id).toList(), of.has(config.self()));
     }
 }

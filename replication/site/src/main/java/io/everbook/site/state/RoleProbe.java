@@ -4,8 +4,8 @@ import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.ElectionState;
 import io.aeron.cluster.service.Cluster;
 import io.aeron.cluster.service.ClusterCounters;
-import io.everbook.site.generation.GenerationState;
-import io.everbook.site.replication.Beacon;
+import io.everbook.site.protocol.Beacon;
+import io.everbook.site.protocol.GenerationState;
 import org.agrona.concurrent.status.CountersReader;
 
 /**
@@ -13,10 +13,10 @@ import org.agrona.concurrent.status.CountersReader;
  * client maps, so that it outlives the consensus module. One thread.
  */
 public final class RoleProbe {
-    public static final int STARTING = 0;
-    public static final int FOLLOWER = 1;
+    public static final int STARTING = Beacon.STARTING;
+    public static final int FOLLOWER = Beacon.FOLLOWER;
     static final int CANDIDATE = 2;
-    public static final int LEADER = 3;
+    public static final int LEADER = Beacon.LEADER;
 
     private static final String[] NAMES = {"STARTING", "FOLLOWER", "CANDIDATE", "LEADER", "STANDBY", "SUPERSEDED"};
     private static final int CLUSTER_ID = 0;
@@ -73,10 +73,11 @@ public final class RoleProbe {
 
     /** As {@link #role()}, of a site that may have no vote. */
     public int role(final GenerationState standing) {
-        return switch (standing.duty()) {
-            case VOTES -> standing.isEnding() ? STARTING : role();
-            case FOLLOWS -> Beacon.STANDBY;
-            case SUPERSEDED -> Beacon.SUPERSEDED;
+        return switch (standing.state()) {
+            case VOTING -> standing.isEnding() ? STARTING : role();
+            case STARTING, WAITING, HANDING_OVER -> STARTING;
+            case CATCHING_UP, ABSTAINING, STANDBY -> Beacon.STANDBY;
+            case SUPERSEDED, REMOVED -> Beacon.SUPERSEDED;
         };
     }
 

@@ -1,10 +1,10 @@
 package io.everbook.site.state;
 
-import io.everbook.api.Epoch;
 import io.everbook.api.EverbookException;
 import io.everbook.site.SiteConfig;
 import io.everbook.site.SiteMember;
 import io.everbook.site.generation.Generation;
+import io.everbook.site.protocol.SiteIds;
 
 import java.util.BitSet;
 import java.util.Comparator;
@@ -37,7 +37,7 @@ public record Roster(List<SiteMember> members, List<SiteMember> standbys, int se
 
     /** Those of the sites that have a bit, in the order of their ids. */
     public static List<SiteMember> among(final List<SiteMember> sites, final int bits) {
-        final List<SiteMember> members = sites.stream().filter(site -> (bits & bit(site.id())) != 0)
+        final List<SiteMember> members = sites.stream().filter(site -> (bits & SiteIds.bit(site.id())) != 0)
             .sorted(Comparator.comparingInt(SiteMember::id)).toList();
         if (members.size() != Integer.bitCount(bits)) {
             throw new EverbookException("the sites " + BitSet.valueOf(new long[] {Integer.toUnsignedLong(bits)})
@@ -52,14 +52,9 @@ public record Roster(List<SiteMember> members, List<SiteMember> standbys, int se
             .sorted(Comparator.comparing(config.members()::contains)).toList(), config.member());
     }
 
-    /** 0 for an id that has none. */
-    public static int bit(final int id) {
-        return id >= 0 && id < Epoch.SITES ? 1 << id : 0;
-    }
-
     /** The sites' ids as a bit mask. */
     public static int bits(final List<SiteMember> sites) {
-        return sites.stream().mapToInt(site -> bit(site.id())).sum();
+        return sites.stream().mapToInt(site -> SiteIds.bit(site.id())).sum();
     }
 
     /** The sites' names, separated by commas. */

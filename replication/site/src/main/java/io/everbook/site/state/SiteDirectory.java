@@ -24,7 +24,10 @@ import java.util.stream.Stream;
  * site.dir/
  *   site.lock     locked while a process runs the site; holds its process id
  *   running       the boot id of the machine the site runs on; removed by a clean stop
- *   incomplete    there while the site may lack what it once acknowledged; removed when it has caught up
+ *   incomplete    there while the site may lack what it once acknowledged; removed when it is admitted
+ *   history          the exchange's id and the ancestry of the generation
+ *   original*        reveal whether the directory is a copy
+ *   lost-tail-spent  the sites that were in service with site.acceptLostTail still set
  *   seed          what a peer had when the site was seeded from it
  *   quarantine    the commands that the site skips
  *   generation    who votes since the last promotion or planned move; absent before the first
@@ -142,30 +145,18 @@ public final class SiteDirectory implements AutoCloseable {
     }
 
     /**
-     * Whether an earlier run, having lost what it acknowledged, didn't catch up with the leader.
-     */
-    public boolean isIncomplete() {
-        return Files.exists(root.resolve("incomplete"));
-    }
-
-    /**
      * Notes that the site may lack what it acknowledged, so that it votes only where a leader answers.
      */
     public void markIncomplete() {
-        write("incomplete", bootId);
+        if (Files.notExists(root.resolve("incomplete"))) {
+            write("incomplete", bootId);
+        }
     }
 
-    /**
-     * Notes that the site has again all that it acknowledged.
-     */
-    public void markComplete() {
-        try {
-            if (Files.deleteIfExists(root.resolve("incomplete"))) {
-                SyncedFile.force(root);
-            }
-        } catch (final IOException ex) {
-            throw new EverbookException("can't remove " + root.resolve("incomplete") + ": " + ex, ex);
-        }
+    /** Whether a journal has ever been opened here. */
+    public boolean hasJournal() {
+        final String[] files = journal().toFile().list();
+        return files != null && files.length > 0;
     }
 
     /**
@@ -175,6 +166,7 @@ public final class SiteDirectory implements AutoCloseable {
         write("running", bootId);
         hasRun = true;
         fresh = false;
+        rebootedWithoutStop = false;
     }
 
     /** What a power cut took depends on the durability of the run that it ended, whatever the file says by now. */

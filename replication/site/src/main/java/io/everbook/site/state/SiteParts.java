@@ -7,10 +7,12 @@ import io.everbook.engine.EngineConfig;
 import io.everbook.journal.JournalConfig;
 import io.everbook.journal.JournalWriter;
 import io.everbook.site.Halt;
+import io.everbook.site.protocol.Safeguard;
 import org.agrona.concurrent.EpochNanoClock;
 import org.agrona.concurrent.SystemEpochNanoClock;
 
 import java.io.PrintStream;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
@@ -24,40 +26,40 @@ import java.util.function.UnaryOperator;
  * @param wall       the machine's clock.
  * @param journals   open its journal.
  * @param services   what stands between consensus and the exchange; nothing.
- * @param safeguards around a promotion.
+ * @param disabled   the safeguards of the protocol that a test leaves out.
  */
 public record SiteParts(
     StopPoints stopPoints, Halt halt, PrintStream out, Function<EngineConfig, EngineFactory> engines,
     EpochNanoClock wall, Function<JournalConfig, JournalWriter> journals, UnaryOperator<ClusteredService> services,
-    Safeguards safeguards) {
+    Set<Safeguard> disabled) {
     /** The production components. */
     public static SiteParts real(final StopPoints stopPoints, final Halt halt, final PrintStream out) {
         return new SiteParts(stopPoints, halt, out, EngineFactory::of, SystemEpochNanoClock.INSTANCE,
-            JournalWriter::open, UnaryOperator.identity(), Safeguards.ALL);
+            JournalWriter::open, UnaryOperator.identity(), Set.of());
     }
 
     /** A copy with another engine factory. */
     public SiteParts withEngines(final Function<EngineConfig, EngineFactory> others) {
-        return new SiteParts(stopPoints, halt, out, others, wall, journals, services, safeguards);
+        return new SiteParts(stopPoints, halt, out, others, wall, journals, services, disabled);
     }
 
     /** A copy with another wall clock. */
     public SiteParts with(final EpochNanoClock other) {
-        return new SiteParts(stopPoints, halt, out, engines, other, journals, services, safeguards);
+        return new SiteParts(stopPoints, halt, out, engines, other, journals, services, disabled);
     }
 
     /** A copy with another journal factory. */
     public SiteParts withJournals(final Function<JournalConfig, JournalWriter> others) {
-        return new SiteParts(stopPoints, halt, out, engines, wall, others, services, safeguards);
+        return new SiteParts(stopPoints, halt, out, engines, wall, others, services, disabled);
     }
 
     /** A copy that decorates the clustered service. */
     public SiteParts withServices(final UnaryOperator<ClusteredService> others) {
-        return new SiteParts(stopPoints, halt, out, engines, wall, journals, others, safeguards);
+        return new SiteParts(stopPoints, halt, out, engines, wall, journals, others, disabled);
     }
 
     /** A copy with other safeguards. */
-    public SiteParts with(final Safeguards others) {
-        return new SiteParts(stopPoints, halt, out, engines, wall, journals, services, others);
+    public SiteParts without(final Safeguard missing) {
+        return new SiteParts(stopPoints, halt, out, engines, wall, journals, services, Set.of(missing));
     }
 }

@@ -2,7 +2,7 @@ package io.everbook.site.state;
 
 import io.everbook.site.access.Keyring;
 import io.everbook.site.access.Usage;
-import io.everbook.site.generation.GenerationState;
+import io.everbook.site.protocol.GenerationState;
 
 import java.lang.invoke.VarHandle;
 import java.util.List;
@@ -44,7 +44,7 @@ public final class SiteState {
     private volatile Keyring keyring = Keyring.NONE;
     private volatile String notReady = STARTING;
     private volatile String outage = "";
-    private volatile long journalEnd;
+    private volatile String fork = "";
 
     /** Publishes the three values atomically. Only one thread may write at a time. */
     public void update(final long newSequence, final long newChain, final long newEpoch) {
@@ -172,7 +172,13 @@ public final class SiteState {
 
     /** Why the site is not ready; empty: it is. */
     public String notReady() {
-        return notReady;
+        final String forked = fork;
+        return forked.isEmpty() ? notReady : forked;
+    }
+
+    /** Sets the report of a fork, which takes precedence over other reasons not to be ready. Empty if there is none. */
+    public void fork(final String report) {
+        fork = report;
     }
 
     /** Publishes the streams of the connected clients. */
@@ -209,16 +215,6 @@ public final class SiteState {
     /** What a member waits for before it elects; empty: for no standby. */
     public String outage() {
         return outage;
-    }
-
-    /** Publishes the last sequence in the journal. */
-    public void journalEnd(final long last) {
-        journalEnd = last;
-    }
-
-    /** Where the journal ended when it was opened; the engine may be behind that. */
-    public long journalEnd() {
-        return journalEnd;
     }
 
     /** The site's generation and its role in it. */

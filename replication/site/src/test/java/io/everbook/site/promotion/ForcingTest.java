@@ -8,34 +8,30 @@ import org.junit.jupiter.api.io.TempDir;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Queue;
-import java.util.concurrent.TimeUnit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 class ForcingTest {
-    private static final long INTERVAL_NS = TimeUnit.HOURS.toNanos(1);
-
     @TempDir
     private Path directory;
     private final Queue<Runnable> pending = new ArrayDeque<>();
     private long written = 7;
 
     @Test
-    void shouldTellWhatWasWrittenBeforeItBeganAndRestInBetween() {
+    void shouldTellWhatWasWrittenBeforeItBeganAndRunOneSyncAtATime() {
         JournalWriter.open(JournalConfig.builder().directory(directory).conclude()).close();
         final Forcing forcing = new Forcing(directory, () -> written, pending::add);
-        final long dueNs = System.nanoTime() + INTERVAL_NS + 1;
 
-        forcing.poll(dueNs, INTERVAL_NS);
+        forcing.start();
         written = 9;
+        forcing.start();
         assertThat(forcing.forced()).isZero();
         pending.remove().run();
         assertThat(forcing.forced()).isEqualTo(7);
 
-        forcing.poll(dueNs + INTERVAL_NS, INTERVAL_NS);
         assertThat(pending).isEmpty();
 
-        forcing.poll(dueNs + INTERVAL_NS + 1, INTERVAL_NS);
+        forcing.start();
         pending.remove().run();
         assertThat(forcing.forced()).isEqualTo(9);
     }
@@ -43,14 +39,13 @@ class ForcingTest {
     @Test
     void shouldTellNothingThatItCouldNotForceAndTryAgain() {
         final Forcing forcing = new Forcing(directory, () -> written, pending::add);
-        final long dueNs = System.nanoTime() + INTERVAL_NS + 1;
 
-        forcing.poll(dueNs, INTERVAL_NS);
+        forcing.start();
         pending.remove().run();
         assertThat(forcing.forced()).isZero();
 
         JournalWriter.open(JournalConfig.builder().directory(directory).conclude()).close();
-        forcing.poll(dueNs + INTERVAL_NS + 1, INTERVAL_NS);
+        forcing.start();
         pending.remove().run();
         assertThat(forcing.forced()).isEqualTo(7);
     }

@@ -2,6 +2,7 @@ package io.everbook.site.replication;
 
 import io.everbook.protocol.FedRecordsEncoder;
 import io.everbook.protocol.MessageHeaderEncoder;
+import io.everbook.site.protocol.FeedRefusal;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,12 +27,12 @@ class StandbyFeedReceiverTest {
     void shouldTakeItsOwnFeedInOrderUntilSomethingIsMissing() {
         send(id + 1, 41, 8);
         send(id, 41, 8);
-        assertThat(tap.refusal()).isEqualTo(StandbyFeedReceiver.Refusal.NONE);
+        assertThat(tap.refusal()).isEqualTo(FeedRefusal.NONE);
         send(id, 43, 8);
         send(id, 42, 8);
 
         assertThat(taken).containsExactly(8);
-        assertThat(tap.refusal()).isEqualTo(StandbyFeedReceiver.Refusal.BROKEN);
+        assertThat(tap.refusal()).isEqualTo(FeedRefusal.BROKEN);
     }
 
     @ParameterizedTest
@@ -40,7 +41,7 @@ class StandbyFeedReceiverTest {
         send(id, 41, claimed);
 
         assertThat(taken).isEmpty();
-        assertThat(tap.refusal()).isEqualTo(StandbyFeedReceiver.Refusal.BROKEN);
+        assertThat(tap.refusal()).isEqualTo(FeedRefusal.BROKEN);
     }
 
     private void send(final long feed, final long sequence, final int claimed) {

@@ -28,30 +28,32 @@ class KnownSitesTest {
     private Path directory;
 
     @Test
-    void shouldKeepTheNewestListOverARestart() {
+    void shouldKeepTheAdoptedListOverARestartWhateverElseIsReplayed() {
         final SiteConfig config = config();
 
-        assertThat(tell(config, 2, LATER, "secret")).isTrue();
+        adopt(config, LATER);
         assertThat(tell(config, 1, FIRST, "secret")).isTrue();
-        assertThat(tell(config, 2, FIRST, "secret")).isTrue();
+        assertThat(tell(config, 3, FIRST, "secret")).isTrue();
 
         assertThat(List.of(config, config())).allSatisfy(each -> {
             assertThat(SiteMember.renderAll(each.sites())).isEqualTo(LATER);
-            assertThat(each.known().endpoints()).isEqualTo(Map.of(1, "10.0.0.7:9001", 3, "[fd00::4]:3"));
+            assertThat(each.known().endpoints())
+                .isEqualTo(Map.of(1, "10.0.0.7:9001", 2, "10.0.0.3:9001", 3, "[fd00::4]:3"));
         });
     }
 
     @Test
     void shouldBelieveNoListWithoutTheSitesSecret() {
-        assertThat(tell(config(), 1, LATER, "guessed")).isFalse();
+        final SiteConfig config = config();
+        assertThat(tell(config, 1, LATER, "guessed")).isFalse();
 
-        assertThat(directory).isEmptyDirectory();
+        assertThat(config.known().offered()).containsExactly(config.known().current());
     }
 
     @Test
     void shouldStillKnowWhoVotedInAGenerationThatItHasYetToLeave() {
         final SiteConfig config = config();
-        tell(config, 1, LATER, "secret");
+        adopt(config, LATER);
 
         assertThat(List.of(config, config())).map(each -> Roster.of(each, 0b111)).allSatisfy(roster -> {
             assertThat(Roster.names(roster.members())).isEqualTo("a,b,c");
@@ -60,11 +62,10 @@ class KnownSitesTest {
     }
 
     @Test
-    void shouldTalkToNobodyOnceAnotherHasItsId() {
-        tell(config(), 1, "z=0@10.0.0.9:9000; b=1@10.0.0.2:9000", "secret");
+    void shouldNotBeListedOnceAnotherHasItsId() {
+        adopt(config(), "z=0@10.0.0.9:9000; b=1@10.0.0.2:9000");
 
-        assertThat(config().known().isRetired()).isTrue();
-        assertThat(config().known().endpoints()).isEmpty();
+        assertThat(config().known().current().hasSelf()).isFalse();
     }
 
     @Test
@@ -82,6 +83,11 @@ class KnownSitesTest {
                 .get(0)).toList();
 
         assertThatThrownBy(() -> new SiteList(0, List.of()).next(many)).hasMessageContaining("1300 bytes");
+    }
+
+    private static void adopt(final SiteConfig at, final String sites) {
+        tell(at, 2, sites, "secret");
+        at.known().adopt(at.known().offered().get(0));
     }
 
     private static boolean tell(final SiteConfig to, final int number, final String sites, final String secret) {

@@ -1,11 +1,11 @@
-package io.everbook.client;
+package io.everbook.client.link;
 
 import org.agrona.DirectBuffer;
 
 /**
  * The way to every site's inquiry endpoint. Nothing here blocks.
  */
-interface InquiryLink extends AutoCloseable {
+public interface InquiryLink extends AutoCloseable {
     /** How many sites there are; they are named by their place, from 0. */
     int sites();
 
@@ -34,6 +34,7 @@ interface InquiryLink extends AutoCloseable {
     /** Receives the messages of answers. */
     @FunctionalInterface
     interface Listener {
+        /** One or more messages have arrived. */
         void onMessage(DirectBuffer buffer, int offset, int length);
     }
 }

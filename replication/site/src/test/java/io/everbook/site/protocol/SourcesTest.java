@@ -1,14 +1,13 @@
-package io.everbook.site.replication;
+package io.everbook.site.protocol;
 
-import io.everbook.site.generation.Generation;
 import org.junit.jupiter.api.Test;
 
 import java.util.List;
+import java.util.stream.Stream;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 class SourcesTest {
-    private static final Beacon.Muster IDLE = new Beacon.Muster(0, 0);
     private static final int SELF = 9;
     private static final long MS = 1_000_000;
 
@@ -51,7 +50,7 @@ class SourcesTest {
         hear(3, 1, 100, 1);
         assertThat(choose(0)).isZero();
         assertThat(choose(Beacon.NONE)).isEqualTo(3);
-        assertThat(sources.choose(0, Generation.FIRST, 120, nowNs).site()).isEqualTo(3);
+        assertThat(sources.choose(0, answering(), 120, nowNs).site()).isEqualTo(3);
     }
 
     @Test
@@ -73,26 +72,30 @@ class SourcesTest {
     }
 
     @Test
-    void shouldNeverTakeASupersededSiteAnotherGenerationAnotherEngineOrItsOwnFollower() {
-        final Beacon.Want none = Beacon.Want.NOTHING;
-        List.of(new Beacon(0, Generation.FIRST, 200, 0, Beacon.SUPERSEDED, 0, 0, 0, none, IDLE),
-                new Beacon(1, Generation.planned(35, 8, 0, 0), 200, 0, 1, 0, 0, 0, none, IDLE),
-                new Beacon(2, Generation.FIRST, 200, 0, 1, 0, 0, 1L << 32, none, IDLE),
-                new Beacon(3, Generation.FIRST, 100, 0, Beacon.STANDBY, 2, 0, 0, new Beacon.Want(SELF, 1, 0, 0),
-                    IDLE))
-            .forEach(beacon -> peers.put(beacon, 0, 0, nowNs));
+    void shouldNeverTakeAnotherEngineOrItsOwnFollower() {
+        peers.put(beacon(2, 0, 200, 1L << 32, Beacon.NONE), true, 0, 0, nowNs);
+        peers.put(beacon(3, 2, 100, 0, SELF), true, 0, 0, nowNs);
 
         assertThat(choose(Beacon.NONE)).isEqualTo(Beacon.NONE);
-        assertThat(sources.differing(nowNs).site()).isEqualTo(2);
     }
 
     private void hear(final int site, final int hops, final long sequence, final long roundTripMs) {
-        peers.put(new Beacon(site, Generation.FIRST, sequence, 0, 1, hops, Beacon.NONE, 0, Beacon.Want.NOTHING, IDLE),
-            0, nowNs - roundTripMs * MS, nowNs);
+        peers.put(beacon(site, hops, sequence, 0, Beacon.NONE), true, 0, nowNs - roundTripMs * MS, nowNs);
+    }
+
+    private static Beacon beacon(
+        final int site, final int hops, final long sequence, final long agreement, final int source) {
+        return new Beacon(site, History.FIRST, new SiteIds.Version(0, 0), agreement,
+            new Beacon.Position(sequence, 0, 0, 0, 0), Beacon.FOLLOWER, hops, Beacon.NONE,
+            new Beacon.Want(source, 0, 0, 0), 0, Beacon.Recovery.ofOlderBuild(false));
+    }
+
+    private List<Beacon> answering() {
+        return Stream.of(peers.all()).filter(each -> each.isRecent(nowNs)).map(Peers.Heard::beacon).toList();
     }
 
     private int choose(final int present) {
-        final Beacon source = sources.choose(present, Generation.FIRST, 100, nowNs);
+        final Beacon source = sources.choose(present, answering(), 100, nowNs);
         return source == null ? Beacon.NONE : source.site();
     }
 }

@@ -1,11 +1,11 @@
-package io.everbook.client;
+package io.everbook.client.link;
 
 import org.agrona.DirectBuffer;
 
 /**
  * The way to whichever site leads, one connection at a time. Nothing here blocks.
  */
-interface ClusterLink extends AutoCloseable {
+public interface ClusterLink extends AutoCloseable {
     /** Begins an attempt to connect, once whatever there was is dropped; {@link #poll(Listener)} carries it on. */
     void connect();
 
@@ -33,14 +33,19 @@ interface ClusterLink extends AutoCloseable {
 
     /** What a link tells. */
     interface Listener {
+        /** A connection is open. */
         void onConnected(long connection, int leader, long term);
 
+        /** An attempt to connect has failed. */
         void onConnectFailed(String reason);
 
+        /** Another leader has taken the connection over. */
         void onNewLeader(int leader, long term);
 
+        /** One or more messages have arrived. */
         void onMessage(DirectBuffer buffer, int offset, int length);
 
+        /** The connection has ended. */
         void onLost(String reason);
     }
 }

@@ -1,0 +1,183 @@
+package io.everbook.site.promotion;
+
+import io.aeron.Aeron;
+import io.aeron.Subscription;
+import io.everbook.api.Epoch;
+import io.everbook.engine.OutageView;
+import io.everbook.journal.JournalForce;
+import io.everbook.journal.JournalReader;
+import io.everbook.journal.JournalWriter;
+import io.everbook.journal.RecordView;
+import io.everbook.site.PeerStatus;
+import io.everbook.site.SiteMember;
+import io.everbook.site.driver.HastenedClock;
+import io.everbook.site.generation.Obstacle;
+import io.everbook.site.protocol.Beacon;
+import io.everbook.site.protocol.FeedRefusal;
+import io.everbook.site.protocol.JournalEnd;
+import io.everbook.site.protocol.Ports;
+import io.everbook.site.replication.Courier;
+import io.everbook.site.replication.StandbyFeedReceiver;
+import io.everbook.site.service.SiteRecords;
+import io.everbook.site.service.SiteResources;
+import io.everbook.site.state.SiteState;
+import org.agrona.CloseHelper;
+
+import java.nio.file.Files;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+
+/** The state machine's view of the site's journal, and the receiving end of its feeds. Used by the protocol thread. */
+public final class LocalJournal implements Ports.Journal {
+    private static final int FRAGMENT_LIMIT = 32;
+    private static final long QUIET_NS = TimeUnit.MILLISECONDS.toNanos(500);
+    /** A lost packet is requested again after a hundred times this. Any sooner would congest a long link. */
+    private static final long NAK_DELAY_NS = TimeUnit.MILLISECONDS.toNanos(2);
+
+    private final SiteResources site;
+    private final SiteState state;
+    private final Aeron aeron;
+    private final Forcing forcing;
+    private JournalEnd end = JournalEnd.EMPTY;
+    private Replica replica;
+    private StandbyFeedReceiver receiver;
+    private Subscription subscription;
+    private long appliedNs = System.nanoTime() - QUIET_NS;
+    private long lagNs;
+
+    /** Reads both ends of the journal, without restoring an engine. */
+    public LocalJournal(final SiteResources site, final Aeron aeron) {
+        this.site = site;
+        this.aeron = aeron;
+        state = site.state;
+        forcing = new Forcing(site.directory.journal(), () -> end().sequence());
+        if (site.directory.hasJournal()) {
+            readEnds();
+        }
+    }
+
+    /** Applies the records that the feed has delivered. */
+    public int poll(final long nowNs) {
+        if (replica == null) {
+            return 0;
+        }
+        final long before = replica.records().sequence();
+        final int workCount = subscription.poll(receiver, FRAGMENT_LIMIT);
+        replica.rethrow();
+        if (replica.records().sequence() != before) {
+            replica.applied();
+            appliedNs = nowNs;
+            lagNs = ageNs();
+        }
+        return workCount;
+    }
+
+    /** Publishes a standby's readiness and lag for its status. */
+    public void report(final int source, final Beacon furthest, final boolean isCaughtUp, final String notReady) {
+        final long behind = furthest == null ? 0 : Math.max(0, furthest.sequence() - end.sequence());
+        if (isCaughtUp || furthest != null && behind == 0) {
+            replica.tellKeys();
+        }
+        state.caughtUp(isCaughtUp);
+        state.notReady(notReady);
+        state.figures().replace(PeerStatus.STANDBY, Map.of("Source", (long) source, "LagCommands", behind,
+            "LagBytes", behind == 0 ? 0 : Math.max(0, furthest.position().logPosition() - end.logPosition()),
+            "LagMs", TimeUnit.NANOSECONDS.toMillis(
+                System.nanoTime() - appliedNs < QUIET_NS ? lagNs : notReady.isEmpty() && behind == 0 ? 0 : ageNs())));
+    }
+
+    /** The engine is behind the journal while it replays the log. */
+    @Override
+    public JournalEnd end() {
+        final SiteState.Moment now = state.read();
+        if (now.sequence() > end.sequence()) {
+            end = new JournalEnd(Epoch.generation(now.epoch()), now.sequence(), now.chain(), state.logPosition());
+        }
+        return end;
+    }
+
+    @Override
+    public void sync() {
+        if (replica != null) {
+            replica.records().force();
+        } else if (end().sequence() > 0) {
+            JournalForce.all(site.directory.journal());
+        }
+    }
+
+    @Override
+    public void startSync() {
+        forcing.start();
+    }
+
+    @Override
+    public long synced() {
+        return forcing.forced();
+    }
+
+    @Override
+    public void startCopying(final long limit) {
+        replica = new Replica(site, limit);
+        receiver = new StandbyFeedReceiver(replica);
+        subscription = aeron.addSubscription("aeron:udp?nak-delay=" + HastenedClock.driverNs(NAK_DELAY_NS)
+            + "|endpoint=" + site.config.self().consensus(), Courier.RECORDS);
+    }
+
+    @Override
+    public Beacon.Want openFeed(final int source) {
+        return receiver.open(source, replica.records().sequence(), replica.records().chain());
+    }
+
+    @Override
+    public FeedRefusal refusal() {
+        return receiver.refusal();
+    }
+
+    @Override
+    public void copySnapshot(final int source) {
+        replica.beginBehind(SiteMember.find(site.config.known().ever(), source));
+    }
+
+    @Override
+    public void stopCopying() {
+        replica = null;
+        state.figures().replace(PeerStatus.STANDBY, Map.of());
+        state.caughtUp(false);
+        CloseHelper.quietClose(subscription);
+    }
+
+    @Override
+    public List<OutageView.SessionEnd> sessions() {
+        return replica.records().engine().outage().sessions();
+    }
+
+    @Override
+    public Obstacle obstacle() {
+        if (site.config.quarantine().contains(end.sequence() + 1)) {
+            return Obstacle.QUARANTINED;
+        }
+        return Files.exists(site.directory.differs()) ? Obstacle.DIFFERS : Obstacle.NONE;
+    }
+
+    /** The writer is opened first, because it cuts off what a power cut has torn. */
+    private void readEnds() {
+        try (JournalWriter writer = SiteRecords.journal(site.config, site.directory, site.parts);
+            JournalReader reader = JournalReader.open(site.directory.journal())) {
+            final RecordView record = new RecordView();
+            if (reader.next(record)) {
+                if (record.sequence() == 1) {
+                    state.standing().onFirstRecord(record.checksum());
+                }
+                reader.seek(writer.lastSequence());
+                reader.next(record);
+                end = new JournalEnd(
+                    Epoch.generation(record.epoch()), record.sequence(), record.checksum(), record.logPosition());
+            }
+        }
+    }
+
+    private long ageNs() {
+        return end.sequence() == 0 ? 0 : Math.max(0, site.clock.wallNs() - replica.records().engine().timeNs());
+    }
+}

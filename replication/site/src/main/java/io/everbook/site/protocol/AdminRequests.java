@@ -1,0 +1,158 @@
+package io.everbook.site.protocol;
+
+import io.everbook.protocol.DecreeKind;
+import io.everbook.protocol.StandbyAction;
+import io.everbook.site.generation.AdminRequest;
+import io.everbook.site.generation.Decree;
+import io.everbook.site.generation.Mandate;
+import io.everbook.site.generation.Obstacle;
+
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+import static io.everbook.site.protocol.Procedure.require;
+
+/** Carries out the operators' requests to this site and its own recoveries, one at a time. */
+final class AdminRequests {
+    private static final long SECOND_PERSON_NS = TimeUnit.HOURS.toNanos(1);
+    private static final long LOG_S = 10;
+
+    private final SiteProtocol site;
+    private final SiteView view;
+    private final Procedure idle;
+    private Procedure running;
+    private AdminRequest.Taken taken;
+    private AdminRequest.Taken proposed;
+    private List<Integer> votedOut = List.of();
+    private long votedOutNs;
+
+    AdminRequests(final SiteProtocol site) {
+        this.site = site;
+        view = site.view;
+        idle = new Procedure(view);
+        running = idle;
+    }
+
+    /** The procedure in progress, or an empty one. */
+    Procedure running() {
+        return running;
+    }
+
+    void recover() {
+        if (running == idle && view.shared.requests().isEmpty()) {
+            running = new Takeover(site, new AdminRequest(StandbyAction.PROMOTE, 0, false, true,
+                new Mandate("", "the members may have lost acknowledged commands")), view.nowNs).recovery();
+        }
+    }
+
+    /** An operator's request cancels a recovery, which may be unable to finish. */
+    void poll() {
+        try {
+            if (taken == null && !view.shared.requests().isEmpty()) {
+                taken = view.shared.requests().poll();
+                running = procedureOf(taken.order());
+            }
+            if (running != idle && running.poll()) {
+                finish(true, running.report());
+            }
+        } catch (final Procedure.Refusal refusal) {
+            view.shared.decrees().removeIf(decree -> !decree.comesFirst());
+            finish(false, refusal.getMessage());
+        }
+    }
+
+    private void finish(final boolean isDone, final String text) {
+        running = idle;
+        if (taken != null) {
+            taken.answer().complete(new AdminRequest.Answer(isDone, text));
+            taken = null;
+        } else if (!isDone) {
+            view.ports.observer().onEvent("recovery postponed: " + text);
+        }
+    }
+
+    private Procedure procedureOf(final AdminRequest request) {
+        return switch (request.action()) {
+            case PROMOTE -> new Takeover(site, request, taken.sinceNs()).promotion();
+            case MOVE -> move(request);
+            case PASS_RIGHT -> passRight(request, Integer.numberOfTrailingZeros(request.sites()));
+            case CHANGE_LIST -> changeList(request);
+            case OVERRIDE -> new Procedure(view).report("without",
+                view.isMember(view.self) && view.ownLeader == Beacon.NONE
+                    ? view.names(site.fence.override(request.mandate())) : "");
+            default -> throw new Procedure.Refusal("this site's build does not know that request");
+        };
+    }
+
+    private Procedure move(final AdminRequest request) {
+        requireLog();
+        requireApproval(request);
+        final List<Integer> before = view.members;
+        return new Takeover(site, request, taken.sinceNs()).move().then(() -> {
+            votedOut = before;
+            votedOutNs = view.nowNs;
+        });
+    }
+
+    private Procedure passRight(final AdminRequest request, final int to) {
+        requireLog();
+        requireApproval(request);
+        final GenerationState.Heir heir = view.shared.heir();
+        require(!view.isMember(to) && (to == view.self || view.shows(to, peer -> true)),
+            view.name(to) + " is no standby that answers");
+        require(request.isForced() || heir.site() < 0 || heir.site() == view.self, "only " + view.name(heir.site())
+            + " can pass the right on. If it is gone permanently, --force: " + Obstacle.RISK);
+        site.right.renounce();
+        view.decree(request.isForced() ? DecreeKind.FORCE_HEIR : DecreeKind.NAME_HEIR, to, 0, request.mandate(), false);
+        return new Procedure(view).report("heir", view.name(to)).until(
+            () -> view.shared.heirSite() == to && view.shared.heir().namedAt() != heir.namedAt(), LOG_S,
+            () -> "the log hasn't named " + view.name(to) + ", and this site has given the right up: run it again");
+    }
+
+    /**
+     * Members no longer wait for a removed standby, so the log records a removal as an override. The approval of a move
+     * covers the removal of the members that it has replaced.
+     */
+    private Procedure changeList(final AdminRequest request) {
+        requireLog();
+        final SiteIds before = view.ports.lists().current();
+        final int generation = view.history().number();
+        final SiteIds next = view.ports.lists().offered().stream()
+            .filter(list -> list.version().hash() == request.sites()).findAny()
+            .orElseThrow(() -> new Procedure.Refusal("the list of sites did not arrive: run the command again"));
+        final Runnable check = () -> require(view.history().number() == generation && !site.syncs.isMoving()
+            && next.version().number() > view.ports.lists().current().version().number()
+            && next.ids().containsAll(view.members), "somebody else has changed the sites: run the command again");
+        final List<Integer> removed = before.ids().stream().filter(id -> !next.ids().contains(id)).toList();
+        final Procedure steps = new Procedure(view);
+        check.run();
+        if (!removed.isEmpty()) {
+            if (!votedOut.containsAll(removed) || view.nowNs - votedOutNs > SECOND_PERSON_NS) {
+                requireApproval(request);
+            }
+            final Decree audit = view.decree(DecreeKind.OVERRIDE, 0, SiteIds.bits(removed), request.mandate(), false);
+            steps.until(() -> !view.shared.decrees().contains(audit), LOG_S,
+                () -> "the log has not recorded the removal of " + view.names(removed) + ": run the command again");
+        }
+        return steps.then(check).then(() -> view.ports.lists().adopt(next));
+    }
+
+    private void requireLog() {
+        require(view.anyLeader != Beacon.NONE,
+            view.name(view.self) + " hears of no leader, and that goes through the log");
+        require(view.shared.heir().isInForce(), "that needs logic version 4; run 'everbook upgrade commit'");
+    }
+
+    private void requireApproval(final AdminRequest request) {
+        if (taken.needsTwoPersons()) {
+            require(!request.mandate().person().isEmpty(), "that takes the keys of two persons");
+            final AdminRequest.Taken first = proposed;
+            proposed = taken;
+            require(first != null && taken.sinceNs() - first.sinceNs() < SECOND_PERSON_NS
+                && first.order().action() == request.action() && first.order().sites() == request.sites()
+                && !first.order().mandate().person().equalsIgnoreCase(request.mandate().person()),
+                "a second person has to run the same within an hour");
+            proposed = null;
+        }
+    }
+}

@@ -1,0 +1,100 @@
+package io.everbook.site.protocol;
+
+import java.util.stream.Stream;
+
+/** Tracks whether this site may have forgotten votes or log entries, and whose {@code site.acceptLostTail} counts. */
+final class DiskTrust {
+    private static final String FILE = "incomplete";
+    private static final String SPENT_FILE = "lost-tail-spent";
+
+    private final SiteView view;
+    private final Ports.Disk disk;
+    private Trust trust = Trust.INTACT;
+    private boolean isNew;
+    private boolean isUndecided;
+    private int spent;
+
+    DiskTrust(final SiteView view) {
+        this.view = view;
+        disk = view.ports.disk();
+    }
+
+    /** Stores what the directory reveals before that evidence is gone. */
+    void start() {
+        reload();
+        final boolean isCopy = disk.isCopy() && view.applies(Safeguard.COPY_DETECTION);
+        if (isCopy) {
+            lower(Trust.COPIED);
+        }
+        if (disk.hasLostUnsyncedLog()) {
+            lower(Trust.POWER_CUT);
+        }
+        disk.claim();
+        isNew = view.history().number() == 0 && !disk.hasLog()
+            && (view.isMember(view.self) || disk.read(History.FILE).isEmpty());
+        isUndecided = isNew;
+        final String bits = disk.read(SPENT_FILE);
+        spent = bits.matches("[01]{1,32}") ? Integer.parseUnsignedInt(bits, 2) : 0;
+    }
+
+    /** Any other content of the file, such as the boot id that older builds write, stands for a power cut. */
+    void reload() {
+        final String text = disk.read(FILE);
+        trust = text.isEmpty() ? Trust.INTACT
+            : Stream.of(Trust.COPIED, Trust.LOST).filter(each -> each.name().equals(text)).findAny()
+                .orElse(Trust.POWER_CUT);
+    }
+
+    void update() {
+        if (isUndecided && (view.end.sequence() > 0 || Stream.of(view.heard).anyMatch(this::hasHistory))) {
+            isUndecided = false;
+            lower(Trust.LOST);
+        }
+        int next = spentAfter(spent, view.self, view.settings.acceptsLostTail(), trust);
+        for (final Beacon peer : view.current) {
+            next = spentAfter(next, peer.site(), peer.recovery().acceptsLostTail(), peer.recovery().trust());
+        }
+        if (next != spent) {
+            spent = next;
+            disk.write(SPENT_FILE, next == 0 ? "" : Integer.toBinaryString(next));
+        }
+    }
+
+    /** Nothing that the site may have forgotten matters any more. */
+    void restore() {
+        isUndecided = false;
+        if (trust != Trust.INTACT) {
+            disk.write(FILE, "");
+            trust = Trust.INTACT;
+        }
+    }
+
+    Trust trust() {
+        return trust;
+    }
+
+    Beacon.Recovery describe(final long proposal, final long promise) {
+        return new Beacon.Recovery(trust, isNew, view.settings.acceptsLostTail(), spent, proposal, promise);
+    }
+
+    private boolean hasHistory(final Peers.Heard heard) {
+        final Beacon peer = heard.beacon();
+        final boolean isMember = view.isMember(peer.site());
+        return peer.history().number() > 0 || peer.recovery().trust() == Trust.LOST
+            || isMember && !peer.recovery().isNew()
+            || peer.sequence() > 0 && (isMember || view.applies(Safeguard.STANDBY_RECORDS));
+    }
+
+    /** The other sites remember a setting that was left in the file, because a lost disk cannot. */
+    private int spentAfter(final int before, final int site, final boolean isSet, final Trust ofSite) {
+        if (!isSet) {
+            return before & ~SiteIds.bit(site);
+        }
+        return view.heardLeader != Beacon.NONE && ofSite == Trust.INTACT ? before | SiteIds.bit(site) : before;
+    }
+
+    private void lower(final Trust to) {
+        trust = trust == Trust.INTACT || trust == to ? to : Trust.LOST;
+        disk.write(FILE, trust.name());
+    }
+}

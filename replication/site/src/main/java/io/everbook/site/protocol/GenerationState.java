@@ -1,0 +1,161 @@
+package io.everbook.site.protocol;
+
+import io.everbook.api.Epoch;
+import io.everbook.client.history.Lineage;
+import io.everbook.client.history.LineageCodec;
+import io.everbook.engine.MatchingEngine;
+import io.everbook.engine.OutageView;
+import io.everbook.protocol.ChangeLogicVersionDecoder;
+import io.everbook.protocol.CommandHeaderDecoder;
+import io.everbook.protocol.GenerationStartedDecoder;
+import io.everbook.protocol.MessageHeaderDecoder;
+import io.everbook.protocol.SiteDecreeDecoder;
+import io.everbook.site.generation.AdminRequest;
+import io.everbook.site.generation.Decree;
+import io.everbook.site.generation.Generation;
+import org.agrona.DirectBuffer;
+
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+
+/**
+ * What the state machine shares with the threads that apply records and answer requests. The state machine sets the
+ * history and the state; the thread that applies records reports what the log has decided. Thread safe.
+ */
+public final class GenerationState {
+    private final Queue<Decree> decrees = new ConcurrentLinkedQueue<>();
+    private final Queue<AdminRequest.Taken> requests = new ConcurrentLinkedQueue<>();
+    private volatile History history = History.FIRST;
+    private volatile DirectBuffer announcement = LineageCodec.announcement(Lineage.FIRST);
+    private volatile SiteProtocol.State state = SiteProtocol.State.STARTING;
+    private volatile Heir heir = new Heir(false, Beacon.NONE, 0);
+    private volatile Generation handOver;
+    private volatile boolean isLeavingLog;
+    private volatile long firstChecksum;
+    private volatile boolean isAbandoned;
+
+    /** The site with the promotion right, since which sequence, and whether the logic version has such a right. */
+    record Heir(boolean isInForce, int site, long namedAt) {
+    }
+
+    /** The site's generation with its ancestry. */
+    public History history() {
+        return history;
+    }
+
+    /** The site's generation. */
+    public Generation generation() {
+        return history.generation();
+    }
+
+    /** The site's state. */
+    public SiteProtocol.State state() {
+        return state;
+    }
+
+    /** The site with the promotion right as of the last record, or {@link Beacon#NONE}. */
+    public int heirSite() {
+        return heir.site;
+    }
+
+    /** The message that tells a client the site's lineage. */
+    public DirectBuffer announcement() {
+        return announcement;
+    }
+
+    /** The operators' requests that the state machine has not taken yet. */
+    public Queue<AdminRequest.Taken> requests() {
+        return requests;
+    }
+
+    /** Whether no further record may be applied: the last one handed over, or the site is leaving the log. */
+    public boolean isEnding() {
+        return isLeavingLog || handOver != null;
+    }
+
+    /** Whether this process has just learnt that an operator has dropped its whole generation for another. */
+    public boolean isAbandoned() {
+        return isAbandoned;
+    }
+
+    /** Whether clients may connect. */
+    public boolean isOpen() {
+        return !isEnding() && decrees.stream().noneMatch(Decree::comesFirst);
+    }
+
+    /** Whether the site may replay events to a client of that generation. */
+    public boolean serves(final int generation) {
+        final Lineage lineage = history.lineage();
+        return !state.isFinal() && !isEnding()
+            && (lineage.kept(generation) != null || lineage.hasForgotten(generation));
+    }
+
+    /** Takes the checksum of the journal's first record, which is the exchange's id. */
+    public synchronized void onFirstRecord(final long checksum) {
+        firstChecksum = checksum;
+        history(history);
+    }
+
+    /** Called after each record. Allocates only for the few records that concern the protocol. */
+    public void onRecord(
+        final MatchingEngine engine, final long checksum, final DirectBuffer command, final int offset) {
+        final int taken = engine.templateTaken();
+        if (taken == SiteDecreeDecoder.TEMPLATE_ID) {
+            final long id =
+                new CommandHeaderDecoder().wrap(command, offset + MessageHeaderDecoder.ENCODED_LENGTH).sendTimeNs();
+            onEngine(engine, checksum);
+            decrees.removeIf(decree -> decree.id() == id);
+        } else if (taken == GenerationStartedDecoder.TEMPLATE_ID || taken == ChangeLogicVersionDecoder.TEMPLATE_ID) {
+            onEngine(engine, checksum);
+        } else if (engine.sequence() == 1) {
+            onFirstRecord(checksum);
+        }
+    }
+
+    /** Called when an engine has been restored, with the checksum of its last record. */
+    public void onEngine(final MatchingEngine engine, final long checksum) {
+        final OutageView view = engine.outage();
+        heir = new Heir(view.isInForce(), view.heir(), view.heirNamedAt());
+        handOver = view.nextGeneration() == 0 || Epoch.generation(engine.epoch()) != history.number() ? null
+            : Generation.planned(view.nextGeneration(), view.nextMembers(), engine.sequence(), checksum);
+    }
+
+    synchronized void history(final History next) {
+        if (next.number() != history.number()) {
+            handOver = null;
+        }
+        history = next;
+        announcement = LineageCodec.announcement(
+            firstChecksum == 0 ? next.lineage() : next.lineage().withExchangeId(firstChecksum));
+    }
+
+    void state(final SiteProtocol.State next) {
+        state = next;
+    }
+
+    void abandon() {
+        isAbandoned = true;
+    }
+
+    void leavingLog(final boolean isLeaving) {
+        isLeavingLog = isLeaving;
+    }
+
+    long firstChecksum() {
+        return firstChecksum;
+    }
+
+    Heir heir() {
+        return heir;
+    }
+
+    /** The generation that the last record handed over to, or null. */
+    Generation handOver() {
+        return handOver;
+    }
+
+    /** The decrees that this site has not yet seen in the log. */
+    Queue<Decree> decrees() {
+        return decrees;
+    }
+}

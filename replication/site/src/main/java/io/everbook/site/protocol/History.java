@@ -1,0 +1,97 @@
+package io.everbook.site.protocol;
+
+import io.everbook.api.EverbookException;
+import io.everbook.client.history.Lineage;
+import io.everbook.site.generation.Generation;
+
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** A generation with its ancestry, as a site stores it and announces it. Immutable. */
+public record History(Generation generation, Lineage lineage) {
+    /** The history of a new exchange. */
+    public static final History FIRST = new History(Generation.FIRST, Lineage.FIRST);
+
+    static final String FILE = "history";
+
+    private static final Pattern FORM = Pattern.compile("(?s)exchange=(\\p{XDigit}{1,16})\\R"
+        + "((?:link=\\d{1,5} \\d{1,18} \\p{XDigit}{1,16} \\d{1,19} \\w+ \\w+\\R)+)(.*)");
+
+    /** The history of a generation that an older build has stored or announced. */
+    public static History withoutAncestors(final Generation generation) {
+        return new History(generation, Lineage.withoutAncestors(link(generation, 0)));
+    }
+
+    /** An older build keeps only the file {@code generation}, and may have run in this directory more recently. */
+    static History read(final Ports.Disk disk, final String directory) {
+        final String text = disk.read(FILE);
+        final History stored = text.isEmpty() ? FIRST : parse(directory + "/" + FILE, text);
+        final String plain = disk.read(Generation.FILE);
+        final Generation generation =
+            plain.isEmpty() ? Generation.FIRST : Generation.parse(directory + "/" + Generation.FILE, plain);
+        return generation.number() <= stored.number() ? stored
+            : withoutAncestors(generation).withExchangeId(stored.lineage.exchangeId());
+    }
+
+    /** The generation's number. */
+    public int number() {
+        return generation.number();
+    }
+
+    /** Whether this generation follows directly from the other by a planned move. */
+    public boolean isMoveFrom(final History before) {
+        return generation.isMoveFrom(before.generation)
+            && before.lineage.relationTo(lineage) == Lineage.Relation.OLDER;
+    }
+
+    History withExchangeId(final long id) {
+        return new History(generation, lineage.withExchangeId(id));
+    }
+
+    History extend(final Generation next, final long promotedNs, final List<Lineage.Link> replaced) {
+        return new History(next, lineage.extend(link(next, promotedNs), replaced));
+    }
+
+    /**
+     * Whether this history can contain a journal that was written under another lineage. The checksum of an earlier
+     * record is not known here; the source of a feed compares it.
+     */
+    boolean contains(final JournalEnd end, final Lineage writtenUnder) {
+        final Lineage.Link link = writtenUnder.kept(end.generation());
+        final boolean isKept = link != null ? lineage.keeps(link)
+            : lineage.kept(end.generation()) != null || end.generation() > number();
+        final Lineage.Link next = lineage.after(end.generation());
+        return end.sequence() == 0 || (isKept || lineage.hasForgotten(end.generation()))
+            && (next == null || end.sequence() < next.sequence()
+                || end.sequence() == next.sequence() && end.checksum() == next.checksum());
+    }
+
+    void write(final Ports.Disk disk) {
+        final StringBuilder text = new StringBuilder("exchange=" + Long.toHexString(lineage.exchangeId()) + "\n");
+        lineage.links().forEach(link -> text.append("link=" + link.generation() + " " + link.sequence() + " "
+            + Long.toHexString(link.checksum()) + " " + link.promotedNs()
+            + (link.isPlanned() ? " planned" : " promoted") + (link.isAbandoned() ? " abandoned\n" : " kept\n")));
+        disk.write(FILE, text + generation.render());
+        if (number() > 0) {
+            disk.write(Generation.FILE, generation.render());
+        }
+    }
+
+    private static History parse(final String file, final String text) {
+        final Matcher parts = FORM.matcher(text);
+        if (!parts.matches()) {
+            throw new EverbookException(file + " is damaged. Copy the file from a healthy site of this generation.");
+        }
+        final List<Lineage.Link> links = parts.group(2).lines().map(line -> line.split("[= ]"))
+            .map(word -> new Lineage.Link(Integer.parseInt(word[1]), Long.parseLong(word[2]),
+                Long.parseUnsignedLong(word[3], 16), Long.parseUnsignedLong(word[4]), word[5].equals("planned"),
+                word[6].equals("abandoned"))).toList();
+        return new History(
+            Generation.parse(file, parts.group(3)), new Lineage(Long.parseUnsignedLong(parts.group(1), 16), links));
+    }
+
+    private static Lineage.Link link(final Generation of, final long promotedNs) {
+        return new Lineage.Link(of.number(), of.sequence(), of.chain(), promotedNs, of.isPlanned(), false);
+    }
+}

@@ -1,0 +1,54 @@
+package io.everbook.site.protocol;
+
+import java.util.concurrent.TimeUnit;
+
+/** Keeps a journal synced where a generation may begin from it: always on a standby, and on any site during a move. */
+final class JournalSyncSchedule {
+    private static final long STANDBY_NS = TimeUnit.SECONDS.toNanos(1);
+    /** Members do not sync otherwise, because their writer would have to fault its prepared pages in again. */
+    private static final long MOVE_NS = TimeUnit.MILLISECONDS.toNanos(100);
+    /** The new members may need the same disks and processors first. */
+    private static final long AFTER_A_MOVE_NS = TimeUnit.SECONDS.toNanos(5);
+
+    private final SiteView view;
+    private long syncedNs;
+    private long restsUntilNs;
+    private boolean isMoving;
+
+    JournalSyncSchedule(final SiteView view) {
+        this.view = view;
+    }
+
+    void start() {
+        syncedNs = view.nowNs;
+        restsUntilNs = view.nowNs;
+    }
+
+    void onNewGeneration() {
+        restsUntilNs = view.nowNs + AFTER_A_MOVE_NS;
+    }
+
+    void update(final int calledHere) {
+        int called = calledHere;
+        for (final Beacon peer : view.current) {
+            called |= peer.called();
+        }
+        isMoving = (called & SiteIds.bit(view.self)) != 0 || called != 0 && view.isMember(view.self);
+        final long sinceNs = view.nowNs - syncedNs;
+        if (view.shared.handOver() != null || isMoving && sinceNs >= MOVE_NS
+            || view.shared.state().copies() && sinceNs >= STANDBY_NS && view.nowNs - restsUntilNs >= 0) {
+            syncedNs = view.nowNs;
+            view.ports.journal().startSync();
+        }
+    }
+
+    boolean isMoving() {
+        return isMoving;
+    }
+
+    /** Whether a majority of the members has a record on disk. */
+    boolean isOnMajority(final long sequence) {
+        return view.isMajority(view.countMembers(peer -> peer.position().synced() >= sequence)
+            + (view.isMember(view.self) && view.ports.journal().synced() >= sequence ? 1 : 0));
+    }
+}

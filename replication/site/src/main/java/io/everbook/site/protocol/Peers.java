@@ -1,0 +1,68 @@
+package io.everbook.site.protocol;
+
+import java.util.Arrays;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+
+/** The state machine's inbox: the latest beacon of each other site. Thread safe. */
+public final class Peers {
+    /** A site is silent after four missing beacons. */
+    private static final long SILENT_NS = TimeUnit.MILLISECONDS.toNanos(400);
+    /** A round trip shrinks at once, but grows only by this fraction of a sample, so that queues count little. */
+    private static final int SMOOTHING = 32;
+    private static final long FAR_NS = TimeUnit.SECONDS.toNanos(1);
+
+    private final Map<Integer, Long> commands = new ConcurrentHashMap<>();
+    private volatile Heard[] heard = {};
+
+    /**
+     * A beacon with the time of sending by the sender's clock, and the time of arrival by this site's.
+     *
+     * @param isListed whether both sites had the same list of sites. Otherwise the id may mean another site, so the
+     *                 beacon is evidence of a history but counts towards no majority.
+     */
+    public record Heard(Beacon beacon, boolean isListed, long sentNs, long atNs, long roundTripNs) {
+        /** Whether the site has not fallen silent since. */
+        public boolean isRecent(final long nowNs) {
+            return nowNs - atNs < SILENT_NS;
+        }
+    }
+
+    /** Takes a beacon. The echo is a time of this site's clock that gives the round trip, or 0. */
+    public synchronized void put(
+        final Beacon beacon, final boolean isListed, final long sentNs, final long echoNs, final long nowNs) {
+        final Heard before = of(beacon.site());
+        final long knownNs = before == null ? FAR_NS : before.roundTripNs;
+        final long sampleNs = echoNs != 0 && nowNs - echoNs >= 0 ? Math.min(nowNs - echoNs, 2 * FAR_NS) : knownNs;
+        final Heard[] all = heard;
+        int place = 0;
+        while (place < all.length && (all[place].beacon.site() != beacon.site() || all[place].isListed != isListed)) {
+            place++;
+        }
+        final Heard[] next = Arrays.copyOf(all, Math.max(all.length, place + 1));
+        next[place] =
+            new Heard(beacon, isListed, sentNs, nowNs, Math.min(sampleNs, knownNs + (sampleNs - knownNs) / SMOOTHING));
+        heard = next;
+    }
+
+    /** The latest beacon that a site sent under the same list of sites, or null. */
+    public Heard of(final int site) {
+        for (final Heard each : heard) {
+            if (each.isListed && each.beacon.site() == site) {
+                return each;
+            }
+        }
+        return null;
+    }
+
+    /** The last command of each session, as far as members of this generation have announced it. */
+    public Map<Integer, Long> commands() {
+        return commands;
+    }
+
+    /** A snapshot, which the caller must not change. */
+    Heard[] all() {
+        return heard;
+    }
+}

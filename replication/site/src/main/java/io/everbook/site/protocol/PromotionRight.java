@@ -1,0 +1,74 @@
+package io.everbook.site.protocol;
+
+import io.everbook.api.Epoch;
+import io.everbook.protocol.DecreeKind;
+import io.everbook.site.generation.Mandate;
+import io.everbook.site.generation.Obstacle;
+
+import java.util.List;
+
+/**
+ * Decides whether this site may be promoted. The log names the standby with the right. A site that passes the right on
+ * renounces it on its disk first, because it may never see the record that names the next one.
+ */
+final class PromotionRight {
+    private static final String FILE = "renounced";
+
+    private final SiteView view;
+    private String renounced;
+
+    PromotionRight(final SiteView view) {
+        this.view = view;
+        renounced = view.ports.disk().read(FILE);
+    }
+
+    Obstacle obstacle() {
+        if (view.shared.state().isFinal()) {
+            return Obstacle.SUPERSEDED;
+        }
+        if (view.end.sequence() == 0) {
+            return Obstacle.EMPTY;
+        }
+        final int generation = view.history().number();
+        if (view.self >= Epoch.SITES || Epoch.generationAfter(generation, view.self) > Epoch.GENERATION_MAX) {
+            return Obstacle.NO_NUMBER;
+        }
+        final Obstacle ofRecords = view.ports.journal().obstacle();
+        if (ofRecords != Obstacle.NONE) {
+            return ofRecords;
+        }
+        return view.end.generation() == generation && view.shared.handOver() == null ? right() : Obstacle.NOBODY_NAMED;
+    }
+
+    void renounce() {
+        renounced = naming();
+        view.ports.disk().write(FILE, renounced);
+    }
+
+    /** A leader gives the right to the first standby that answers, unless a listed site has it. */
+    void nameHeir() {
+        final GenerationState.Heir heir = view.shared.heir();
+        if (view.ownLeader == view.self && heir.isInForce() && !view.shared.isEnding()
+            && view.shared.decrees().isEmpty() && !view.ports.lists().current().ids().contains(heir.site())) {
+            view.standbys().stream().filter(id -> id < Epoch.SITES && view.shows(id, peer -> true)).findFirst()
+                .ifPresent(id -> view.decree(heir.site() < 0 ? DecreeKind.NAME_HEIR : DecreeKind.FORCE_HEIR, id, 0,
+                    new Mandate("", "the first standby that answers"), false));
+        }
+    }
+
+    /** The only standby has no rival. */
+    private Obstacle right() {
+        final int heir = view.shared.heirSite();
+        if (heir < 0) {
+            return view.standbys().equals(List.of(view.self)) ? Obstacle.NONE : Obstacle.NOBODY_NAMED;
+        }
+        if (heir != view.self) {
+            return Obstacle.OF_ANOTHER;
+        }
+        return renounced.equals(naming()) ? Obstacle.PASSED_ON : Obstacle.NONE;
+    }
+
+    private String naming() {
+        return "generation=" + view.history().number() + " namedAt=" + view.shared.heir().namedAt();
+    }
+}

@@ -1,0 +1,20 @@
+package io.everbook.site.protocol;
+
+import java.util.List;
+import java.util.Set;
+import java.util.function.Supplier;
+
+/**
+ * The part of a site's configuration that the state machine uses.
+ *
+ * @param firstMembers     the sites that vote in generation 0.
+ * @param agreement        a hash of the settings that sites must share. Its upper half covers what decides records.
+ * @param preferredSources the sites that a standby copies from if it can, best first.
+ * @param seededGeneration the generation of the peer that the site was seeded from. It takes no part in earlier ones.
+ * @param disabled         empty, except in tests that show that a missing safeguard is noticed.
+ */
+public record ProtocolSettings(
+    int self, List<Integer> firstMembers, long agreement, Supplier<List<Integer>> preferredSources,
+    boolean acceptsLostTail, boolean haltsOnColdStart, int seededGeneration, String directory,
+    Set<Safeguard> disabled) {
+}

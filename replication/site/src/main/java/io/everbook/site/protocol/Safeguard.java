@@ -1,0 +1,21 @@
+package io.everbook.site.protocol;
+
+/** The rules that a test can switch off, to show that the checks notice their absence. */
+public enum Safeguard {
+    /** A site leaves its generation when it learns of a later one. */
+    GENERATION_FENCE,
+    /** A site copies what other sites hold before it is promoted. */
+    COPY_BEFORE_PROMOTION,
+    /** Members keep their log until a majority of them has synced the hand-over record. */
+    DURABLE_HAND_OVER,
+    /** Generations are compared by ancestry, and not by number. */
+    ANCESTRY,
+    /** Members that start take the records of standbys into account. */
+    STANDBY_RECORDS,
+    /** A directory that was restored from a copy is not trusted. */
+    COPY_DETECTION,
+    /** An accepted lost tail starts a generation. */
+    LOST_TAIL_GENERATION,
+    /** Sites stay in contact with those that were removed from the list. */
+    REMOVED_SITES
+}

@@ -1,0 +1,156 @@
+package io.everbook.site.protocol;
+
+import io.everbook.protocol.DecreeKind;
+import io.everbook.site.generation.Decree;
+import io.everbook.site.generation.Mandate;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The inputs of one step of the state machine, read once so that all its rules decide on the same facts. */
+final class SiteView {
+    final ProtocolSettings settings;
+    final Ports ports;
+    final GenerationState shared;
+    final Peers peers;
+    final int self;
+    /** The sites that are not silent, have the same list and the same generation, and are not superseded. */
+    final List<Beacon> current = new ArrayList<>();
+    /** The latest beacons of all sites, however old. */
+    Peers.Heard[] heard = {};
+    List<Integer> members = List.of();
+    JournalEnd end = JournalEnd.EMPTY;
+    long nowNs;
+    /** The leader that this site is or follows. */
+    int ownLeader = Beacon.NONE;
+    /** The same, or else a leader whose beacons arrive. */
+    int heardLeader = Beacon.NONE;
+    /** The same, or else the leader of any current site. */
+    int anyLeader = Beacon.NONE;
+
+    SiteView(final ProtocolSettings settings, final Ports ports, final GenerationState shared, final Peers peers) {
+        this.settings = settings;
+        this.ports = ports;
+        this.shared = shared;
+        this.peers = peers;
+        self = settings.self();
+    }
+
+    void read(final long timeNs) {
+        nowNs = timeNs;
+        heard = peers.all();
+        refresh();
+    }
+
+    /** After the site itself has changed. */
+    void refresh() {
+        end = ports.journal().end();
+        ownLeader = shared.state().votes() ? ports.log().leader() : Beacon.NONE;
+        heardLeader = ownLeader;
+        anyLeader = Beacon.NONE;
+        current.clear();
+        for (final Peers.Heard each : heard) {
+            final Beacon peer = each.beacon();
+            if (each.isListed() && each.isRecent(nowNs) && peer.isOf(history())) {
+                current.add(peer);
+                heardLeader = heardLeader == Beacon.NONE && peer.leads() ? peer.site() : heardLeader;
+                anyLeader = Math.max(anyLeader, peer.leader());
+            }
+        }
+        anyLeader = heardLeader == Beacon.NONE ? anyLeader : heardLeader;
+    }
+
+    History history() {
+        return shared.history();
+    }
+
+    List<Integer> membersOf(final History history) {
+        return history.number() == 0 ? settings.firstMembers() : SiteIds.of(history.generation().members());
+    }
+
+    boolean isMember(final int site) {
+        return members.contains(site);
+    }
+
+    boolean isMajority(final int count) {
+        return count > members.size() / 2;
+    }
+
+    /** How many of the other members are current and satisfy a condition. */
+    int countMembers(final Predicate<Beacon> condition) {
+        int count = 0;
+        for (final Beacon peer : current) {
+            count += isMember(peer.site()) && condition.test(peer) ? 1 : 0;
+        }
+        return count;
+    }
+
+    /** Whether that site is current and satisfies a condition. */
+    boolean shows(final int site, final Predicate<Beacon> condition) {
+        for (final Beacon peer : current) {
+            if (peer.site() == site) {
+                return condition.test(peer);
+            }
+        }
+        return false;
+    }
+
+    /** The highest sequence of any current site. */
+    long highestSequence() {
+        long highest = 0;
+        for (final Beacon peer : current) {
+            highest = Math.max(highest, peer.sequence());
+        }
+        return highest;
+    }
+
+    /** The site of this generation that announced the most records, however long ago; or null. */
+    Beacon furthest() {
+        Beacon furthest = null;
+        for (final Peers.Heard each : heard) {
+            final Beacon peer = each.beacon();
+            if (peer.isOf(history()) && (furthest == null || peer.sequence() > furthest.sequence())) {
+                furthest = peer;
+            }
+        }
+        return furthest;
+    }
+
+    Stream<Peers.Heard> recent() {
+        return Stream.of(heard).filter(each -> each.isRecent(nowNs));
+    }
+
+    /** The listed sites without a vote. Those that were first members come last. */
+    List<Integer> standbys() {
+        final List<Integer> standbys = new ArrayList<>(ports.lists().current().ids());
+        standbys.removeAll(members);
+        standbys.sort(Comparator.comparing(settings.firstMembers()::contains));
+        return standbys;
+    }
+
+    boolean applies(final Safeguard safeguard) {
+        return !settings.disabled().contains(safeguard);
+    }
+
+    /** Queues a decree, which is sent until the site sees it in the log. */
+    Decree decree(
+        final DecreeKind kind, final int target, final int sites, final Mandate mandate, final boolean comesFirst) {
+        final Decree decree = new Decree(ports.wallClock().getAsLong(), kind, target, sites,
+            kind == DecreeKind.NAME_HEIR || kind == DecreeKind.FORCE_HEIR ? shared.heir().namedAt() : 0,
+            mandate, comesFirst);
+        shared.decrees().add(decree);
+        return decree;
+    }
+
+    String name(final int site) {
+        return ports.lists().name(site);
+    }
+
+    String names(final List<Integer> sites) {
+        return sites.stream().map(this::name).collect(Collectors.joining(","));
+    }
+}

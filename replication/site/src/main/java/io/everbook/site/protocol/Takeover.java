@@ -1,0 +1,250 @@
+package io.everbook.site.protocol;
+
+import io.everbook.api.Epoch;
+import io.everbook.client.history.Lineage;
+import io.everbook.engine.OutageView;
+import io.everbook.protocol.DecreeKind;
+import io.everbook.protocol.StandbyAction;
+import io.everbook.site.generation.AdminRequest;
+import io.everbook.site.generation.Generation;
+import io.everbook.site.generation.Obstacle;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
+import java.util.stream.LongStream;
+
+import static io.everbook.site.protocol.Procedure.require;
+
+/**
+ * The procedures by which this site begins a generation. In a planned move the members hand over through their log.
+ * A promotion, a recovery and the resolution of a fork all continue from the longest journal that can be reached.
+ */
+final class Takeover {
+    private static final long SILENCE_S = 2;
+    private static final long STOP_S = 60;
+    private static final long COPY_S = 20;
+    private static final long DRAIN_S = 3;
+    private static final long DISK_S = 10;
+    private static final long LEADER_S = 20;
+
+    private final SiteProtocol site;
+    private final SiteView view;
+    private final AdminRequest request;
+    private final long sinceNs;
+    private final Procedure steps;
+    private final int before;
+    private List<Integer> members;
+    private int number;
+
+    Takeover(final SiteProtocol site, final AdminRequest request, final long sinceNs) {
+        this.site = site;
+        this.request = request;
+        this.sinceNs = sinceNs;
+        view = site.view;
+        steps = new Procedure(view);
+        before = view.history().number();
+        members = request.sites() == 0 ? List.of(view.self) : SiteIds.of(request.sites());
+        number = Epoch.generationAfter(before, view.self);
+    }
+
+    /** The right is checked again after copying, because the copied records may have passed it on. */
+    Procedure promotion() {
+        if (request.isForced() && site.histories.isForked() && view.anyLeader != Beacon.NONE) {
+            return resolutionWhileServing();
+        }
+        steps.until(() -> view.anyLeader == Beacon.NONE, SILENCE_S, this::whoLeads)
+            .then(() -> check(request.isForced()))
+            .then(this::requireNoQuorum);
+        if (site.promise() != 0 || !allNewMembers(peer -> peer.recovery().trust() == Trust.INTACT)) {
+            stopMembers(() -> true);
+        }
+        copy(request.isForced())
+            .then(() -> require(view.anyLeader == Beacon.NONE, whoLeads()))
+            .then(() -> check(request.isForced()))
+            .then(() -> begin(!request.keepsTrading()));
+        return untilLed();
+    }
+
+    /** The members may have lost acknowledged commands, and the operator has accepted that. */
+    Procedure recovery() {
+        final List<Integer> present = view.current.stream().map(Beacon::site).toList();
+        members = view.members;
+        stopMembers(() -> true);
+        return copy(false)
+            .then(() -> checkSelf(true))
+            .then(() -> require(present.stream().allMatch(id -> view.shows(id, this::hasStopped))
+                && site.needsRecovery(), "the sites that answer have changed"))
+            .then(() -> begin(view.settings.haltsOnColdStart()));
+    }
+
+    /**
+     * The members keep trading until the sites have synced what existed at the request, so that clients wait only for a
+     * short sync at the hand-over. A sync slows a writer down, so this site then gets a moment to catch up.
+     */
+    Procedure move() {
+        final long drained = view.highestSequence();
+        steps.then(() -> check(true))
+            .then(() -> steps.called = SiteIds.bits(members) | SiteIds.bits(view.members))
+            .until(() -> view.end.sequence() >= drained && site.trust.trust() == Trust.INTACT
+                && allNewMembers(peer -> peer.sequence() >= drained && peer.recovery().trust() == Trust.INTACT),
+                DRAIN_S, () -> "not all of " + view.names(members) + " have caught up with the members: see status")
+            .until(() -> view.ports.journal().synced() >= drained && site.syncs.isOnMajority(drained)
+                && allNewMembers(peer -> peer.position().synced() >= drained), DISK_S,
+                () -> "the old or new members did not sync their journals in " + DISK_S + " s: see doctor")
+            .await(() -> view.end.sequence() >= view.highestSequence(), DRAIN_S, () -> { })
+            .then(() -> check(true))
+            .then(() -> view.decree(DecreeKind.HAND_OVER, view.self, SiteIds.bits(members), request.mandate(), false))
+            .until(() -> view.history().number() != before, LEADER_S,
+                () -> "the members haven't been seen to hand over, though they may have: see status")
+            .then(() -> require(view.history().number() == number && view.members.equals(members), overtaken()))
+            .then(() -> steps.called = 0)
+            .then(() -> writeReport(view.history().generation(), 0));
+        return untilLed();
+    }
+
+    /** Nothing is lost, because every member has stopped and the leader's journal has all that it acknowledged. */
+    private Procedure resolutionWhileServing() {
+        final int leader = view.anyLeader;
+        members = request.sites() == 0 ? view.members : members;
+        final BooleanSupplier isFenced = () -> (leader == view.self || view.shows(leader, this::hasStopped))
+            && view.isMajority(view.countMembers(this::hasStopped) + (view.isMember(view.self) ? 1 : 0));
+        steps.then(() -> check(true));
+        stopMembers(isFenced);
+        copy(false).then(() -> check(true))
+            .then(() -> require(isFenced.getAsBoolean(), "a member has fallen silent: run the command again"))
+            .then(() -> begin(false));
+        return untilLed();
+    }
+
+    private void stopMembers(final BooleanSupplier isEnough) {
+        steps.then(() -> steps.proposal = promotionTime())
+            .until(() -> {
+                require(view.history().number() == before && site.promise() <= steps.proposal, overtaken());
+                return view.current.stream().allMatch(this::hasStopped);
+            }, STOP_S, () -> "not every site has stopped voting; one of them may run an older build")
+            .then(() -> require(isEnough.getAsBoolean(), "the leader or a majority of the members does not answer"));
+    }
+
+    private boolean hasStopped(final Beacon peer) {
+        return peer.recovery().promise() == steps.proposal
+            || !view.isMember(peer.site()) && !members.contains(peer.site());
+    }
+
+    private Procedure copy(final boolean mayGiveUp) {
+        return steps.then(() -> {
+            steps.abstains = true;
+            site.settle();
+        }).thenNextPoll().await(() -> view.highestSequence() <= view.end.sequence() || view.history().number() != before
+            || !view.applies(Safeguard.COPY_BEFORE_PROMOTION), COPY_S,
+            () -> require(mayGiveUp, "another site holds more records, and " + view.name(view.self) + " could not copy"
+                + " them in " + COPY_S + " s: see status. Try again; promote --force gives those records up"));
+    }
+
+    private Procedure untilLed() {
+        return steps
+            .until(() -> view.end.generation() == number && view.ownLeader != Beacon.NONE, LEADER_S,
+                () -> "generation " + number + " has begun, and " + view.names(members)
+                    + " have no leader yet: see status, and " + reportPath())
+            .then(() -> steps.report("leader", view.name(view.ownLeader))
+                .report("leaderMs", TimeUnit.NANOSECONDS.toMillis(view.nowNs - sinceNs)));
+    }
+
+    private void check(final boolean needsNoRight) {
+        checkSelf(needsNoRight);
+        require(members.contains(view.self), "the members must include " + view.name(view.self) + ", which is asked");
+        for (final int member : members) {
+            require(member == view.self || view.shows(member, peer -> peer.sequence() > 0),
+                view.name(member) + " is to be a member, and is silent, empty or superseded");
+            require(member == view.self || view.shows(member, peer -> peer.agreement() == view.settings.agreement()),
+                view.name(member) + " is to be a member, and is configured otherwise than " + view.name(view.self));
+        }
+    }
+
+    private void checkSelf(final boolean needsNoRight) {
+        require(view.history().number() == before && site.histories.successor() == null, overtaken());
+        if (site.histories.isForked()) {
+            require(request.action() == StandbyAction.PROMOTE && request.isForced()
+                && !site.histories.hasForeignRival(), "FORK: " + site.histories.description());
+        }
+        final Obstacle obstacle = site.right.obstacle();
+        require(obstacle == Obstacle.NONE || obstacle.yieldsToForce() && needsNoRight,
+            view.name(view.self) + " isn't promoted: " + Obstacle.words(obstacle.ordinal())
+                + (obstacle == Obstacle.OF_ANOTHER ? ", " + view.name(view.shared.heirSite()) : "")
+                + (obstacle.yieldsToForce() ? ". --force does it all the same: " + Obstacle.RISK : ""));
+    }
+
+    private void requireNoQuorum() {
+        final int count = view.countMembers(peer -> peer.sequence() > 0) + (view.isMember(view.self) ? 1 : 0);
+        require(request.isForced() || !view.isMajority(count), count + " of " + view.members.size() + " members answer,"
+            + " and may elect a leader at any moment. Stop them first, or --force: " + Obstacle.RISK);
+    }
+
+    /** The new generation replaces all that this site knows of, also one that its last record has handed over to. */
+    private void begin(final boolean halts) {
+        final Generation handOver = view.shared.handOver();
+        final History parent = handOver == null ? view.history() : view.history().extend(handOver, 0, List.of());
+        final List<Lineage.Link> replaced = site.histories.rivalLinks();
+        number = Epoch.generationAfter(replaced.stream().mapToInt(Lineage.Link::generation)
+            .reduce(Math.max(parent.number(), view.end.generation()), Math::max), view.self);
+        require(number <= Epoch.GENERATION_MAX, Obstacle.words(Obstacle.NO_NUMBER.ordinal()));
+        require(site.promise() == steps.proposal, overtaken());
+        final Generation generation = new Generation(number, SiteIds.bits(members), view.end.sequence(),
+            view.end.checksum(), false, halts && view.shared.heir().isInForce(), request.mandate());
+        view.ports.journal().sessions().forEach(this::reportSession);
+        view.ports.journal().sync();
+        final Beacon furthest = view.furthest();
+        writeReport(generation, furthest == null ? 0 : Math.max(0, furthest.sequence() - view.end.sequence()));
+        final long promotedNs = steps.proposal == 0 ? promotionTime() : steps.proposal;
+        steps.abstains = false;
+        steps.proposal = 0;
+        site.found(parent.extend(generation, promotedNs, replaced));
+    }
+
+    /** Later than every promotion that this site knows of, whatever the clocks say. */
+    private long promotionTime() {
+        return LongStream.concat(site.histories.rivalLinks().stream().mapToLong(Lineage.Link::promotedNs),
+            LongStream.of(view.history().lineage().lastPromotionNs(), site.promise()))
+            .reduce(view.ports.wallClock().getAsLong(), Math::max) + 1;
+    }
+
+    private void reportSession(final OutageView.SessionEnd session) {
+        final long known = Math.max(session.lastCommand(), view.peers.commands().getOrDefault(session.session(), 0L));
+        steps.report("session." + session.session(), "participant " + session.participant()
+            + " loggedOn " + session.isLoggedOn() + " keptCommand " + session.lastCommand() + " knownCommand " + known
+            + " keptEvent " + session.lastEvent());
+    }
+
+    private void writeReport(final Generation generation, final long behind) {
+        steps.report("site", view.name(view.self)).report("generation", number).report("members", view.names(members))
+            .report("received", Instant.EPOCH.plusNanos(view.ports.wallClock().getAsLong() - (view.nowNs - sinceNs)))
+            .report("person", request.mandate().person()).report("reason", request.mandate().reason())
+            .report("planned", generation.isPlanned()).report("forced", request.isForced())
+            .report("outage", generation.isOutage()).report("lastSequence", generation.sequence())
+            .report("behind", behind).report("file", reportPath());
+        view.ports.disk().write(reportName(), steps.report());
+    }
+
+    private String reportName() {
+        return "promotion-" + number + ".txt";
+    }
+
+    private String reportPath() {
+        return view.settings.directory() + "/" + reportName();
+    }
+
+    private boolean allNewMembers(final Predicate<Beacon> condition) {
+        return members.stream().allMatch(member -> member == view.self || view.shows(member, condition));
+    }
+
+    private String whoLeads() {
+        return view.name(view.anyLeader) + " leads, so the quorum isn't gone: nothing was done. --planned moves a"
+            + " running exchange";
+    }
+
+    private static String overtaken() {
+        return "another generation has begun meanwhile: see status";
+    }
+}
