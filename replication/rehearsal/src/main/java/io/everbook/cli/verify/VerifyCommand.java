@@ -12,6 +12,7 @@ import io.everbook.cli.trial.TrialParts;
 import io.everbook.cli.trial.Workspace;
 import io.everbook.cli.verify.fault.FaultKind;
 import io.everbook.cli.verify.scenario.Scenario;
+import io.everbook.cli.verify.simulation.SimulationReport;
 import io.everbook.cli.verify.stage.Play;
 import io.everbook.cli.watch.AlertRehearsal;
 import picocli.CommandLine.Command;
@@ -106,6 +107,15 @@ public final class VerifyCommand implements Callable<Integer> {
         description = "Of power, with --journal, for each durability (${DEFAULT-VALUE}).")
     private int cuts;
 
+    @Option(names = "--simulate",
+        description = "Runs the protocol, the engine and the client against a simulated clock, network and disks. The "
+            + "same seed gives the same run. Needs no root. With --planted, puts a known bug back and must find it.")
+    private boolean simulate;
+
+    @Option(names = "--seeds", defaultValue = "10000",
+        description = "With --simulate: how many consecutive seeds to run (${DEFAULT-VALUE}).")
+    private long seeds;
+
     private final TrialParts parts;
 
     /**
@@ -126,7 +136,10 @@ public final class VerifyCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        OptionRange.positive(spec, "--minutes", "--rate", "--commands", "--kills", "--cuts", "--runs");
+        OptionRange.positive(spec, "--minutes", "--rate", "--commands", "--kills", "--cuts", "--runs", "--seeds");
+        if (simulate) {
+            return new SimulationReport(report, spec.commandLine().getErr()).run(chosenSeed(), seeds, planted);
+        }
         if (engine) {
             return new EngineComparison(report, spec.commandLine().getErr())
                 .run(commands, chosenSeed(), hostilePolicies);
