@@ -103,7 +103,7 @@ public final class SiteRoleAgent implements AutoCloseable {
 
     private void assemble() {
         aeron = InquiryClient.connectUnattended(config, "protocol");
-        journal = new LocalJournal(site, aeron);
+        journal = openJournal();
         log = new ClusterLog(site, aeron, peers, journal);
         final ProtocolSettings settings = new ProtocolSettings(config.member(),
             config.members().stream().map(SiteMember::id).toList(), Agreement.hash(config.agreement()),
@@ -122,6 +122,17 @@ public final class SiteRoleAgent implements AutoCloseable {
         figures.add(PeerStatus.PROVEN, () -> Proven.readMs(config.directory()));
         site.answer();
         beacons = Beacons.start(site, protocol, peers);
+    }
+
+    /** A damaged journal halts the site with a failure report, as it does when the service finds the damage. */
+    private LocalJournal openJournal() {
+        try {
+            return new LocalJournal(site, aeron);
+        } catch (final EverbookException ex) {
+            new FailureLog(site.directory.failures(), System.err).record("start", 0, 0, ex);
+            site.halt.halt(1);
+            throw ex;
+        }
     }
 
     private List<Integer> preferredSources() {
