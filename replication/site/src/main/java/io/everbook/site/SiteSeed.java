@@ -24,7 +24,7 @@ import java.util.stream.Stream;
  * <p>As long as the log is whole on its peer, from its first byte, the site starts as an empty member that waits for a
  * leader, catches up with its log, and computes journal and state anew. Where the peer has deleted the log's beginning,
  * the site first copies the rest of the log with the newest snapshot ({@code LogSeed}), and then the journal's records
- * up to that ({@code MissingRecords}), which is computed anew. Here the peer is asked for its sequence and chain, which
+ * up to that ({@code MissingRecords}), which is recomputed. Here the peer is asked for its sequence and chain, which
  * the site is held to when it comes to that sequence, and for where its log begins. Until the site has caught up it
  * starts only where a leader answers, since it lost what it had acknowledged and whom it had voted for.
  *
