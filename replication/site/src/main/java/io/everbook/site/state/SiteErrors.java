@@ -11,12 +11,14 @@ import org.agrona.concurrent.AgentTerminationException;
 
 import java.io.IOException;
 import java.io.PrintStream;
+import java.net.BindException;
 import java.nio.channels.ClosedByInterruptException;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.Objects;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -42,6 +44,7 @@ public final class SiteErrors implements ErrorHandler {
     /** They may go in a circle. */
     private static final int MOST_CAUSES = 100;
     private static final String NO_FILES = "Too many open files";
+    private static final Pattern EPHEMERAL_PORT = Pattern.compile("endpoint=[^|]+:0(\\||$)");
 
     private final String part;
     private final PrintStream stream;
@@ -111,7 +114,13 @@ public final class SiteErrors implements ErrorHandler {
 
     private boolean isWarning(final Throwable error) {
         return error instanceof AeronException aeronError && aeronError.category() == AeronException.Category.WARN
-            || passed(error, AeronTexts.LOG_REPLAY) && deleted.covers(error.getMessage());
+            || passed(error, AeronTexts.LOG_REPLAY) && deleted.covers(error.getMessage()) || isLostAddress(error);
+    }
+
+    /** A connection to another site cannot be opened while this host's interface is down. Its owner retries. */
+    private static boolean isLostAddress(final Throwable error) {
+        return error.getCause() instanceof BindException
+            && EPHEMERAL_PORT.matcher(String.valueOf(error.getMessage())).find();
     }
 
     private static String whyFatal(final Throwable error) {

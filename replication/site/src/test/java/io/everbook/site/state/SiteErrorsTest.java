@@ -9,6 +9,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
+import java.net.BindException;
 import java.nio.channels.ClosedByInterruptException;
 import java.nio.file.FileSystemException;
 import java.util.ArrayList;
@@ -42,6 +43,17 @@ class SiteErrorsTest {
 
         assertThat(printed.toString()).contains(
             "Suppressed: java.io.IOException: and can't be closed", "Caused by: java.io.IOException: the disk is away");
+    }
+
+    @Test
+    void shouldOnlyWarnWhenAnOutgoingConnectionFindsTheInterfaceDown() {
+        for (final int port : List.of(0, 9010)) {
+            errors.onError(new AeronException("channel error: aeron:udp?endpoint=10.0.0.2:" + port + "|term-length=64k",
+                new BindException("Cannot assign requested address")));
+        }
+
+        assertThat(printed.toString().lines().limit(2).map(line -> line.split(" ")[0]))
+            .containsExactly("WARN", "ERROR");
     }
 
     @Test
