@@ -143,6 +143,42 @@ public final class Orders {
     }
 
     /**
+     * {@return a session's oldest order, withdrawn or not, or {@link OrderSlab#NONE}}
+     *
+     * @param session the session's slot.
+     */
+    public int firstOfSession(final int session) {
+        return bySession.oldest(session);
+    }
+
+    /**
+     * {@return the order that its session entered after a live order, or {@link OrderSlab#NONE}}
+     *
+     * @param order the order's slot.
+     */
+    public int nextOfSession(final int order) {
+        return bySession.after(order);
+    }
+
+    /**
+     * {@return an account's first order, withdrawn or not, by session slot and then age, or {@link OrderSlab#NONE}}
+     *
+     * @param accountKey the account's key.
+     */
+    public int firstOfAccount(final int accountKey) {
+        return bySession.ofAccount(accountKey, 0, firstOfSession(0));
+    }
+
+    /**
+     * {@return the order of the same account that follows a live order, or {@link OrderSlab#NONE}}
+     *
+     * @param order the order's slot.
+     */
+    public int nextOfAccount(final int order) {
+        return bySession.ofAccount(slab.account(order), slab.session(order), nextOfSession(order));
+    }
+
+    /**
      * Begins a pass over a session's orders, the oldest first; orders may end in its course, but none may be entered,
      * and no other pass may begin.
      *

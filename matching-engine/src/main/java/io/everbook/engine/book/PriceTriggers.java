@@ -15,7 +15,10 @@ final class PriceTriggers {
             keys = Arrays.copyOf(keys, count * 2);
             orders = Arrays.copyOf(orders, count * 2);
         }
-        final int at = firstAtLeast(key);
+        int at = firstAtLeast(key);
+        while (at < count && keys[at] == key && orders[at] > order) {
+            at++;
+        }
         System.arraycopy(keys, at, keys, at + 1, count - at);
         System.arraycopy(orders, at, orders, at + 1, count - at);
         keys[at] = key;

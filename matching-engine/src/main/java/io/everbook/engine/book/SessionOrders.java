@@ -55,6 +55,25 @@ final class SessionOrders {
         return order;
     }
 
+    int oldest(final int session) {
+        return session < oldest.length ? oldest[session] : NONE;
+    }
+
+    int after(final int order) {
+        return behind(order) == oldest[slab.session(order)] ? NONE : behind(order);
+    }
+
+    int ofAccount(final int account, final int fromSession, final int fromOrder) {
+        for (int session = fromSession; session < oldest.length; session++) {
+            for (int at = session == fromSession ? fromOrder : oldest[session]; at != NONE; at = after(at)) {
+                if (slab.account(at) == account) {
+                    return at;
+                }
+            }
+        }
+        return NONE;
+    }
+
     private int behind(final int order) {
         return links.get(2 * order);
     }

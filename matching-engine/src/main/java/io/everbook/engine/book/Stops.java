@@ -50,6 +50,7 @@ public final class Stops {
                 trailing = Arrays.copyOf(trailing, trailingCount * 2);
             }
             trailing[trailingCount++] = order;
+            Arrays.sort(trailing, 0, trailingCount);
         } else {
             triggers(order).add(key(order, stopPrice(order)), order);
         }
@@ -102,7 +103,14 @@ public final class Stops {
      */
     public void elect(final long price, final boolean bySize, final Elected elected) {
         electFixed(price, elected);
-        electTrailing(price, bySize, elected);
+        boolean started = true;
+        while (started) {
+            started = startTrail(price);
+        }
+        follow(price);
+        for (int order = takeTrailing(price, bySize); order != OrderSlab.NONE; order = takeTrailing(price, bySize)) {
+            elected.elected(order);
+        }
     }
 
     /**
@@ -112,26 +120,73 @@ public final class Stops {
      * @param elected told of each, in no particular order.
      */
     public void electFixed(final long price, final Elected elected) {
-        while (rising.isReachedBy(~price)) {
-            elected.elected(disarm(rising.takeFirst()));
-        }
-        while (falling.isReachedBy(price)) {
-            elected.elected(disarm(falling.takeFirst()));
+        for (int order = takeFixed(price); order != OrderSlab.NONE; order = takeFixed(price)) {
+            elected.elected(order);
         }
     }
 
-    private void electTrailing(final long price, final boolean bySize, final Elected elected) {
-        int kept = 0;
+    /**
+     * Disarms one stop with a fixed price that a price elects.
+     *
+     * @param price the price of the trade or auction.
+     * @return its slot, or {@link OrderSlab#NONE}.
+     */
+    public int takeFixed(final long price) {
+        if (rising.isReachedBy(~price)) {
+            return disarm(rising.takeFirst());
+        }
+        return falling.isReachedBy(price) ? disarm(falling.takeFirst()) : OrderSlab.NONE;
+    }
+
+    /**
+     * Starts one trailing stop that a price activates.
+     *
+     * @param price the price of the trade or auction.
+     * @return false if none is left.
+     */
+    public boolean startTrail(final long price) {
         for (int i = 0; i < trailingCount; i++) {
             final int order = trailing[i];
-            follow(order, price);
-            if (hasTurned(order, price, bySize)) {
-                elected.elected(disarm(order));
-            } else {
-                trailing[kept++] = order;
+            if (specials.get(order, SpecialTerms.EXTREME) == NONE
+                && (stopPrice(order) == NONE || hasReached(order, price))) {
+                specials.set(order, SpecialTerms.EXTREME, price);
+                return true;
             }
         }
-        trailingCount = kept;
+        return false;
+    }
+
+    /**
+     * Moves the extremes of the started trailing stops that a price exceeds. Idempotent.
+     *
+     * @param price the price of the trade or auction.
+     */
+    public void follow(final long price) {
+        for (int i = 0; i < trailingCount; i++) {
+            final int order = trailing[i];
+            final long extreme = specials.get(order, SpecialTerms.EXTREME);
+            if (extreme != NONE && (isSell(order) ? price > extreme : price < extreme)) {
+                specials.set(order, SpecialTerms.EXTREME, price);
+            }
+        }
+    }
+
+    /**
+     * Disarms one trailing stop that the price just followed elects.
+     *
+     * @param price  the price of the trade or auction.
+     * @param bySize whether distances are measured against the absolute value of a price.
+     * @return its slot, or {@link OrderSlab#NONE}.
+     */
+    public int takeTrailing(final long price, final boolean bySize) {
+        for (int i = 0; i < trailingCount; i++) {
+            final int order = trailing[i];
+            if (hasTurned(order, price, bySize)) {
+                remove(order);
+                return order;
+            }
+        }
+        return OrderSlab.NONE;
     }
 
     /**
@@ -161,16 +216,6 @@ public final class Stops {
         count--;
         orders.clear(order, OrderSlab.ARMED);
         return order;
-    }
-
-    private void follow(final int order, final long price) {
-        final boolean sell = isSell(order);
-        final long extreme = specials.get(order, SpecialTerms.EXTREME);
-        if (extreme != NONE) {
-            specials.set(order, SpecialTerms.EXTREME, sell ? Math.max(extreme, price) : Math.min(extreme, price));
-        } else if (stopPrice(order) == NONE || hasReached(order, price)) {
-            specials.set(order, SpecialTerms.EXTREME, price);
-        }
     }
 
     private boolean hasReached(final int order, final long price) {
