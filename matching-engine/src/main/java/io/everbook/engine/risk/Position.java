@@ -1,6 +1,6 @@
 package io.everbook.engine.risk;
 
-import java.util.Arrays;
+import io.everbook.engine.state.IntTable;
 
 /**
  * What an account has bought of an instrument less what it has sold, and its live orders there (RED-1).
@@ -8,12 +8,15 @@ import java.util.Arrays;
 public final class Position {
     private final int account;
     private final int instrument;
+    private final int row;
+    private final IntTable orders = new IntTable();
     private long quantity;
-    private int[] orders = new int[0];
+    private boolean changed;
     private int count;
     private int reducing;
 
-    Position(final int account, final int instrument) {
+    Position(final int account, final int instrument, final int row) {
+        this.row = row;
         this.account = account;
         this.instrument = instrument;
     }
@@ -23,7 +26,20 @@ public final class Position {
         return account;
     }
 
-    int instrument() {
+    int row() {
+        return row;
+    }
+
+    boolean isChanged() {
+        return changed;
+    }
+
+    void changed(final boolean now) {
+        changed = now;
+    }
+
+    /** {@return the instrument's id} */
+    public int instrument() {
         return instrument;
     }
 
@@ -57,23 +73,20 @@ public final class Position {
      * @param place below the count.
      */
     public int at(final int place) {
-        return orders[place];
+        return orders.get(place);
     }
 
     /** Gives the order's place. */
     int add(final int order, final boolean reduces) {
-        if (count == orders.length) {
-            orders = Arrays.copyOf(orders, 2 * count + 1);
-        }
         reducing += reduces ? 1 : 0;
-        orders[count] = order;
+        orders.set(count, order);
         return count++;
     }
 
     /** Gives the order that takes the place. */
     int remove(final int place, final boolean reduces) {
         reducing -= reduces ? 1 : 0;
-        orders[place] = orders[--count];
-        return orders[place];
+        orders.set(place, orders.get(--count));
+        return orders.get(place);
     }
 }

@@ -1,9 +1,10 @@
 package io.everbook.engine.risk;
 
+import io.everbook.engine.state.DueTimes;
 import io.everbook.engine.state.IdIndex;
+import io.everbook.engine.state.IntTable;
 
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
@@ -15,9 +16,10 @@ import java.util.function.LongSupplier;
 public final class Positions {
     private final IdIndex index = new IdIndex();
     private final List<Position> all = new ArrayList<>();
-    /** The lowest account last. */
-    private final List<Position> changed = new ArrayList<>();
-    private int[] places = new int[0];
+    /** The rows of changed positions: the lowest account first, and within an account the last noted first. */
+    private final DueTimes changed = new DueTimes();
+    private final IntTable places = new IntTable();
+    private int noted;
 
     Positions() {
     }
@@ -53,7 +55,7 @@ public final class Positions {
     public Position of(final int account, final int instrument) {
         if (find(account, instrument) == null) {
             index.put(key(account, instrument), all.size());
-            all.add(new Position(account, instrument));
+            all.add(new Position(account, instrument, all.size()));
         }
         return find(account, instrument);
     }
@@ -70,10 +72,7 @@ public final class Positions {
      * @param reduces  whether the order may only reduce.
      */
     public void enter(final Position position, final int order, final boolean reduces) {
-        if (order >= places.length) {
-            places = Arrays.copyOf(places, 2 * order + 1);
-        }
-        places[order] = position.add(order, reduces);
+        places.set(order, position.add(order, reduces));
     }
 
     /**
@@ -84,7 +83,7 @@ public final class Positions {
      * @param reduces  whether the order may only reduce.
      */
     public void leave(final Position position, final int order, final boolean reduces) {
-        places[position.remove(places[order], reduces)] = places[order];
+        places.set(position.remove(places.get(order), reduces), places.get(order));
     }
 
     /**
@@ -93,18 +92,22 @@ public final class Positions {
      * @param position of the account in the instrument.
      */
     public void changed(final Position position) {
-        if (position.reducing() > 0 && !changed.contains(position)) {
-            int at = changed.size();
-            while (at > 0 && changed.get(at - 1).account() < position.account()) {
-                at--;
-            }
-            changed.add(at, position);
+        if (position.reducing() > 0 && !position.isChanged()) {
+            position.changed(true);
+            changed.set(position.row(), ((long) position.account() << Integer.SIZE) - noted++);
         }
     }
 
     /** {@return of those that were noted the one of the lowest account, which is so no more; null: there is none} */
     public Position takeChanged() {
-        return changed.isEmpty() ? null : changed.remove(changed.size() - 1);
+        if (changed.firstNs() == DueTimes.NEVER) {
+            noted = 0;
+            return null;
+        }
+        final Position first = all.get((int) changed.firstKey());
+        changed.remove(first.row());
+        first.changed(false);
+        return first;
     }
 
     void write(final LongConsumer out) {

@@ -1,18 +1,16 @@
 package io.everbook.engine.state;
 
-import java.util.Arrays;
-
 /**
  * When things are due, the earliest first, equal times by key: a binary heap with an index. It is made from the state
- * and no part of it: nothing depends on its layout. Grows by doubling; allocates nothing else.
+ * and no part of it: nothing depends on its layout. Allocates only when it grows.
  */
 public final class DueTimes {
     /** Nothing is due, ever. */
     public static final long NEVER = Long.MAX_VALUE;
 
-    private final IdIndex places = new IdIndex();
-    private long[] times = new long[16];
-    private long[] keys = new long[16];
+    private final LongIndex places = new LongIndex();
+    private final LongTable times = new LongTable();
+    private final LongTable keys = new LongTable();
     private int count;
     private long firstNs = NEVER;
 
@@ -49,7 +47,7 @@ public final class DueTimes {
      * @return its key; only where there is one.
      */
     public long firstKey() {
-        return keys[0];
+        return keys.get(0);
     }
 
     /**
@@ -61,12 +59,8 @@ public final class DueTimes {
     public void set(final long key, final long timeNs) {
         remove(key);
         if (timeNs != NEVER) {
-            if (count == times.length) {
-                times = Arrays.copyOf(times, count * 2);
-                keys = Arrays.copyOf(keys, count * 2);
-            }
             rise(count++, key, timeNs);
-            firstNs = times[0];
+            firstNs = times.get(0);
         }
     }
 
@@ -76,14 +70,13 @@ public final class DueTimes {
      * @param key of the thing.
      */
     public void remove(final long key) {
-        final int at = places.find(key);
-        if (at != IdIndex.MISSING) {
-            places.remove(key);
+        final int at = places.remove(key);
+        if (at != LongIndex.MISSING) {
             count--;
             if (at != count) {
-                replace(at, keys[count], times[count]);
+                replace(at, keys.get(count), times.get(count));
             }
-            firstNs = count == 0 ? NEVER : times[0];
+            firstNs = count == 0 ? NEVER : times.get(0);
         }
     }
 
@@ -98,7 +91,7 @@ public final class DueTimes {
     private void rise(final int from, final long key, final long timeNs) {
         int at = from;
         while (at > 0 && isBefore(key, timeNs, (at - 1) / 2)) {
-            put(at, keys[(at - 1) / 2], times[(at - 1) / 2]);
+            put(at, keys.get((at - 1) / 2), times.get((at - 1) / 2));
             at = (at - 1) / 2;
         }
         put(at, key, timeNs);
@@ -107,7 +100,7 @@ public final class DueTimes {
     private void sink(final int from, final long key, final long timeNs) {
         int at = from;
         for (int child = earlierChild(at); child < count && !isBefore(key, timeNs, child); child = earlierChild(at)) {
-            put(at, keys[child], times[child]);
+            put(at, keys.get(child), times.get(child));
             at = child;
         }
         put(at, key, timeNs);
@@ -115,16 +108,16 @@ public final class DueTimes {
 
     private int earlierChild(final int at) {
         final int left = 2 * at + 1;
-        return left + 1 < count && isBefore(keys[left + 1], times[left + 1], left) ? left + 1 : left;
+        return left + 1 < count && isBefore(keys.get(left + 1), times.get(left + 1), left) ? left + 1 : left;
     }
 
     private boolean isBefore(final long key, final long timeNs, final int other) {
-        return timeNs < times[other] || timeNs == times[other] && key < keys[other];
+        return timeNs < times.get(other) || timeNs == times.get(other) && key < keys.get(other);
     }
 
     private void put(final int at, final long key, final long timeNs) {
-        keys[at] = key;
-        times[at] = timeNs;
+        keys.set(at, key);
+        times.set(at, timeNs);
         places.put(key, at);
     }
 }
