@@ -250,6 +250,7 @@
       <validValue name="INSUFFICIENT_BALANCE" sinceVersion="2">24</validValue>
       <validValue name="WOULD_NOT_REDUCE" sinceVersion="2" description="RED-1: nothing of the position is left for it.">25</validValue>
       <validValue name="NO_REFERENCE" sinceVersion="2" description="PEG-2: there is no price left that it could follow.">26</validValue>
+      <validValue name="WORK_LIMIT" sinceVersion="2" description="WRK-3: it could not start within the limits of one record.">27</validValue>
     </enum>
     <enum name="CloseReason" encodingType="uint8" description="Why a connection closed, as the consensus module reports it.">
       <validValue name="UNKNOWN">0</validValue>
@@ -315,6 +316,8 @@
       <validValue name="ASSET_UNITS_DIFFER" sinceVersion="2" description="SCL-2: another instrument counts one of the assets in other units.">65</validValue>
       <validValue name="SCALE_IN_USE" sinceVersion="2" description="SCL-1: the instrument has orders or trades by the scale that it has.">66</validValue>
       <validValue name="LOST" sinceVersion="2" description="What had this number was acknowledged, and lost with a quorum.">67</validValue>
+      <validValue name="BUSY" sinceVersion="2" description="WRK-2: earlier work must finish first. Nothing has changed; send the command again.">68</validValue>
+      <validValue name="WORK_LIMIT" sinceVersion="2" description="WRK-3: checking the order would read more of the book than one record may.">69</validValue>
     </enum>
     <composite name="feedHeader" description="Opens the block of every market data message about an instrument.">
       <type name="instrumentSequence" primitiveType="int64" description="Counts the instrument's messages on the channel from 1; in a snapshot: of the last one it holds, on each message."/>
@@ -1295,6 +1298,18 @@
     <field name="reason" id="6" type="Reason"/>
     <field name="pad1" id="7" type="pad8"/>
     <field name="pad2" id="8" type="pad16"/>
+  </sbe:message>
+  <sbe:message name="MatchingPaused" id="159" sinceVersion="2" description="WRK-1: the record's budget is spent, and the instrument is frozen until later records have finished its work.">
+    <field name="header" id="1" type="eventHeader"/>
+    <field name="orderId" id="2" type="id64" description="The taker whose run is interrupted, or 0 for other work."/>
+    <field name="instrument" id="3" type="id32"/>
+    <field name="pad1" id="4" type="pad32"/>
+  </sbe:message>
+  <sbe:message name="MatchingResumed" id="160" sinceVersion="2" description="WRK-1: paused work continues. It is finished unless MatchingPaused follows in the same record.">
+    <field name="header" id="1" type="eventHeader"/>
+    <field name="orderId" id="2" type="id64" description="The taker whose run is interrupted, or 0 for other work."/>
+    <field name="instrument" id="3" type="id32"/>
+    <field name="pad1" id="4" type="pad32"/>
   </sbe:message>
 
   <!-- Snapshot records, in this order (LimitsState and SiteVersion after SnapshotStart); the file is framed and hashed as EngineSnapshot's Javadoc draws -->

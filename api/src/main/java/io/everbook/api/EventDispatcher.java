@@ -27,6 +27,8 @@ import io.everbook.protocol.MarketMakerProtectionTriggeredDecoder;
 import io.everbook.protocol.MassCancelledDecoder;
 import io.everbook.protocol.MassQuoteAcceptedDecoder;
 import io.everbook.protocol.MatchPreventedDecoder;
+import io.everbook.protocol.MatchingPausedDecoder;
+import io.everbook.protocol.MatchingResumedDecoder;
 import io.everbook.protocol.MessageHeaderDecoder;
 import io.everbook.protocol.OrderAcceptedDecoder;
 import io.everbook.protocol.OrderAmendedDecoder;
@@ -102,6 +104,8 @@ public final class EventDispatcher {
     private final CommandAcceptedDecoder commandAccepted = new CommandAcceptedDecoder();
     private final CommandAttributedDecoder commandAttributed = new CommandAttributedDecoder();
     private final CancelFailedDecoder cancelFailed = new CancelFailedDecoder();
+    private final MatchingPausedDecoder matchingPaused = new MatchingPausedDecoder();
+    private final MatchingResumedDecoder matchingResumed = new MatchingResumedDecoder();
     private final OrderRepeatedDecoder orderRepeated = new OrderRepeatedDecoder();
     private final InstrumentTermsChangedDecoder instrumentTermsChanged = new InstrumentTermsChangedDecoder();
 
@@ -297,6 +301,10 @@ public final class EventDispatcher {
                 listener.onCommandAttributed(commandAttributed.wrapAndApplyHeader(buffer, offset, header));
             case CancelFailedDecoder.TEMPLATE_ID ->
                 listener.onCancelFailed(cancelFailed.wrapAndApplyHeader(buffer, offset, header));
+            case MatchingPausedDecoder.TEMPLATE_ID ->
+                listener.onMatchingPaused(matchingPaused.wrapAndApplyHeader(buffer, offset, header));
+            case MatchingResumedDecoder.TEMPLATE_ID ->
+                listener.onMatchingResumed(matchingResumed.wrapAndApplyHeader(buffer, offset, header));
             case OrderRepeatedDecoder.TEMPLATE_ID ->
                 listener.onOrderRepeated(orderRepeated.wrapAndApplyHeader(buffer, offset, header));
             case InstrumentTermsChangedDecoder.TEMPLATE_ID ->

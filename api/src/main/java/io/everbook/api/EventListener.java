@@ -26,6 +26,8 @@ import io.everbook.protocol.MarketMakerProtectionTriggeredDecoder;
 import io.everbook.protocol.MassCancelledDecoder;
 import io.everbook.protocol.MassQuoteAcceptedDecoder;
 import io.everbook.protocol.MatchPreventedDecoder;
+import io.everbook.protocol.MatchingPausedDecoder;
+import io.everbook.protocol.MatchingResumedDecoder;
 import io.everbook.protocol.OrderAcceptedDecoder;
 import io.everbook.protocol.OrderAmendedDecoder;
 import io.everbook.protocol.OrderCancelledDecoder;
@@ -395,6 +397,22 @@ public interface EventListener {
      * @param event valid during the call.
      */
     default void onCancelFailed(final CancelFailedDecoder event) {
+    }
+
+    /**
+     * Tells the operator that an instrument is frozen until later records have finished its work (rule WRK-1).
+     *
+     * @param event valid during the call.
+     */
+    default void onMatchingPaused(final MatchingPausedDecoder event) {
+    }
+
+    /**
+     * Tells the operator that paused work continues. It is finished unless the same record pauses it again.
+     *
+     * @param event valid during the call.
+     */
+    default void onMatchingResumed(final MatchingResumedDecoder event) {
     }
 
     /**

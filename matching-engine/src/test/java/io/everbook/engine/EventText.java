@@ -27,6 +27,8 @@ import io.everbook.protocol.MarketMakerProtectionTriggeredDecoder;
 import io.everbook.protocol.MassCancelledDecoder;
 import io.everbook.protocol.MassQuoteAcceptedDecoder;
 import io.everbook.protocol.MatchPreventedDecoder;
+import io.everbook.protocol.MatchingPausedDecoder;
+import io.everbook.protocol.MatchingResumedDecoder;
 import io.everbook.protocol.OrderAcceptedDecoder;
 import io.everbook.protocol.OrderAmendedDecoder;
 import io.everbook.protocol.OrderCancelledDecoder;
@@ -274,6 +276,16 @@ final class EventText implements EventListener {
     @Override
     public void onOrderRepeated(final OrderRepeatedDecoder event) {
         add(event.header(), "REPEATED #" + event.commandNumber());
+    }
+
+    @Override
+    public void onMatchingPaused(final MatchingPausedDecoder event) {
+        add(event.header(), "PAUSED " + event.instrument());
+    }
+
+    @Override
+    public void onMatchingResumed(final MatchingResumedDecoder event) {
+        add(event.header(), "RESUMED " + event.instrument());
     }
 
     @Override

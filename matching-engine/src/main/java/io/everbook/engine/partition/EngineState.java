@@ -32,7 +32,7 @@ import java.util.Arrays;
  */
 public class EngineState {
     /** The newest version of the rules that this binary knows. */
-    public static final int LOGIC_VERSION = 6;
+    public static final int LOGIC_VERSION = 7;
 
     /** As hash and snapshot count it, whatever version an exchange began with. */
     public static final int FIRST_LOGIC_VERSION = 1;
@@ -43,6 +43,7 @@ public class EngineState {
     private static final int VENUE_RULES = 4;
     private static final int GATEWAY_RULES = 5;
     private static final int GROWING_LIMITS = 6;
+    private static final int BOUNDED = 7;
 
     private final Bounds bounds;
     private final int partition;
@@ -327,6 +328,11 @@ public class EngineState {
     /** Whether a command is one that comes with the venues' rules, and they are yet to come. */
     public boolean awaitsVenueRules(final int template) {
         return template >= CancelReplaceDecoder.TEMPLATE_ID && !hasVenueRules();
+    }
+
+    /** Whether the work of a record and all amounts have bounds. */
+    public boolean isBounded() {
+        return logicVersion >= BOUNDED;
     }
 
     /** Whether a command can raise the limits. */

@@ -36,6 +36,8 @@ enum Family {
         "WOULD_NOT_REDUCE ASSET_UNITS_DIFFER SCALE_IN_USE"),
     /** What comes with logic version 6: limits that grow. */
     LIMITS("RaiseLimits", "", ""),
+    /** Work that spans several records. The reference does all work at once. */
+    WORK("", "MatchingPaused MatchingResumed", "BUSY WORK_LIMIT"),
     /** What policies of an integrator bring about, of which the reference has none. */
     POLICIES("", "PolicyFailed", ""),
     /** Who comes in at the doors of sites, which the reference doesn't stand behind. */
@@ -43,7 +45,7 @@ enum Family {
     /** What follows the promotion of a standby, which the scenarios with sites judge. */
     OUTAGES("", "", "LOST");
 
-    static final Set<Family> ALL = EnumSet.complementOf(EnumSet.of(POLICIES, KEYS, OUTAGES));
+    static final Set<Family> ALL = EnumSet.complementOf(EnumSet.of(WORK, POLICIES, KEYS, OUTAGES));
     /** What is sent to the engine: everything, or {@code -Deverbook.families=PHASES,LISTS} to look at some alone. */
     static final Set<Family> OF_ENGINE = chosen(System.getProperty("everbook.families"));
 

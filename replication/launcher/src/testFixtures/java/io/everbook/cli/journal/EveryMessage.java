@@ -51,6 +51,8 @@ import io.everbook.protocol.LeaderMoveEncoder;
 import io.everbook.protocol.LogicVersionChangedEncoder;
 import io.everbook.protocol.LogonEncoder;
 import io.everbook.protocol.LostCommandEncoder;
+import io.everbook.protocol.MatchingPausedEncoder;
+import io.everbook.protocol.MatchingResumedEncoder;
 import io.everbook.protocol.MessageHeaderEncoder;
 import io.everbook.protocol.MoveLeaderEncoder;
 import io.everbook.protocol.OrderRepeatedEncoder;
@@ -270,6 +272,10 @@ final class EveryMessage implements AutoCloseable {
             .reason(Reason.UNKNOWN_ORDER).limit());
         append(replace, start -> new OrderRepeatedEncoder().wrapAndApplyHeader(buffer, start, message).orderId(10)
             .endReason(EndReason.WOULD_NOT_REDUCE).limit());
+        append(replace, start -> new MatchingPausedEncoder().wrapAndApplyHeader(buffer, start, message).orderId(10)
+            .limit());
+        append(replace, start -> new MatchingResumedEncoder().wrapAndApplyHeader(buffer, start, message).orderId(10)
+            .limit());
     }
 
     private void appendOutage() {

@@ -26,6 +26,8 @@ import io.everbook.protocol.MarketMakerProtectionTriggeredDecoder;
 import io.everbook.protocol.MassCancelledDecoder;
 import io.everbook.protocol.MassQuoteAcceptedDecoder;
 import io.everbook.protocol.MatchPreventedDecoder;
+import io.everbook.protocol.MatchingPausedDecoder;
+import io.everbook.protocol.MatchingResumedDecoder;
 import io.everbook.protocol.MessageHeaderDecoder;
 import io.everbook.protocol.NewOrderDecoder;
 import io.everbook.protocol.OrderAcceptedDecoder;
@@ -246,6 +248,16 @@ public abstract class EventTap implements EventListener {
 
     @Override
     public void onOrderRepeated(final OrderRepeatedDecoder event) {
+        see(event.header(), 0, 0, 0);
+    }
+
+    @Override
+    public void onMatchingPaused(final MatchingPausedDecoder event) {
+        see(event.header(), 0, 0, 0);
+    }
+
+    @Override
+    public void onMatchingResumed(final MatchingResumedDecoder event) {
         see(event.header(), 0, 0, 0);
     }
 
