@@ -181,7 +181,20 @@ public final class BookSide {
 
     /** {@return the best level at which anything shows, or {@link #NONE}} */
     public int bestShown() {
-        int level = best;
+        return shownFrom(best);
+    }
+
+    /**
+     * {@return the next worse level at which anything shows, or {@link #NONE}}
+     *
+     * @param level a level of this side.
+     */
+    public int nextShown(final int level) {
+        return shownFrom(levels.worse(level));
+    }
+
+    private int shownFrom(final int start) {
+        int level = start;
         while (level != NONE && orders.isAnyOf(levels.first(level), OrderSlab.HIDDEN)) {
             level = levels.worse(level);
         }

@@ -130,6 +130,15 @@ public final class Orders {
     }
 
     /**
+     * Marks a live order as {@link OrderSlab#WITHDRAWN}, so that it no longer counts as open.
+     *
+     * @param order the order's slot.
+     */
+    public void withdraw(final int order) {
+        slab.set(order, OrderSlab.WITHDRAWN);
+    }
+
+    /**
      * Gives a live order another client order id.
      *
      * @param order the slot.
