@@ -22,6 +22,7 @@ public final class Access {
     private final IdIndex index = new IdIndex();
     private final List<Terms> terms = new ArrayList<>();
     private long changes;
+    private long dismissals;
 
     private record Terms(int participant, boolean isConfiguredRevoked, Quota quota) {
     }
@@ -49,6 +50,16 @@ public final class Access {
     /** Counts a change. */
     public void changed() {
         changes++;
+    }
+
+    /** Counts a connection that the engine has ended. */
+    public void dismissed() {
+        dismissals++;
+    }
+
+    /** {@return the number of such connections since this engine was created; not part of the state} */
+    public long dismissals() {
+        return dismissals;
     }
 
     /** Whether a key, or with 0 that of the configuration, lets a participant in at a time. */

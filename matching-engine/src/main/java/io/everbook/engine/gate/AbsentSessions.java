@@ -4,7 +4,6 @@ import io.everbook.engine.command.IncomingCommand;
 import io.everbook.engine.event.AccountPublisher;
 import io.everbook.engine.partition.EngineState;
 import io.everbook.engine.partition.Timer;
-import io.everbook.engine.session.Connections;
 import io.everbook.engine.session.Session;
 import io.everbook.engine.state.DueTimes;
 import io.everbook.engine.trade.Withdrawals;
@@ -14,7 +13,7 @@ import io.everbook.protocol.EndReason;
 import io.everbook.protocol.Reason;
 import io.everbook.protocol.SetDeadMansSwitchDecoder;
 
-import java.util.function.IntPredicate;
+import java.util.function.Consumer;
 
 /**
  * What becomes of a session's orders when nobody answers for them any more: its connection is lost (COD-1), or its
@@ -28,6 +27,9 @@ public final class AbsentSessions {
     private final Withdrawals withdrawals;
     private final AccountPublisher publisher;
     private final SetDeadMansSwitchDecoder decoder = new SetDeadMansSwitchDecoder();
+    private final Consumer<Session> onClosed = session -> unbind(session, false);
+    private final Consumer<Session> onTimedOut = session -> unbind(session, true);
+    private final Consumer<Session> onReopened = this::restartGrace;
 
     /** Ends orders through the withdrawals, a session's all at once. */
     public AbsentSessions(final EngineState state, final Withdrawals withdrawals, final AccountPublisher publisher) {
@@ -40,37 +42,45 @@ public final class AbsentSessions {
     public void keyEnded(final int key) {
         state.timers().set(Timer.KEY.of(key), DueTimes.NEVER);
         state.access().approvals().withdraw(key);
-        dismiss(place -> state.connections().keyAt(place) == key);
+        dismissKey(state.access().keys().find(key).participant(), key);
     }
 
-    /** Ends connections, chosen by their places. Nothing of them counts from here on, whenever a site closes them. */
-    void dismiss(final IntPredicate chosen) {
-        final Connections connections = state.connections();
-        for (int place = connections.count() - 1; place >= 0; place--) {
-            if (chosen.test(place)) {
-                final long connection = connections.idAt(place);
-                connections.close(connection);
-                unbind(connection, CloseReason.SERVICE_ACTION);
+    /** Ends the connections of a key. Nothing of them counts from here on, whenever a site closes them. */
+    void dismissKey(final int participant, final int key) {
+        state.connections().forEachOfKey(participant, key, this::dismiss);
+        finishDismissal();
+    }
+
+    /** Ends all connections of a participant except one. */
+    void dismissParticipant(final int participant, final long except) {
+        state.connections().forEachOfParticipant(participant, connection -> {
+            if (connection != except) {
+                dismiss(connection);
             }
-        }
+        });
+        finishDismissal();
+    }
+
+    private void dismiss(final long connection) {
+        state.connections().close(connection);
+        state.access().dismissed();
+        state.sessions().forEachOfConnection(connection, onClosed);
+    }
+
+    private void finishDismissal() {
         state.access().changed();
         withdrawals.tell();
     }
 
     /** Unbinds the sessions that were logged on from a connection. */
     void disconnected(final long connection, final CloseReason reason) {
-        unbind(connection, reason);
+        state.sessions().forEachOfConnection(connection, reason == CloseReason.TIMEOUT ? onTimedOut : onClosed);
         withdrawals.tell();
     }
 
-    private void unbind(final long connection, final CloseReason reason) {
-        for (int i = 0; i < state.sessions().count(); i++) {
-            final Session session = state.sessions().at(i);
-            if (session.isBoundTo(connection)) {
-                session.connection(0);
-                leave(session, reason == CloseReason.TIMEOUT && !session.isHeardSince(state.termSequence()));
-            }
-        }
+    private void unbind(final Session session, final boolean timedOut) {
+        session.connection(0);
+        leave(session, timedOut && !session.isHeardSince(state.termSequence()));
     }
 
     private void leave(final Session session, final boolean afterColdStart) {
@@ -85,14 +95,13 @@ public final class AbsentSessions {
 
     /** Trading is about to begin again: who is still away loses its orders, or begins its grace anew (COD-1). */
     public void reopened() {
-        for (int i = 0; i < state.sessions().count(); i++) {
-            final Session session = state.sessions().at(i);
-            if (session.graceEndNs() != 0) {
-                wait(session, 0);
-                leave(session, false);
-            }
-        }
+        state.sessions().forEachInGrace(onReopened);
         withdrawals.tell();
+    }
+
+    private void restartGrace(final Session session) {
+        wait(session, 0);
+        leave(session, false);
     }
 
     void loggedOn(final Session session) {

@@ -132,11 +132,10 @@ public final class KeyCommands {
     private void end(final ParticipantKey key) {
         if (key.id() == 0) {
             access.revokeConfigured(key.participant());
-            absent.dismiss(
-                place -> connections.participantAt(place) == key.participant() && connections.keyAt(place) == 0);
+            absent.dismissKey(key.participant(), 0);
         } else {
-            keys.remove(key);
             absent.keyEnded(key.id());
+            keys.remove(key);
         }
     }
 
@@ -146,8 +145,7 @@ public final class KeyCommands {
         if (!state.participants().contains(logOut.participant())) {
             return Reason.UNKNOWN_PARTICIPANT;
         }
-        absent.dismiss(place -> connections.participantAt(place) == logOut.participant()
-            && connections.idAt(place) != command.connection());
+        absent.dismissParticipant(logOut.participant(), command.connection());
         return changed(command);
     }
 

@@ -1,6 +1,7 @@
 package io.everbook.engine.partition;
 
 import io.everbook.engine.state.Hasher;
+import io.everbook.engine.state.LongTable;
 import io.everbook.protocol.EndReason;
 
 /**
@@ -10,19 +11,20 @@ import io.everbook.protocol.EndReason;
 public final class WithdrawnOrders {
     private static final EndReason[] REASONS = EndReason.values();
 
-    private long[] orders = new long[16];
-    private byte[] reasons = new byte[16];
+    /** Two words per order. The front is read while the back is written, then they swap, so nothing is ever copied. */
+    private LongTable front = new LongTable();
+    private LongTable back = new LongTable();
+    private int frontEnd;
     private int head;
     private int count;
 
     /** Appends an order by its id; the reason as the schema numbers it. */
     public void add(final long orderId, final int reason) {
-        if (count == orders.length) {
-            grow();
+        if (head == 0) {
+            frontEnd++;
         }
-        final int at = head + count & orders.length - 1;
-        orders[at] = orderId;
-        reasons[at] = (byte) reason;
+        table(count).set(index(count), orderId);
+        table(count).set(index(count) + 1, reason);
         count++;
     }
 
@@ -33,28 +35,44 @@ public final class WithdrawnOrders {
 
     /** {@return the id of the one that waits longest; the order may be gone} */
     public long firstOrder() {
-        return orders[head];
+        return orderAt(0);
     }
 
     /** {@return why that one ends} */
     public EndReason firstReason() {
-        return reasonOf(reasons[head]);
+        return reasonOf(reasonAt(0));
     }
 
     /** Takes off the one that waits longest. */
     public void removeFirst() {
-        head = head + 1 & orders.length - 1;
         count--;
+        if (++head == frontEnd) {
+            head = 0;
+            frontEnd = count;
+            if (count > 0) {
+                final LongTable drained = front;
+                front = back;
+                back = drained;
+            }
+        }
     }
 
     /** {@return the order id at a place, from 0, the first} */
     public long orderAt(final int place) {
-        return orders[head + place & orders.length - 1];
+        return table(place).get(index(place));
     }
 
     /** {@return the reason at a place, as the schema numbers it} */
     public int reasonAt(final int place) {
-        return reasons[head + place & orders.length - 1];
+        return (int) table(place).get(index(place) + 1);
+    }
+
+    private LongTable table(final int place) {
+        return head + place < frontEnd ? front : back;
+    }
+
+    private long index(final int place) {
+        return 2L * (head + place < frontEnd ? head + place : head + place - frontEnd);
     }
 
     /** Adds their count, then each one's id and reason, first to last. */
@@ -63,18 +81,6 @@ public final class WithdrawnOrders {
         for (int i = 0; i < count; i++) {
             hasher.add(orderAt(i)).add(reasonAt(i));
         }
-    }
-
-    private void grow() {
-        final long[] grownOrders = new long[count * 2];
-        final byte[] grownReasons = new byte[count * 2];
-        for (int i = 0; i < count; i++) {
-            grownOrders[i] = orderAt(i);
-            grownReasons[i] = (byte) reasonAt(i);
-        }
-        orders = grownOrders;
-        reasons = grownReasons;
-        head = 0;
     }
 
     /** Whether the schema has such an end reason, the null value aside. */

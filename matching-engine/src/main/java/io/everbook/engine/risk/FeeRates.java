@@ -1,9 +1,7 @@
 package io.everbook.engine.risk;
 
-import io.everbook.engine.state.IdIndex;
 import io.everbook.engine.state.Invariant;
 
-import java.util.Arrays;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 
@@ -16,10 +14,7 @@ public final class FeeRates {
     public static final int WHOLE = 1_000_000;
     private static final long LOW_32 = 0xFFFF_FFFFL;
 
-    private final IdIndex index = new IdIndex();
-    private long[] keys = new long[16];
-    private long[] rates = new long[16];
-    private int count;
+    private final AccountRows rows = new AccountRows(1);
 
     FeeRates() {
     }
@@ -56,7 +51,7 @@ public final class FeeRates {
     }
 
     boolean areSet() {
-        return count > 0;
+        return rows.count() > 0;
     }
 
     /**
@@ -68,50 +63,35 @@ public final class FeeRates {
      * @return both rates; 0: it pays nothing.
      */
     public long of(final int account, final int instrument) {
-        int at = index.find(key(account, instrument));
-        at = at == IdIndex.MISSING ? index.find(key(account, 0)) : at;
-        at = at == IdIndex.MISSING ? index.find(key(0, instrument)) : at;
-        at = at == IdIndex.MISSING ? index.find(key(0, 0)) : at;
-        return at == IdIndex.MISSING ? 0 : rates[at];
+        int at = rows.find(AccountRows.key(account, instrument));
+        at = at == AccountRows.NONE ? rows.find(AccountRows.key(account, 0)) : at;
+        at = at == AccountRows.NONE ? rows.find(AccountRows.key(0, instrument)) : at;
+        at = at == AccountRows.NONE ? rows.find(AccountRows.key(0, 0)) : at;
+        return rows.get(at, 0);
     }
 
     void set(final int account, final int instrument, final int maker, final int taker) {
-        final long key = key(account, instrument);
-        final int known = index.find(key);
-        final int at = known == IdIndex.MISSING ? append(key) : known;
-        rates[at] = (long) maker << 32 | taker & LOW_32;
+        rows.set(rows.findOrAdd(AccountRows.key(account, instrument)), 0, (long) maker << 32 | taker & LOW_32);
     }
 
-    private int append(final long key) {
-        if (count == keys.length) {
-            keys = Arrays.copyOf(keys, count * 2);
-            rates = Arrays.copyOf(rates, count * 2);
+    /** Leaves a default rate of 0 instead of an empty table: a snapshot has order funds only if a rate is set. */
+    void removeAccount(final int account) {
+        final boolean wereSet = areSet();
+        rows.removeAccount(account);
+        if (wereSet && !areSet()) {
+            set(0, 0, 0, 0);
         }
-        index.put(key, count);
-        keys[count] = key;
-        return count++;
-    }
-
-    private static long key(final int account, final int instrument) {
-        return (long) account << 32 | instrument;
     }
 
     void write(final LongConsumer out) {
-        out.accept(count);
-        for (int i = 0; i < count; i++) {
-            out.accept(keys[i]);
-            out.accept(rates[i]);
-        }
+        rows.write(out);
     }
 
     void read(final LongSupplier in) {
-        final long written = in.getAsLong();
-        for (long i = 0; i < written; i++) {
-            final long key = in.getAsLong();
-            Invariant.that(index.find(key) == IdIndex.MISSING, "fee rates are there twice", key);
-            final int at = append(key);
-            rates[at] = in.getAsLong();
-            Invariant.that(isValid(maker(rates[at]), taker(rates[at])), "fee rates are out of range", rates[at]);
+        rows.read(in, "fee rates are there twice");
+        for (int row = rows.first(); row != AccountRows.NONE; row = rows.next(row)) {
+            final long rates = rows.get(row, 0);
+            Invariant.that(isValid(maker(rates), taker(rates)), "fee rates are out of range", rates);
         }
     }
 }

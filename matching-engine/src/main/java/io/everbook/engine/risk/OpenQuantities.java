@@ -1,20 +1,16 @@
 package io.everbook.engine.risk;
 
-import io.everbook.engine.state.IdIndex;
-
-import java.util.Arrays;
+import io.everbook.engine.state.LongTable;
 
 /**
  * What accounts have open in instruments, by side, for a risk policy that asks. Made from the orders, so that hash and
- * snapshot know nothing of it. Grows by doubling; allocates nothing else.
+ * snapshot know nothing of it. Allocates only when it grows.
  */
 public final class OpenQuantities {
     private static final int SIDES = 2;
 
-    private final IdIndex index = new IdIndex();
-    private long[] sums = new long[64 * SIDES];
-    private long[] counted = new long[64];
-    private int rows;
+    private final AccountRows sums = new AccountRows(SIDES);
+    private final LongTable counted = new LongTable();
 
     /**
      * Creates it empty.
@@ -32,14 +28,10 @@ public final class OpenQuantities {
      * @param open       of it.
      */
     public void count(final int order, final int account, final int instrument, final int side, final long open) {
-        if (order >= counted.length) {
-            counted = Arrays.copyOf(counted, Math.max(order + 1, counted.length * 2));
-        }
-        if (open != counted[order]) {
-            // Before the array is named, since a new row can replace it.
-            final int row = row(account, instrument);
-            sums[row * SIDES + (side & 1)] += open - counted[order];
-            counted[order] = open;
+        if (open != counted.get(order)) {
+            final int row = sums.findOrAdd(AccountRows.key(account, instrument));
+            sums.set(row, side & 1, sums.get(row, side & 1) + open - counted.get(order));
+            counted.set(order, open);
         }
     }
 
@@ -50,7 +42,7 @@ public final class OpenQuantities {
      * @return 0 or above.
      */
     public long of(final int order) {
-        return order < counted.length ? counted[order] : 0;
+        return counted.get(order);
     }
 
     /**
@@ -62,24 +54,15 @@ public final class OpenQuantities {
      * @return the sum.
      */
     public long sum(final int account, final int instrument, final int side) {
-        final int row = index.find(key(account, instrument));
-        return row == IdIndex.MISSING ? 0 : sums[row * SIDES + (side & 1)];
+        return sums.get(sums.find(AccountRows.key(account, instrument)), side & 1);
     }
 
-    private int row(final int account, final int instrument) {
-        final long key = key(account, instrument);
-        final int row = index.find(key);
-        if (row != IdIndex.MISSING) {
-            return row;
-        }
-        if ((rows + 1) * SIDES > sums.length) {
-            sums = Arrays.copyOf(sums, sums.length * 2);
-        }
-        index.put(key, rows);
-        return rows++;
-    }
-
-    private static long key(final int account, final int instrument) {
-        return (long) account << 32 | instrument;
+    /**
+     * Frees the rows of an account that has no orders.
+     *
+     * @param account its id.
+     */
+    public void removeAccount(final int account) {
+        sums.removeAccount(account);
     }
 }

@@ -1,12 +1,13 @@
 package io.everbook.engine.risk;
 
-import java.util.Arrays;
+import io.everbook.engine.state.LongTable;
+
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 
 /**
  * What orders have beside their slot where there are fees or a risk policy, a row of words for each slot. Without
- * either it holds nothing. Grows by doubling; allocates nothing else.
+ * either it holds nothing. Allocates only when it grows.
  */
 public final class OrderFunds {
     /** Word: the price that what is open is reserved at. */
@@ -27,7 +28,7 @@ public final class OrderFunds {
     static final int WORDS = 6;
     private static final int ROW = 7;
 
-    private long[] rows = new long[0];
+    private final LongTable rows = new LongTable();
 
     OrderFunds() {
     }
@@ -39,12 +40,9 @@ public final class OrderFunds {
      * @param rates its fee rates.
      */
     public void enter(final int order, final long rates) {
-        final int row = order * ROW;
-        if (row + ROW > rows.length) {
-            rows = Arrays.copyOf(rows, Math.max(row + ROW, rows.length * 2));
+        for (int word = 0; word < ROW; word++) {
+            set(order, word, word == RATES ? rates : 0);
         }
-        Arrays.fill(rows, row, row + ROW, 0);
-        rows[row + RATES] = rates;
     }
 
     /**
@@ -55,8 +53,7 @@ public final class OrderFunds {
      * @return its value; 0 of an order that was entered before there were fees.
      */
     public long get(final int order, final int word) {
-        final int at = order * ROW + word;
-        return at < rows.length ? rows[at] : 0;
+        return rows.get(order * ROW + word);
     }
 
     /**
@@ -67,7 +64,7 @@ public final class OrderFunds {
      * @param value to write.
      */
     public void set(final int order, final int word, final long value) {
-        rows[order * ROW + word] = value;
+        rows.set(order * ROW + word, value);
     }
 
     /**

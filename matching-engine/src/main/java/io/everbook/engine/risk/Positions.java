@@ -1,11 +1,9 @@
 package io.everbook.engine.risk;
 
 import io.everbook.engine.state.DueTimes;
-import io.everbook.engine.state.IdIndex;
 import io.everbook.engine.state.IntTable;
+import io.everbook.engine.state.ObjectTable;
 
-import java.util.ArrayList;
-import java.util.List;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 
@@ -14,8 +12,8 @@ import java.util.function.LongSupplier;
  * the orders. Allocates for an account's first order in an instrument, and where it grows.
  */
 public final class Positions {
-    private final IdIndex index = new IdIndex();
-    private final List<Position> all = new ArrayList<>();
+    private final AccountRows rows = new AccountRows(0);
+    private final ObjectTable<Position> all = new ObjectTable<>();
     /** The rows of changed positions: the lowest account first, and within an account the last noted first. */
     private final DueTimes changed = new DueTimes();
     private final IntTable places = new IntTable();
@@ -31,8 +29,8 @@ public final class Positions {
      * @param instrument the instrument's id.
      */
     public Position find(final int account, final int instrument) {
-        final int at = index.find(key(account, instrument));
-        return at == IdIndex.MISSING ? null : all.get(at);
+        final int at = rows.find(AccountRows.key(account, instrument));
+        return at == AccountRows.NONE ? null : all.get(at);
     }
 
     /**
@@ -53,15 +51,13 @@ public final class Positions {
      * @param instrument the instrument's id.
      */
     public Position of(final int account, final int instrument) {
-        if (find(account, instrument) == null) {
-            index.put(key(account, instrument), all.size());
-            all.add(new Position(account, instrument, all.size()));
+        final Position found = find(account, instrument);
+        if (found != null) {
+            return found;
         }
-        return find(account, instrument);
-    }
-
-    private static long key(final int account, final int instrument) {
-        return (long) account << 32 | instrument;
+        final int row = rows.add(AccountRows.key(account, instrument));
+        all.set(row, new Position(account, instrument, row));
+        return all.get(row);
     }
 
     /**
@@ -110,12 +106,30 @@ public final class Positions {
         return first;
     }
 
+    /** Whether an account is long or short in any instrument. */
+    boolean holdsAny(final int account) {
+        for (int row = rows.firstOfAccount(account); row != AccountRows.NONE; row = rows.nextOfAccount(row)) {
+            if (all.get(row).quantity() != 0) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    void removeAccount(final int account) {
+        for (int row = rows.firstOfAccount(account); row != AccountRows.NONE; row = rows.nextOfAccount(row)) {
+            changed.remove(row);
+            all.set(row, null);
+        }
+        rows.removeAccount(account);
+    }
+
     void write(final LongConsumer out) {
-        out.accept(all.size());
-        for (int i = 0; i < all.size(); i++) {
-            out.accept(all.get(i).account());
-            out.accept(all.get(i).instrument());
-            out.accept(all.get(i).quantity());
+        out.accept(rows.count());
+        for (int row = rows.first(); row != AccountRows.NONE; row = rows.next(row)) {
+            out.accept(all.get(row).account());
+            out.accept(all.get(row).instrument());
+            out.accept(all.get(row).quantity());
         }
     }
 

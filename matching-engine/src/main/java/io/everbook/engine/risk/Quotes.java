@@ -2,9 +2,9 @@ package io.everbook.engine.risk;
 
 import io.everbook.engine.state.IdIndex;
 import io.everbook.engine.state.Invariant;
+import io.everbook.engine.state.ObjectTable;
 import io.everbook.engine.state.Words;
 
-import java.util.Arrays;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 
@@ -14,8 +14,7 @@ import java.util.function.LongSupplier;
  */
 public final class Quotes {
     private final IdIndex index = new IdIndex();
-    private Quote[] quotes = new Quote[16];
-    private int count;
+    private final ObjectTable<Quote> quotes = new ObjectTable<>();
 
     /**
      * Creates it empty.
@@ -32,7 +31,7 @@ public final class Quotes {
      */
     public Quote find(final int session, final int instrument) {
         final int at = index.find(key(session, instrument));
-        return at == IdIndex.MISSING ? null : quotes[at];
+        return at == IdIndex.MISSING ? null : quotes.get(at);
     }
 
     /**
@@ -48,12 +47,9 @@ public final class Quotes {
     }
 
     private Quote add(final int session, final int instrument) {
-        if (count == quotes.length) {
-            quotes = Arrays.copyOf(quotes, count * 2);
-        }
-        index.put(key(session, instrument), count);
+        index.put(key(session, instrument), quotes.size());
         final Quote quote = new Quote(session, instrument);
-        quotes[count++] = quote;
+        quotes.set(quotes.size(), quote);
         return quote;
     }
 
@@ -67,9 +63,9 @@ public final class Quotes {
      * @param out takes it word by word.
      */
     public void write(final LongConsumer out) {
-        out.accept(count);
-        for (int i = 0; i < count; i++) {
-            quotes[i].write(out);
+        out.accept(quotes.size());
+        for (int i = 0; i < quotes.size(); i++) {
+            quotes.get(i).write(out);
         }
     }
 

@@ -1,8 +1,11 @@
 package io.everbook.engine.session;
 
+import io.everbook.engine.state.Groups;
 import io.everbook.engine.state.IdIndex;
+import io.everbook.engine.state.IntTable;
+import io.everbook.engine.state.LongTable;
 
-import java.util.Arrays;
+import java.util.function.LongConsumer;
 
 /**
  * The open connections and the participant each authenticated as, in an order of their own that is part of the state:
@@ -13,9 +16,12 @@ public final class Connections {
     public static final int SITES = -1;
 
     private final IdIndex index = new IdIndex();
-    private long[] ids;
-    private int[] participants;
-    private int[] keys;
+    private final LongTable ids = new LongTable();
+    private final IntTable participants = new IntTable();
+    private final IntTable keys = new IntTable();
+    private final Groups byParticipant = new Groups();
+    private final Groups byKey = new Groups();
+    private int bound;
     private int count;
 
     /**
@@ -24,9 +30,7 @@ public final class Connections {
      * @param bound how many may be open at once.
      */
     public Connections(final int bound) {
-        ids = new long[bound];
-        participants = new int[bound];
-        keys = new int[bound];
+        this.bound = bound;
     }
 
     /**
@@ -44,9 +48,7 @@ public final class Connections {
      * @param most how many may be open from now on, at least as many as are.
      */
     public void bound(final int most) {
-        ids = Arrays.copyOf(ids, most);
-        participants = Arrays.copyOf(participants, most);
-        keys = Arrays.copyOf(keys, most);
+        bound = most;
     }
 
     /**
@@ -55,7 +57,7 @@ public final class Connections {
      * @return whether no more can be opened.
      */
     public boolean isFull() {
-        return count == ids.length;
+        return count == bound;
     }
 
     /**
@@ -65,7 +67,7 @@ public final class Connections {
      * @return the connection.
      */
     public long idAt(final int place) {
-        return ids[place];
+        return ids.get(place);
     }
 
     /**
@@ -75,7 +77,7 @@ public final class Connections {
      * @return the participant's id.
      */
     public int participantAt(final int place) {
-        return participants[place];
+        return participants.get(place);
     }
 
     /**
@@ -85,7 +87,7 @@ public final class Connections {
      * @return its id; 0: one of the configuration.
      */
     public int keyAt(final int place) {
-        return keys[place];
+        return keys.get(place);
     }
 
     /**
@@ -95,7 +97,8 @@ public final class Connections {
      * @param key   its id.
      */
     public void keyAt(final int place, final int key) {
-        keys[place] = key;
+        vacate(place);
+        occupy(place, idAt(place), participantAt(place), key);
     }
 
     /**
@@ -106,7 +109,7 @@ public final class Connections {
      */
     public int keyOf(final long id) {
         final int place = index.find(id);
-        return place == IdIndex.MISSING ? 0 : keys[place];
+        return place == IdIndex.MISSING ? 0 : keys.get(place);
     }
 
     /**
@@ -128,7 +131,7 @@ public final class Connections {
      */
     public boolean isOpenAs(final long id, final int participant) {
         final int place = index.find(id);
-        return place != IdIndex.MISSING && participants[place] == participant;
+        return place != IdIndex.MISSING && participants.get(place) == participant;
     }
 
     /**
@@ -140,11 +143,7 @@ public final class Connections {
      */
     public void open(final long id, final int participant, final int key) {
         if (!isFull() && !isOpen(id)) {
-            ids[count] = id;
-            participants[count] = participant;
-            keys[count] = key;
-            index.put(id, count);
-            count++;
+            occupy(count++, id, participant, key);
         }
     }
 
@@ -156,14 +155,59 @@ public final class Connections {
     public void close(final long id) {
         final int place = index.find(id);
         if (place != IdIndex.MISSING) {
-            index.remove(id);
+            vacate(place);
             count--;
             if (place < count) {
-                ids[place] = ids[count];
-                participants[place] = participants[count];
-                keys[place] = keys[count];
-                index.put(ids[place], place);
+                vacate(count);
+                occupy(place, idAt(count), participantAt(count), keyAt(count));
             }
         }
+    }
+
+    /**
+     * Visits the ids of a participant's connections, from the last place down. The action may close each one.
+     *
+     * @param participant the participant's id.
+     * @param action      called for each one.
+     */
+    public void forEachOfParticipant(final int participant, final LongConsumer action) {
+        forEach(byParticipant, participant, action);
+    }
+
+    /**
+     * Does the same for the connections of one key; key 0 is the participant's configured key.
+     *
+     * @param participant the participant's id.
+     * @param key         the key's id.
+     * @param action      called for each one.
+     */
+    public void forEachOfKey(final int participant, final int key, final LongConsumer action) {
+        forEach(byKey, keyGroup(participant, key), action);
+    }
+
+    /** Closing a connection moves only the last one, so the lower places stay valid. */
+    private void forEach(final Groups places, final long group, final LongConsumer action) {
+        for (int i = places.sort(group) - 1; i >= 0; i--) {
+            action.accept(idAt(places.sortedAt(i)));
+        }
+    }
+
+    private void occupy(final int place, final long id, final int participant, final int key) {
+        ids.set(place, id);
+        participants.set(place, participant);
+        keys.set(place, key);
+        index.put(id, place);
+        byParticipant.add(participant, place);
+        byKey.add(keyGroup(participant, key), place);
+    }
+
+    private void vacate(final int place) {
+        index.remove(idAt(place));
+        byParticipant.remove(participantAt(place), place);
+        byKey.remove(keyGroup(participantAt(place), keyAt(place)), place);
+    }
+
+    private static long keyGroup(final int participant, final int key) {
+        return (long) participant << Integer.SIZE | key;
     }
 }

@@ -1,16 +1,15 @@
 package io.everbook.engine.session;
 
 import io.everbook.engine.state.IdIndex;
-
-import java.util.Arrays;
+import io.everbook.engine.state.IntTable;
 
 /**
  * All participants, in the order in which they were defined.
  */
 public final class Participants {
     private final IdIndex index = new IdIndex();
+    private final IntTable ids = new IntTable();
     private int bound;
-    private int[] ids = new int[16];
     private int count;
 
     /**
@@ -66,7 +65,7 @@ public final class Participants {
      * @return the id.
      */
     public int at(final int place) {
-        return ids[place];
+        return ids.get(place);
     }
 
     /**
@@ -75,10 +74,7 @@ public final class Participants {
      * @param id of the participant.
      */
     public void add(final int id) {
-        if (count == ids.length) {
-            ids = Arrays.copyOf(ids, count * 2);
-        }
-        ids[count] = id;
+        ids.set(count, id);
         index.put(id, count);
         count++;
     }

@@ -18,6 +18,8 @@ public final class Session {
     private final int participant;
     private final int roles;
     private final DecidedWindow window;
+    private final SessionIndex index;
+    private Session nextOfParticipant;
     private long connection;
     private long lastCommandNumber;
     private long lastEventNumber;
@@ -33,7 +35,14 @@ public final class Session {
     private long logonSequence;
     private ClientIdWindow clientIds;
 
-    Session(final int slot, final int id, final int participant, final int roles, final int window) {
+    Session(
+        final int slot,
+        final int id,
+        final int participant,
+        final int roles,
+        final int window,
+        final SessionIndex index) {
+        this.index = index;
         this.slot = slot;
         this.id = id;
         this.participant = participant;
@@ -66,6 +75,15 @@ public final class Session {
      */
     public int participant() {
         return participant;
+    }
+
+    /** {@return the participant's next session in slot order, or null} */
+    public Session nextOfParticipant() {
+        return nextOfParticipant;
+    }
+
+    void nextOfParticipant(final Session next) {
+        nextOfParticipant = next;
     }
 
     /**
@@ -128,6 +146,7 @@ public final class Session {
      * @param connection 0 unbinds.
      */
     public void connection(final long connection) {
+        index.onConnection(this, this.connection, connection);
         this.connection = connection;
     }
 
@@ -174,6 +193,7 @@ public final class Session {
      * @param key of the account; 0: none.
      */
     public void account(final int key) {
+        index.onAccount(this, account, key);
         account = key;
     }
 
@@ -289,6 +309,7 @@ public final class Session {
      * @param timeNs engine time; 0: they don't.
      */
     public void graceEndNs(final long timeNs) {
+        index.onGrace(this, graceEndNs, timeNs);
         graceEndNs = timeNs;
     }
 
@@ -446,11 +467,11 @@ public final class Session {
      * @param accounts how many there are.
      */
     public void readPolicies(final LongSupplier in, final int accounts) {
-        account = Words.within("a session's account", in, 0, accounts);
+        account(Words.within("a session's account", in, 0, accounts));
         disconnectPolicy = DisconnectPolicy.get((short) Words.within(
             "a session's disconnect policy", in, 0, DisconnectPolicy.CANCEL_AFTER_GRACE.value()));
         graceNs = Words.atLeast("a session's grace", in, 0);
-        graceEndNs = Words.atLeast("the end of a session's grace", in, 0);
+        graceEndNs(Words.atLeast("the end of a session's grace", in, 0));
         deadMansSwitchNs = Words.atLeast("a session's countdown", in, 0);
         logonSequence = Words.atLeast("a session's logon", in, 0);
         readThrottles(in);

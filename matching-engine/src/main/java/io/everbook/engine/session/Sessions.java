@@ -1,14 +1,19 @@
 package io.everbook.engine.session;
 
+import io.everbook.engine.state.Groups;
 import io.everbook.engine.state.IdIndex;
 
 import java.util.Arrays;
+import java.util.function.Consumer;
 
 /**
  * All sessions, in slots in the order in which they were defined.
  */
 public final class Sessions {
     private final IdIndex index = new IdIndex();
+    private final SessionIndex groups = new SessionIndex();
+    private final IdIndex firstOfParticipant = new IdIndex();
+    private final IdIndex lastOfParticipant = new IdIndex();
     private int bound;
     private Session[] sessions = new Session[16];
     private int count;
@@ -84,7 +89,8 @@ public final class Sessions {
         if (count == sessions.length) {
             sessions = Arrays.copyOf(sessions, count * 2);
         }
-        final Session session = new Session(count, id, participant, roles, window);
+        final Session session = new Session(count, id, participant, roles, window, groups);
+        appendToParticipant(session);
         sessions[count] = session;
         index.put(id, count);
         count++;
@@ -105,5 +111,65 @@ public final class Sessions {
     /** {@return whether any may have such a window: until then no order that ends need look at its session} */
     public boolean keepClientIds() {
         return keepsClientIds;
+    }
+
+    private void appendToParticipant(final Session session) {
+        final int last = lastOfParticipant.find(session.participant());
+        if (last == IdIndex.MISSING) {
+            firstOfParticipant.put(session.participant(), session.slot());
+        } else {
+            sessions[last].nextOfParticipant(session);
+        }
+        lastOfParticipant.put(session.participant(), session.slot());
+    }
+
+    /**
+     * {@return a participant's first session in slot order, or null}
+     *
+     * @param participant the participant's id.
+     */
+    public Session firstOfParticipant(final int participant) {
+        final int slot = firstOfParticipant.find(participant);
+        return slot == IdIndex.MISSING ? null : sessions[slot];
+    }
+
+    /** {@return the number of participants that have a logged-on session with the TRADER role} */
+    public int loggedOnTraders() {
+        return groups.traders.count();
+    }
+
+    /**
+     * {@return whether an account is the default account of any session}
+     *
+     * @param accountKey the account's key.
+     */
+    public boolean isDefaultAccount(final int accountKey) {
+        return groups.byAccount.first(accountKey) != Groups.NONE;
+    }
+
+    /**
+     * Visits the sessions that are logged on from a connection, in slot order. The action may log them off.
+     *
+     * @param connection the connection's id.
+     * @param action     called for each one.
+     */
+    public void forEachOfConnection(final long connection, final Consumer<Session> action) {
+        forEach(groups.byConnection, connection, action);
+    }
+
+    /**
+     * Visits the sessions whose grace period is running, in slot order. The action may end or restart it.
+     *
+     * @param action called for each one.
+     */
+    public void forEachInGrace(final Consumer<Session> action) {
+        forEach(groups.inGrace, SessionIndex.ALL, action);
+    }
+
+    private void forEach(final Groups members, final long group, final Consumer<Session> action) {
+        final int size = members.sort(group);
+        for (int i = 0; i < size; i++) {
+            action.accept(sessions[members.sortedAt(i)]);
+        }
     }
 }
