@@ -1,151 +1,47 @@
 package io.everbook.engine.book;
 
-import io.everbook.engine.state.Invariant;
+import java.util.Arrays;
+import java.util.function.IntConsumer;
 
 /**
- * Live orders by session and client order id (ID-2): a hash table whose buckets have seven places.
- *
- * <p>A bucket's word holds a byte of each of its orders' hashes, and all seven are compared at once. So a look, an
- * entry and a removal each take the same branches whatever else is in the bucket, and other orders are hardly ever
- * read. An order whose bucket is full goes to the next, and the eighth byte counts those that did. Nothing of the state
- * depends on the layout. Allocates only when it grows.
+ * Live orders by session and client order id (ID-2). It uses extendible hashing: a directory selects a segment by some
+ * bits of the hash, and a full segment splits in two, so an insertion rehashes at most 16,384 orders. The state does
+ * not depend on the layout. Allocates only when it grows.
  */
 final class ClientOrderIndex {
-    private static final int PLACES = 7;
-    private static final int MEAN_ORDERS = 4;
-    private static final long LOW_BITS = 0x0001_0101_0101_0101L;
-    /** Set in the byte of a place that is taken. */
-    private static final long TAKEN = LOW_BITS << 7;
-    private static final int PASSED_SHIFT = PLACES * Byte.SIZE;
-    private static final long BYTE = 0xFF;
+    private static final int INITIAL_BUCKETS = 256;
+    /** The lowest bits of a hash select the bucket, and the next ones select the segment. */
+    private static final int BUCKET_BITS = 12;
+    /** Enough for four times the largest number of orders. Only colliding hashes make a segment double beyond it. */
+    private static final int MAX_DEPTH = 12;
     private static final long MULTIPLIER_1 = 0x9E3779B185EBCA87L;
     private static final long MULTIPLIER_2 = 0xC2B2AE3D27D4EB4FL;
     private static final long MULTIPLIER_3 = 0x165667B19E3779F9L;
 
     private final OrderSlab orders;
-    private long[] words = new long[256];
-    private SlotArray slots = new SlotArray(PLACES * words.length);
-    private int size;
+    private final IntConsumer reinsert = this::reinsert;
+    private ClientOrderSegment[] directory;
 
     ClientOrderIndex(final OrderSlab orders) {
         this.orders = orders;
+        directory = new ClientOrderSegment[] {new ClientOrderSegment(orders, INITIAL_BUCKETS, 0)};
     }
 
     int find(final int hash, final int session, final long high, final long low) {
-        final int home = bucket(hash);
-        final long alike = alike(home, hash);
-        if ((alike | passed(home)) == 0) {
-            return OrderSlab.NONE;
-        }
-        final int first = alike == 0 ? OrderSlab.NONE : order(home, alike);
-        return alike != 0 && isNamed(first, session, high, low) ? first : search(hash, session, high, low);
-    }
-
-    private int search(final int hash, final int session, final long high, final long low) {
-        boolean goesOn = true;
-        for (int step = 0; goesOn && step < words.length; step++) {
-            final int bucket = bucket(hash + step);
-            for (long alike = alike(bucket, hash); alike != 0; alike &= alike - 1) {
-                if (isNamed(order(bucket, alike), session, high, low)) {
-                    return order(bucket, alike);
-                }
-            }
-            goesOn = passed(bucket) != 0;
-        }
-        return OrderSlab.NONE;
+        return segment(hash).find(hash, session, high, low);
     }
 
     void add(final int hash, final int order) {
-        if (++size > MEAN_ORDERS * words.length) {
-            grow();
+        final ClientOrderSegment segment = segment(hash);
+        segment.add(hash, order);
+        if (segment.isFull()) {
+            replace(segment, hash >>> BUCKET_BITS & (1 << segment.depth()) - 1);
         }
-        insert(hash, order);
-    }
-
-    private void insert(final int hash, final int order) {
-        final int bucket = free(bucket(hash)) != 0 ? bucket(hash) : passFull(bucket(hash));
-        final int place = place(free(bucket));
-        words[bucket] |= tag(hash) << place * Byte.SIZE;
-        slots.set(bucket * PLACES + place, order);
-    }
-
-    private int passFull(final int home) {
-        int bucket = home;
-        while (free(bucket) == 0) {
-            countPassed(bucket, 1);
-            bucket = bucket(bucket + 1);
-        }
-        return bucket;
     }
 
     void remove(final int order) {
         final int hash = hash(order);
-        final long alike = alike(bucket(hash), hash);
-        if (alike != 0 && order(bucket(hash), alike) == order) {
-            vacate(bucket(hash), alike);
-        } else {
-            Invariant.that(searchAndRemove(hash, order), "order to remove is not in the index", order);
-        }
-    }
-
-    private boolean searchAndRemove(final int hash, final int order) {
-        for (int step = 0; step < words.length; step++) {
-            final int bucket = bucket(hash + step);
-            for (long alike = alike(bucket, hash); alike != 0; alike &= alike - 1) {
-                if (order(bucket, alike) == order) {
-                    vacate(bucket, alike);
-                    return true;
-                }
-            }
-            countPassed(bucket, -1);
-        }
-        return false;
-    }
-
-    private void vacate(final int bucket, final long places) {
-        words[bucket] &= ~(BYTE << place(places) * Byte.SIZE);
-        size--;
-    }
-
-    /** A count that has reached the most of its byte stays there. */
-    private void countPassed(final int bucket, final long change) {
-        words[bucket] += passed(bucket) == BYTE ? 0 : change << PASSED_SHIFT;
-    }
-
-    private long passed(final int bucket) {
-        return words[bucket] >>> PASSED_SHIFT;
-    }
-
-    /** The places whose orders may have that hash, each by the highest bit of its byte. */
-    private long alike(final int bucket, final int hash) {
-        final long difference = words[bucket] ^ tag(hash) * LOW_BITS;
-        return difference - LOW_BITS & ~difference & TAKEN;
-    }
-
-    private long free(final int bucket) {
-        return ~words[bucket] & TAKEN;
-    }
-
-    /** At the first of those places. */
-    private int order(final int bucket, final long places) {
-        return slots.get(bucket * PLACES + place(places));
-    }
-
-    private static int place(final long places) {
-        return Long.numberOfTrailingZeros(places) >>> 3;
-    }
-
-    private int bucket(final int hash) {
-        return hash & words.length - 1;
-    }
-
-    private static long tag(final int hash) {
-        return hash >>> 24 | TAKEN & BYTE;
-    }
-
-    private boolean isNamed(final int order, final int session, final long high, final long low) {
-        return orders.clientIdLow(order) == low && orders.clientIdHigh(order) == high
-            && orders.session(order) == session;
+        segment(hash).remove(hash, order);
     }
 
     int hash(final int order) {
@@ -158,16 +54,35 @@ final class ClientOrderIndex {
         return (int) (h >>> 32);
     }
 
-    private void grow() {
-        final long[] oldWords = words;
-        final SlotArray oldSlots = slots;
-        words = new long[2 * oldWords.length];
-        slots = new SlotArray(PLACES * words.length);
-        for (int bucket = 0; bucket < oldWords.length; bucket++) {
-            for (long taken = oldWords[bucket] & TAKEN; taken != 0; taken &= taken - 1) {
-                final int order = oldSlots.get(bucket * PLACES + place(taken));
-                insert(hash(order), order);
-            }
+    private ClientOrderSegment segment(final int hash) {
+        return directory[hash >>> BUCKET_BITS & directory.length - 1];
+    }
+
+    private void replace(final ClientOrderSegment full, final int firstEntry) {
+        final int depth = full.depth();
+        if (full.buckets() < 1 << BUCKET_BITS || depth == MAX_DEPTH) {
+            install(firstEntry, 2 * full.buckets(), depth);
+        } else {
+            install(firstEntry, full.buckets(), depth + 1);
+            install(firstEntry | 1 << depth, full.buckets(), depth + 1);
         }
+        full.forEach(reinsert);
+    }
+
+    private void install(final int firstEntry, final int buckets, final int depth) {
+        final int length = directory.length;
+        if (length < 1 << depth) {
+            directory = Arrays.copyOf(directory, 2 * length);
+            System.arraycopy(directory, 0, directory, length, length);
+        }
+        final ClientOrderSegment segment = new ClientOrderSegment(orders, buckets, depth);
+        for (int entry = firstEntry; entry < directory.length; entry += 1 << depth) {
+            directory[entry] = segment;
+        }
+    }
+
+    private void reinsert(final int order) {
+        final int hash = hash(order);
+        segment(hash).add(hash, order);
     }
 }

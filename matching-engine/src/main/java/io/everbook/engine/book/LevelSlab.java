@@ -9,7 +9,7 @@ package io.everbook.engine.book;
  *           the next free level
  * </pre>
  * The sum of open quantities may pass 63 bits, so that it is kept with a carry. No part of the state depends on which
- * slot a level has. Grows by doubling; allocates nothing else.
+ * slot a level has. Grows by pages; allocates nothing else.
  */
 final class LevelSlab extends Lines {
     static final int NONE = -1;
@@ -179,9 +179,7 @@ final class LevelSlab extends Lines {
     }
 
     private int nextFresh() {
-        if (used == capacity()) {
-            grow(used * 2);
-        }
+        grow(used + 1);
         return used++;
     }
 }

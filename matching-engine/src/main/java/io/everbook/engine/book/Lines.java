@@ -6,21 +6,29 @@ import org.agrona.DirectBuffer;
 import org.agrona.UnsafeApi;
 
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
 
 /**
  * A table of rows of eight words off the heap, each in one cache line, which an array's header would shift across two.
- * Rows begin as zeros. Grows by copying; allocates nothing else. What the rows hold, the classes that extend it know.
+ * Rows begin as zeros. The table grows by pages of 1 MiB; only the first page starts smaller and doubles. Subclasses
+ * define what the rows hold.
  */
 public abstract class Lines {
     private static final int LENGTH = 64;
     private static final int SHIFT = 6;
+    private static final int PAGE_SHIFT = 14;
+    private static final int PAGE_ROWS = 1 << PAGE_SHIFT;
 
-    private ByteBuffer memory;
-    private long address;
+    /** Keeps the memory of the pages alive. */
+    private final List<ByteBuffer> pages = new ArrayList<>();
+    /** Per page, the address that row 0 would have if the page extended back to it. */
+    private long[] origins = new long[1];
     private int capacity;
 
     Lines(final int rows) {
-        allocate(rows);
+        addPage(rows);
     }
 
     final long get(final int row, final int offset) {
@@ -43,20 +51,35 @@ public abstract class Lines {
         return capacity;
     }
 
-    /** Makes room for more rows, at most 2^25 - 2. */
+    /** Makes room for at least this many rows. */
     final void grow(final int rows) {
-        final ByteBuffer before = memory;
-        final long from = address;
-        final long length = (long) capacity * LENGTH;
-        allocate(rows);
-        UnsafeApi.copyMemory(from, address, length);
+        while (capacity < rows) {
+            if (capacity < PAGE_ROWS) {
+                doubleFirstPage();
+            } else {
+                addPage(PAGE_ROWS);
+            }
+        }
+    }
+
+    private void doubleFirstPage() {
+        final ByteBuffer before = pages.remove(0);
+        final long from = origins[0];
+        final int rows = capacity;
+        addPage(Math.min(2 * rows, PAGE_ROWS));
+        UnsafeApi.copyMemory(from, origins[0], (long) rows * LENGTH);
         BufferUtil.free(before);
     }
 
-    private void allocate(final int rows) {
-        memory = ByteBuffer.allocateDirect(Math.multiplyExact(rows + 1, LENGTH));
-        address = BitUtil.align(BufferUtil.address(memory), LENGTH);
-        capacity = rows;
+    private void addPage(final int rows) {
+        final ByteBuffer page = ByteBuffer.allocateDirect((rows + 1) * LENGTH);
+        final int firstRow = pages.size() * PAGE_ROWS;
+        if (pages.size() == origins.length) {
+            origins = Arrays.copyOf(origins, 2 * origins.length);
+        }
+        origins[pages.size()] = BitUtil.align(BufferUtil.address(page), LENGTH) - (long) firstRow * LENGTH;
+        pages.add(page);
+        capacity = firstRow + rows;
     }
 
     /** Where a row lies until the table grows; checked where Agrona's buffers are. */
@@ -64,6 +87,6 @@ public abstract class Lines {
         if (DirectBuffer.SHOULD_BOUNDS_CHECK && (row < 0 || row >= capacity)) {
             throw new IndexOutOfBoundsException("row " + row + " of " + capacity);
         }
-        return address + ((long) row << SHIFT);
+        return origins[row >>> PAGE_SHIFT] + ((long) row << SHIFT);
     }
 }

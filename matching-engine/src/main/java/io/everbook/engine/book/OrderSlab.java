@@ -4,7 +4,7 @@ import io.everbook.engine.state.Invariant;
 
 /**
  * Every order in a slot: a row of {@link OrderRows}. A freed slot is used again before a fresh one, the last freed
- * first; its generation tells its orders apart. A slot whose generations are used up is retired. Grows by doubling up
+ * first; its generation tells its orders apart. A slot whose generations are used up is retired. Grows by pages up
  * to its bound; allocates nothing else.
  */
 public final class OrderSlab extends OrderRows {
@@ -91,7 +91,7 @@ public final class OrderSlab extends OrderRows {
      * @param slotsUsed how many slots were ever used.
      */
     public void restoreUsed(final int slotsUsed) {
-        ensureCapacity(slotsUsed);
+        grow(slotsUsed);
         used = slotsUsed;
         for (int slot = 0; slot < slotsUsed; slot++) {
             put(slot, TRAITS, maxGeneration);
@@ -208,13 +208,7 @@ public final class OrderSlab extends OrderRows {
 
     private int nextFresh() {
         Invariant.that(used < bound, "no fresh slot left", used);
-        ensureCapacity(used + 1);
+        grow(used + 1);
         return used++;
-    }
-
-    private void ensureCapacity(final int slots) {
-        if (slots > capacity()) {
-            grow(Math.min(Math.max(capacity() * 2, slots), bound));
-        }
     }
 }

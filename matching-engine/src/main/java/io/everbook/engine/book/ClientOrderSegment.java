@@ -1,0 +1,167 @@
+package io.everbook.engine.book;
+
+import io.everbook.engine.state.Invariant;
+
+import java.util.function.IntConsumer;
+
+/**
+ * One segment of the {@link ClientOrderIndex}: a hash table whose buckets have seven places.
+ *
+ * <p>A bucket's word holds a byte of each of its orders' hashes, and all seven are compared at once. So a look, an
+ * entry and a removal each take the same branches whatever else is in the bucket, and other orders are hardly ever
+ * read. An order whose bucket is full goes to the next, and the eighth byte counts those that did. Nothing of the state
+ * depends on the layout. Its size is fixed.
+ */
+final class ClientOrderSegment {
+    private static final int PLACES = 7;
+    private static final int MEAN_ORDERS = 4;
+    private static final long LOW_BITS = 0x0001_0101_0101_0101L;
+    /** Set in the byte of a place that is taken. */
+    private static final long TAKEN = LOW_BITS << 7;
+    private static final int PASSED_SHIFT = PLACES * Byte.SIZE;
+    private static final long BYTE = 0xFF;
+
+    private final OrderSlab orders;
+    private final long[] words;
+    private final int[] slots;
+    private final int depth;
+    private int size;
+
+    ClientOrderSegment(final OrderSlab orders, final int buckets, final int depth) {
+        this.orders = orders;
+        this.depth = depth;
+        words = new long[buckets];
+        slots = new int[PLACES * buckets];
+    }
+
+    int buckets() {
+        return words.length;
+    }
+
+    /** The number of directory bits that the hashes of its orders share. */
+    int depth() {
+        return depth;
+    }
+
+    boolean isFull() {
+        return size >= MEAN_ORDERS * words.length;
+    }
+
+    int find(final int hash, final int session, final long high, final long low) {
+        final int home = bucket(hash);
+        final long alike = alike(home, hash);
+        if ((alike | passed(home)) == 0) {
+            return OrderSlab.NONE;
+        }
+        final int first = alike == 0 ? OrderSlab.NONE : order(home, alike);
+        return alike != 0 && isNamed(first, session, high, low) ? first : search(hash, session, high, low);
+    }
+
+    private int search(final int hash, final int session, final long high, final long low) {
+        boolean goesOn = true;
+        for (int step = 0; goesOn && step < words.length; step++) {
+            final int bucket = bucket(hash + step);
+            for (long alike = alike(bucket, hash); alike != 0; alike &= alike - 1) {
+                if (isNamed(order(bucket, alike), session, high, low)) {
+                    return order(bucket, alike);
+                }
+            }
+            goesOn = passed(bucket) != 0;
+        }
+        return OrderSlab.NONE;
+    }
+
+    void add(final int hash, final int order) {
+        size++;
+        final int bucket = free(bucket(hash)) != 0 ? bucket(hash) : passFull(bucket(hash));
+        final int place = place(free(bucket));
+        words[bucket] |= tag(hash) << place * Byte.SIZE;
+        slots[bucket * PLACES + place] = order;
+    }
+
+    private int passFull(final int home) {
+        int bucket = home;
+        while (free(bucket) == 0) {
+            countPassed(bucket, 1);
+            bucket = bucket(bucket + 1);
+        }
+        return bucket;
+    }
+
+    void remove(final int hash, final int order) {
+        final long alike = alike(bucket(hash), hash);
+        if (alike != 0 && order(bucket(hash), alike) == order) {
+            vacate(bucket(hash), alike);
+        } else {
+            Invariant.that(searchAndRemove(hash, order), "order to remove is not in the index", order);
+        }
+    }
+
+    private boolean searchAndRemove(final int hash, final int order) {
+        for (int step = 0; step < words.length; step++) {
+            final int bucket = bucket(hash + step);
+            for (long alike = alike(bucket, hash); alike != 0; alike &= alike - 1) {
+                if (order(bucket, alike) == order) {
+                    vacate(bucket, alike);
+                    return true;
+                }
+            }
+            countPassed(bucket, -1);
+        }
+        return false;
+    }
+
+    private void vacate(final int bucket, final long places) {
+        words[bucket] &= ~(BYTE << place(places) * Byte.SIZE);
+        size--;
+    }
+
+    /** A count that has reached the most of its byte stays there. */
+    private void countPassed(final int bucket, final long change) {
+        words[bucket] += passed(bucket) == BYTE ? 0 : change << PASSED_SHIFT;
+    }
+
+    private long passed(final int bucket) {
+        return words[bucket] >>> PASSED_SHIFT;
+    }
+
+    /** The places whose orders may have that hash, each by the highest bit of its byte. */
+    private long alike(final int bucket, final int hash) {
+        final long difference = words[bucket] ^ tag(hash) * LOW_BITS;
+        return difference - LOW_BITS & ~difference & TAKEN;
+    }
+
+    private long free(final int bucket) {
+        return ~words[bucket] & TAKEN;
+    }
+
+    /** At the first of those places. */
+    private int order(final int bucket, final long places) {
+        return slots[bucket * PLACES + place(places)];
+    }
+
+    private static int place(final long places) {
+        return Long.numberOfTrailingZeros(places) >>> 3;
+    }
+
+    private int bucket(final int hash) {
+        return hash & words.length - 1;
+    }
+
+    private static long tag(final int hash) {
+        return hash >>> 24 | TAKEN & BYTE;
+    }
+
+    private boolean isNamed(final int order, final int session, final long high, final long low) {
+        return orders.clientIdLow(order) == low && orders.clientIdHigh(order) == high
+            && orders.session(order) == session;
+    }
+
+    void forEach(final IntConsumer action) {
+        for (int bucket = 0; bucket < words.length; bucket++) {
+            for (long taken = words[bucket] & TAKEN; taken != 0; taken &= taken - 1) {
+                action.accept(order(bucket, taken));
+            }
+        }
+    }
+}
