@@ -3,10 +3,11 @@ package io.everbook.embedded;
 import io.everbook.api.EventCursor;
 import io.everbook.api.EventDispatcher;
 import io.everbook.api.EventListener;
+import io.everbook.engine.state.IdIndex;
+import io.everbook.engine.state.ObjectTable;
 import io.everbook.protocol.EventHeaderDecoder;
 import org.agrona.DirectBuffer;
 import org.agrona.LangUtil;
-import org.agrona.collections.Int2ObjectHashMap;
 
 /**
  * Hands the events of a record to those they are for. A listener that throws keeps nobody else from being told: what
@@ -15,7 +16,9 @@ import org.agrona.collections.Int2ObjectHashMap;
 final class EventDelivery {
     private final EventDispatcher dispatcher = new EventDispatcher();
     private final EventCursor cursor = new EventCursor();
-    private final Int2ObjectHashMap<EmbeddedSession> sessions = new Int2ObjectHashMap<>();
+    private final IdIndex places = new IdIndex();
+    /** Every session that has logged on keeps its place, which holds null while it is logged off. */
+    private final ObjectTable<EmbeddedSession> sessions = new ObjectTable<>();
     private final EventListener everyone;
     private Throwable thrown;
 
@@ -24,20 +27,28 @@ final class EventDelivery {
     }
 
     EmbeddedSession find(final int session) {
-        return sessions.get(session);
+        final int place = places.find(session);
+        return place == IdIndex.MISSING ? null : sessions.get(place);
     }
 
     void add(final EmbeddedSession session) {
-        sessions.put(session.session(), session);
+        if (places.find(session.session()) == IdIndex.MISSING) {
+            places.put(session.session(), sessions.size());
+        }
+        sessions.set(places.find(session.session()), session);
     }
 
     void remove(final EmbeddedSession session) {
-        sessions.remove(session.session());
+        sessions.set(places.find(session.session()), null);
     }
 
     void detachAll() {
-        sessions.values().forEach(EmbeddedSession::detach);
-        sessions.clear();
+        for (int place = 0; place < sessions.size(); place++) {
+            if (sessions.get(place) != null) {
+                sessions.get(place).detach();
+                sessions.set(place, null);
+            }
+        }
     }
 
     /**
@@ -57,7 +68,7 @@ final class EventDelivery {
 
     private void deliver(final DirectBuffer buffer, final int offset, final EmbeddedSession sender) {
         final EventHeaderDecoder header = cursor.header();
-        final EmbeddedSession receiver = header.eventNumber() == 0 ? sender : sessions.get(header.session());
+        final EmbeddedSession receiver = header.eventNumber() == 0 ? sender : find(header.session());
         if (everyone != EmbeddedConfig.NOBODY) {
             tell(buffer, offset, everyone);
         }

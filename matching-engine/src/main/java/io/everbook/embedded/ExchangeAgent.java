@@ -8,9 +8,10 @@ import org.agrona.concurrent.AgentTerminationException;
 import org.agrona.concurrent.ManyToOneConcurrentArrayQueue;
 
 import java.util.ArrayDeque;
-import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Function;
@@ -26,7 +27,7 @@ final class ExchangeAgent implements Agent {
     private final EntryGuard guard;
     private final ManyToOneConcurrentArrayQueue<Request> requests;
     private final Queue<Request> answered = new ArrayDeque<>();
-    private final List<Submitter> submitters = new ArrayList<>();
+    private final Set<Submitter> submitters = new LinkedHashSet<>();
     private volatile boolean closing;
     private volatile RuntimeException ended;
 

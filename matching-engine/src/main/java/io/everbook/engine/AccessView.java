@@ -2,11 +2,7 @@ package io.everbook.engine;
 
 import io.everbook.api.ParticipantKey;
 import io.everbook.api.Quota;
-import io.everbook.engine.access.Access;
-import io.everbook.engine.partition.EngineState;
-import io.everbook.engine.session.Session;
 
-import java.util.Arrays;
 import java.util.List;
 
 /**
@@ -39,23 +35,5 @@ public record AccessView(List<Firm> firms, List<Seat> seats, List<ParticipantKey
      * @param roles       their bits.
      */
     public record Seat(int session, int participant, int roles) {
-    }
-
-    static AccessView of(final EngineState state) {
-        final Access access = state.access();
-        final Firm[] firms = new Firm[state.participants().count()];
-        final Seat[] seats = new Seat[state.sessions().count()];
-        Arrays.setAll(firms, i -> firm(access, state.participants().at(i)));
-        Arrays.setAll(seats, i -> seat(state.sessions().at(i)));
-        return new AccessView(
-            List.of(firms), List.of(seats), List.copyOf(access.keys().all()), access.approvals().required());
-    }
-
-    private static Firm firm(final Access access, final int participant) {
-        return new Firm(participant, access.isConfiguredRevoked(participant), access.quota(participant));
-    }
-
-    private static Seat seat(final Session session) {
-        return new Seat(session.id(), session.participant(), session.roles());
     }
 }

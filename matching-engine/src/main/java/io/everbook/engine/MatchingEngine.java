@@ -46,6 +46,7 @@ public final class MatchingEngine {
     private final PolicyDesk policies;
     private final Dispatch dispatch;
     private final StateHash hash;
+    private final AccessViews accessViews;
     private Limits limitsOfState;
     private EngineLimits limits;
     private int taken;
@@ -75,6 +76,7 @@ public final class MatchingEngine {
         policies = parts.policies;
         dispatch = new Dispatch(state, parts);
         hash = new StateHash(state);
+        accessViews = new AccessViews(state);
     }
 
     /**
@@ -382,7 +384,7 @@ public final class MatchingEngine {
      * @return a copy.
      */
     public AccessView access() {
-        return state.areKeysState() ? AccessView.of(state) : AccessView.NONE;
+        return state.areKeysState() ? accessViews.current() : AccessView.NONE;
     }
 
     /** {@return a live view of instruments, sessions and orders, for those who serve customers} */

@@ -118,6 +118,11 @@ public final class VenueView {
             asset(found.rules().quoteAsset(), found.terms().quote(), found));
     }
 
+    /** {@return a count that grows whenever the engine itself ends a connection, for example by revoking its key} */
+    public long dismissedConnections() {
+        return state.access().dismissals();
+    }
+
     private static Asset asset(final int id, final Ratio ratio, final Instrument of) {
         return new Asset(id, ratio.decimals(), of.terms().hasScale() ? ratio.multiplier() : 0, ratio.divisor());
     }

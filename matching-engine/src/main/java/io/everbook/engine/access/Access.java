@@ -4,11 +4,13 @@ import io.everbook.api.ParticipantKey;
 import io.everbook.api.Quota;
 import io.everbook.engine.session.Connections;
 import io.everbook.engine.session.Session;
+import io.everbook.engine.state.DueTimes;
 import io.everbook.engine.state.IdIndex;
 import io.everbook.engine.state.Words;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.IntConsumer;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 
@@ -21,6 +23,8 @@ public final class Access {
     private final Approvals approvals = new Approvals();
     private final IdIndex index = new IdIndex();
     private final List<Terms> terms = new ArrayList<>();
+    /** Participants whose terms have changed since they were last taken; not part of the state. */
+    private final DueTimes changedTerms = new DueTimes();
     private long changes;
     private long dismissals;
 
@@ -107,6 +111,15 @@ public final class Access {
             terms.add(next);
         } else {
             terms.set(place, next);
+        }
+        changedTerms.set(next.participant(), 0);
+    }
+
+    /** Visits the participants whose quota or configured key has changed since the last call. */
+    public void takeChangedParticipants(final IntConsumer action) {
+        while (changedTerms.firstNs() != DueTimes.NEVER) {
+            action.accept((int) changedTerms.firstKey());
+            changedTerms.remove(changedTerms.firstKey());
         }
     }
 

@@ -1,11 +1,12 @@
 package io.everbook.engine.access;
 
 import io.everbook.api.ParticipantKey;
+import io.everbook.engine.state.Groups;
+import io.everbook.engine.state.Hasher;
 import io.everbook.engine.state.Invariant;
 import io.everbook.engine.state.Words;
 import io.everbook.protocol.DefineKeyDecoder;
 
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.LongConsumer;
@@ -19,10 +20,24 @@ public final class Keys {
     /** How many one participant may have: a logon is tried against each. */
     public static final int PER_PARTICIPANT = 64;
 
-    private final List<ParticipantKey> keys = new ArrayList<>();
+    /** Key ids by the hash of their proofs. */
+    private final Groups byProof = new Groups();
+    /** Ranked by id. */
+    private IndexedList<ParticipantKey> keys = IndexedList.from(List.of(), Keys::indexKey);
     private int lastId;
 
-    /** {@return all, the oldest first; not to be changed} */
+    /** {@return the value under which an {@link IndexedList} finds a key: its participant, then its id} */
+    public static long indexKey(final ParticipantKey key) {
+        return (long) key.participant() << Integer.SIZE | key.id();
+    }
+
+    /** {@return a participant's keys in such a list, the oldest first} */
+    public static List<ParticipantKey> ofParticipant(final IndexedList<ParticipantKey> keys, final int participant) {
+        final long first = (long) participant << Integer.SIZE;
+        return keys.between(first, first + Integer.MAX_VALUE);
+    }
+
+    /** {@return all, the oldest first; immutable} */
     public List<ParticipantKey> all() {
         return keys;
     }
@@ -34,33 +49,39 @@ public final class Keys {
 
     /** {@return the key of an id, or null} */
     public ParticipantKey find(final int id) {
-        int low = 0;
-        int high = keys.size();
-        while (low < high) {
-            final int middle = low + high >>> 1;
-            if (keys.get(middle).id() < id) {
-                low = middle + 1;
-            } else {
-                high = middle;
-            }
-        }
-        return low < keys.size() && keys.get(low).id() == id ? keys.get(low) : null;
+        return keys.ofRank(id);
     }
 
     /** {@return a participant's key of a name, whatever its case, or null} */
     public ParticipantKey find(final int participant, final String name) {
-        for (final ParticipantKey key : keys) {
-            if (key.participant() == participant && key.name().equalsIgnoreCase(name)) {
+        for (final ParticipantKey key : ofParticipant(keys, participant)) {
+            if (key.name().equalsIgnoreCase(name)) {
                 return key;
             }
         }
         return null;
     }
 
-    /** {@return how many are of a kind} */
-    public int count(final Predicate<ParticipantKey> kind) {
+    /** {@return the key with a proof, or null} */
+    public ParticipantKey withProof(final String proof) {
+        for (int id = byProof.first(hash(proof)); id != Groups.NONE; id = byProof.next(id)) {
+            if (find(id).proof().equals(proof)) {
+                return find(id);
+            }
+        }
+        return null;
+    }
+
+    private static long hash(final String proof) {
+        final Hasher hasher = new Hasher();
+        Words.writeText(hasher::add, proof);
+        return hasher.value();
+    }
+
+    /** {@return how many of a participant's keys are of a kind} */
+    public int count(final int participant, final Predicate<ParticipantKey> kind) {
         int count = 0;
-        for (final ParticipantKey key : keys) {
+        for (final ParticipantKey key : ofParticipant(keys, participant)) {
             count += kind.test(key) ? 1 : 0;
         }
         return count;
@@ -69,13 +90,15 @@ public final class Keys {
     /** Adds one whose id is above all before. */
     public void add(final ParticipantKey key) {
         Invariant.atLeast("a key's id", lastId + 1L, key.id());
-        keys.add(key);
+        keys = keys.with(key.id(), key);
+        byProof.add(hash(key.proof()), key.id());
         lastId = key.id();
     }
 
     /** Removes one for good. */
     public void remove(final ParticipantKey key) {
-        keys.removeIf(other -> other == key);
+        keys = keys.without(key.id());
+        byProof.remove(hash(key.proof()), key.id());
     }
 
     void write(final LongConsumer out) {

@@ -6,6 +6,9 @@ import io.everbook.engine.session.Role;
 import io.everbook.engine.session.Session;
 import io.everbook.engine.session.Sessions;
 
+import java.util.ArrayList;
+import java.util.List;
+
 /**
  * Sees to it that somebody can always define keys. A master key is one of the operator that never expires and opens a
  * SYSTEM session. One must remain, and two of persons while any command takes two.
@@ -22,12 +25,12 @@ public final class MasterKeys {
 
     /** Whether two persons have one. */
     public boolean areTwo() {
-        return access.keys().count(this::isMaster) >= 2;
+        return access.keys().count(Operator.PARTICIPANT, this::isMaster) >= 2;
     }
 
     /** Whether enough remain without a key, and with the one that replaces it, which may be null. */
     public boolean mayGo(final ParticipantKey key, final ParticipantKey heir) {
-        final int left = access.keys().count(other -> other != key && isMaster(other))
+        final int left = access.keys().count(Operator.PARTICIPANT, other -> other != key && isMaster(other))
             + (heir != null && isMaster(heir) ? 1 : 0);
         if (access.approvals().isAnyRequired()) {
             return left >= 2;
@@ -39,12 +42,17 @@ public final class MasterKeys {
         if (key.participant() != Operator.PARTICIPANT || key.expireTimeNs() != 0) {
             return false;
         }
-        for (int i = 0; i < sessions.count(); i++) {
-            final Session session = sessions.at(i);
+        for (final Session session : candidates(key)) {
             if (session.hasAnyOf(Role.SYSTEM) && key.opens(session.id(), session.participant(), session.roles())) {
                 return true;
             }
         }
         return false;
+    }
+
+    private List<Session> candidates(final ParticipantKey key) {
+        final List<Session> named = new ArrayList<>();
+        key.sessions().forEach(id -> named.add(sessions.find(id)));
+        return named.isEmpty() ? sessions.oneOfEachKind() : named;
     }
 }

@@ -81,10 +81,11 @@ public final class KeyCommands {
         if (!state.participants().contains(key.participant())) {
             return Reason.UNKNOWN_PARTICIPANT;
         }
-        if (keys.count(other -> other != old && other.proof().equals(key.proof())) > 0) {
+        final ParticipantKey sameProof = keys.withProof(key.proof());
+        if (sameProof != null && sameProof != old) {
             return Reason.ALREADY_DEFINED;
         }
-        final int others = keys.count(other -> other != old && other.participant() == key.participant());
+        final int others = keys.count(key.participant(), other -> other != old);
         return others < Keys.PER_PARTICIPANT ? sessionsFault(key) : Reason.TOO_MANY;
     }
 

@@ -78,4 +78,13 @@ public final class Participants {
         index.put(id, count);
         count++;
     }
+
+    /**
+     * {@return a participant's place in the order of definition}
+     *
+     * @param id of a participant that is defined.
+     */
+    public int placeOf(final int id) {
+        return index.find(id);
+    }
 }

@@ -3,7 +3,9 @@ package io.everbook.engine.session;
 import io.everbook.engine.state.Groups;
 import io.everbook.engine.state.IdIndex;
 
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.function.Consumer;
 
 /**
@@ -14,6 +16,8 @@ public final class Sessions {
     private final SessionIndex groups = new SessionIndex();
     private final IdIndex firstOfParticipant = new IdIndex();
     private final IdIndex lastOfParticipant = new IdIndex();
+    private final List<Session> oneOfEachKind = new ArrayList<>();
+    private int kindsSeen;
     private int bound;
     private Session[] sessions = new Session[16];
     private int count;
@@ -91,6 +95,7 @@ public final class Sessions {
         }
         final Session session = new Session(count, id, participant, roles, window, groups);
         appendToParticipant(session);
+        noteKind(session);
         sessions[count] = session;
         index.put(id, count);
         count++;
@@ -111,6 +116,19 @@ public final class Sessions {
     /** {@return whether any may have such a window: until then no order that ends need look at its session} */
     public boolean keepClientIds() {
         return keepsClientIds;
+    }
+
+    /** {@return one session per set of roles among the operator's sessions, and one among all other sessions} */
+    public List<Session> oneOfEachKind() {
+        return oneOfEachKind;
+    }
+
+    private void noteKind(final Session session) {
+        final int kind = 1 << 2 * session.roles() + (session.participant() == Operator.PARTICIPANT ? 1 : 0);
+        if ((kindsSeen & kind) == 0) {
+            kindsSeen |= kind;
+            oneOfEachKind.add(session);
+        }
     }
 
     private void appendToParticipant(final Session session) {

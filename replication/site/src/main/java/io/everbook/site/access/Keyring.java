@@ -3,11 +3,13 @@ package io.everbook.site.access;
 import io.everbook.api.ParticipantKey;
 import io.everbook.api.Quota;
 import io.everbook.engine.AccessView;
-import org.agrona.collections.Int2ObjectHashMap;
+import io.everbook.engine.access.IndexedList;
+import io.everbook.engine.access.Keys;
 
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.IntConsumer;
 
 /**
  * Who may come in, as the log had it at one sequence, arranged for looking up. Safe for several threads.
@@ -19,23 +21,30 @@ public final class Keyring {
     public static final Keyring UNKNOWN = new Keyring(AccessView.NONE, Map.of());
 
     private final AccessView view;
-    private final Int2ObjectHashMap<AccessView.Firm> firms = new Int2ObjectHashMap<>();
-    private final Int2ObjectHashMap<ParticipantKey> keys = new Int2ObjectHashMap<>();
-    /** Read when first asked for, and handed on: they remember a secret that was right. */
-    private final Map<String, Proofs> proofs = new ConcurrentHashMap<>();
+    private final IndexedList<AccessView.Firm> firms;
+    private final IndexedList<AccessView.Seat> seats;
+    private final IndexedList<ParticipantKey> keys;
+    /** Parsed proofs by participant and text. Successive keyrings share them, as they cache a verified secret. */
+    private final Map<Integer, Map<String, Proofs>> proofs;
 
-    private Keyring(final AccessView view, final Map<String, Proofs> read) {
+    private Keyring(final AccessView view, final Map<Integer, Map<String, Proofs>> proofs) {
         this.view = view;
-        view.firms().forEach(firm -> firms.put(firm.participant(), firm));
-        for (final ParticipantKey key : view.keys()) {
-            keys.put(key.id(), key);
-            proofs.computeIfAbsent(key.proof(), read::get);
-        }
+        this.proofs = proofs;
+        firms = IndexedList.from(view.firms(), AccessView.Firm::participant);
+        seats = IndexedList.from(view.seats(), AccessView.Seat::session);
+        keys = IndexedList.from(view.keys(), Keys::indexKey);
     }
 
     /** {@return the one that follows this} */
     public Keyring next(final AccessView next) {
-        return next == AccessView.NONE ? NONE : new Keyring(next, proofs);
+        return next == AccessView.NONE ? NONE
+            : new Keyring(next, view == AccessView.NONE ? new ConcurrentHashMap<>() : proofs);
+    }
+
+    /** Visits each participant whose quota may differ from that in an earlier keyring, possibly twice. */
+    public void forEachChangedSince(final Keyring earlier, final IntConsumer action) {
+        firms.forEachNotIn(earlier.firms, firm -> action.accept(firm.participant()));
+        earlier.firms.forEachNotIn(firms, firm -> action.accept(firm.participant()));
     }
 
     /** {@return all that it holds} */
@@ -45,34 +54,38 @@ public final class Keyring {
 
     /** {@return the key of the log that proves a claim, expired or not; null: none does} */
     public ParticipantKey find(final Claim claim) {
-        final List<ParticipantKey> own =
-            view.keys().stream().filter(key -> key.participant() == claim.participant()).toList();
+        final List<ParticipantKey> own = Keys.ofParticipant(keys, claim.participant());
+        final Map<String, Proofs> cached = proofs.get(claim.participant());
+        if (cached != null) {
+            cached.keySet().retainAll(own.stream().map(ParticipantKey::proof).toList());
+        }
         return own.stream().filter(key -> claim.isKnownTo(proofsOf(key))).findFirst()
             .or(() -> own.stream().filter(key -> claim.isProvedBy(proofsOf(key))).findFirst()).orElse(null);
     }
 
     private Proofs proofsOf(final ParticipantKey key) {
-        return proofs.computeIfAbsent(key.proof(), text -> Proofs.parse(key.name(), text));
+        return proofs.computeIfAbsent(key.participant(), participant -> new ConcurrentHashMap<>())
+            .computeIfAbsent(key.proof(), text -> Proofs.parse(key.name(), text));
     }
 
     /** Whether a key is in force at a time. Allocates nothing. */
     public boolean holds(final ParticipantKey key, final long timeNs) {
         if (key.id() != 0) {
-            return keys.containsKey(key.id()) && !key.isExpired(timeNs);
+            return keys.find(Keys.indexKey(key)) != null && !key.isExpired(timeNs);
         }
-        final AccessView.Firm firm = firms.get(key.participant());
+        final AccessView.Firm firm = firms.find(key.participant());
         return this != UNKNOWN && (firm == null || !firm.isConfiguredRevoked());
     }
 
     /** Whether a key opens a session of a participant. */
     public boolean opens(final ParticipantKey key, final int session, final int owner) {
-        return key.id() == 0 ? key.participant() == owner : view.seats().stream()
-            .anyMatch(seat -> seat.session() == session && key.opens(session, owner, seat.roles()));
+        final AccessView.Seat seat = seats.find(session);
+        return key.id() == 0 ? key.participant() == owner : seat != null && key.opens(session, owner, seat.roles());
     }
 
     /** {@return what a participant may ask of the site} */
     public Quota quota(final int participant) {
-        final AccessView.Firm firm = firms.get(participant);
+        final AccessView.Firm firm = firms.find(participant);
         return firm == null ? Quota.NONE : firm.quota();
     }
 }

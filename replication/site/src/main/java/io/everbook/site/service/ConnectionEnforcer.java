@@ -25,6 +25,7 @@ public final class ConnectionEnforcer {
     private final SiteState state;
     private final LongConsumer silence;
     private long seen = NEVER;
+    private long dismissedSeen = NEVER;
 
     /** Whoever is closed is silenced first: a refusal would tell its client that another logon took its session. */
     public ConnectionEnforcer(
@@ -73,6 +74,14 @@ public final class ConnectionEnforcer {
         if (changes != seen && !records.isReplaying()) {
             seen = changes;
             state.keyring(state.keyring().next(records.engine().access()));
+            closeDismissed();
+        }
+    }
+
+    private void closeDismissed() {
+        final long dismissed = records.engine().venue().dismissedConnections();
+        if (seen > 0 && dismissed != dismissedSeen) {
+            dismissedSeen = dismissed;
             cluster.clientSessions().forEach(this::closeIfEnded);
         }
     }

@@ -193,8 +193,14 @@ public final class SiteState {
 
     /** Publishes new keys and applies their quotas. */
     public void keyring(final Keyring next) {
+        final Keyring earlier = keyring;
         keyring = next;
-        usages.values().forEach(usage -> usage.follow(next));
+        next.forEachChangedSince(earlier, participant -> {
+            final Usage usage = usages.get(participant);
+            if (usage != null) {
+                usage.follow(next);
+            }
+        });
     }
 
     /** Who may come in. */
