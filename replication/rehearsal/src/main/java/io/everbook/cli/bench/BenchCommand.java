@@ -14,7 +14,7 @@ import picocli.CommandLine.Spec;
     description = "Measures, beside what it is to be compared with.",
     subcommands = {
         EngineBenchCommand.class, FailoverCommand.class, GatewayBenchCommand.class, JournalBenchCommand.class,
-        OpeningBenchCommand.class, ReplicationCommand.class, SnapshotCommand.class})
+        OpeningBenchCommand.class, ReplicationCommand.class, ScaleCommand.class, SnapshotCommand.class})
 public final class BenchCommand implements Runnable {
     @Spec
     private CommandSpec spec;
