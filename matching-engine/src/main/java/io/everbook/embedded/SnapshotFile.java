@@ -5,11 +5,8 @@ import io.everbook.engine.EngineConfig;
 import io.everbook.engine.MatchingEngine;
 import io.everbook.engine.SnapshotSource;
 import io.everbook.files.PrivateDirectories;
-import io.everbook.protocol.MessageHeaderDecoder;
-import io.everbook.protocol.SnapshotEndDecoder;
-import io.everbook.protocol.SnapshotStartDecoder;
+import io.everbook.files.SnapshotInput;
 import org.agrona.DirectBuffer;
-import org.agrona.concurrent.UnsafeBuffer;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -51,17 +48,11 @@ public final class SnapshotFile {
     public static final String UNFINISHED = ".unfinished";
 
     private final Path path;
-    private final UnsafeBuffer content;
-    private final int end;
-    private final long sequence;
-    private final SnapshotEndDecoder last = new SnapshotEndDecoder();
+    private final SnapshotInput.Summary summary;
 
-    private SnapshotFile(final Path path, final UnsafeBuffer content) {
+    private SnapshotFile(final Path path, final SnapshotInput.Summary summary) {
         this.path = path;
-        this.content = content;
-        end = SnapshotFrames.verify(path, content);
-        sequence = readSequence();
-        wrapLast();
+        this.summary = summary;
     }
 
     /**
@@ -110,7 +101,7 @@ public final class SnapshotFile {
             force(copy);
             Files.move(copy, named, ATOMIC_MOVE);
             force(copy.getParent());
-            return load(named);
+            return new SnapshotFile(named, file.summary);
         } catch (final IOException e) {
             throw new EverbookException("cannot keep the snapshot " + named + ": " + e, e);
         }
@@ -172,35 +163,14 @@ public final class SnapshotFile {
     }
 
     /**
-     * Reads and verifies a snapshot.
+     * Verifies a snapshot. Its content is not kept in memory: {@code restore} reads the file again.
      *
      * @param file the snapshot.
-     * @return its content.
+     * @return the verified snapshot.
      * @throws EverbookException naming file, offset and what is wrong.
      */
     public static SnapshotFile load(final Path file) {
-        try {
-            return new SnapshotFile(file, new UnsafeBuffer(Files.readAllBytes(file)));
-        } catch (final IOException e) {
-            throw new EverbookException("cannot read the snapshot " + file + ": " + e, e);
-        }
-    }
-
-    private long readSequence() {
-        final SnapshotStartDecoder start = new SnapshotStartDecoder();
-        start.wrapAndApplyHeader(content, SnapshotFrames.FIRST, new MessageHeaderDecoder());
-        return start.sequence();
-    }
-
-    private void wrapLast() {
-        final Records records = new Records();
-        final MessageHeaderDecoder header = new MessageHeaderDecoder();
-        while (records.next()) {
-            header.wrap(content, records.offset());
-            if (header.templateId() == SnapshotEndDecoder.TEMPLATE_ID) {
-                last.wrapAndApplyHeader(content, records.offset(), header);
-            }
-        }
+        return new SnapshotFile(file, SnapshotInput.verify(file));
     }
 
     /**
@@ -218,7 +188,7 @@ public final class SnapshotFile {
      * @return the sequence.
      */
     public long sequence() {
-        return sequence;
+        return summary.sequence();
     }
 
     /**
@@ -227,7 +197,7 @@ public final class SnapshotFile {
      * @return the checksum.
      */
     public long chain() {
-        return last.buffer() == null ? 0 : last.chain();
+        return summary.chain();
     }
 
     /**
@@ -236,7 +206,7 @@ public final class SnapshotFile {
      * @return as {@link MatchingEngine#fullHash()} gave it.
      */
     public long fullHash() {
-        return last.buffer() == null ? 0 : last.fullHash();
+        return summary.fullHash();
     }
 
     /**
@@ -258,38 +228,32 @@ public final class SnapshotFile {
      * @throws EverbookException naming the file and what is wrong with it.
      */
     public MatchingEngine restore(final Function<SnapshotSource, MatchingEngine> engine) {
-        try {
-            return engine.apply(new Records());
+        try (SnapshotInput input = new SnapshotInput(path)) {
+            return engine.apply(new Records(input));
         } catch (final EverbookException e) {
             throw new EverbookException("the snapshot " + path + " cannot be restored: " + e.getMessage(), e);
         }
     }
 
-    private final class Records implements SnapshotSource {
-        private int offset;
-        private int length = SnapshotFrames.FIRST - SnapshotFrames.FRAME;
-
+    private record Records(SnapshotInput input) implements SnapshotSource {
         @Override
         public boolean next() {
-            offset += length + SnapshotFrames.FRAME;
-            final boolean there = offset < end;
-            length = there ? SnapshotFrames.lengthAt(content, offset) : 0;
-            return there;
+            return input.next();
         }
 
         @Override
         public DirectBuffer buffer() {
-            return content;
+            return input.buffer();
         }
 
         @Override
         public int offset() {
-            return offset;
+            return input.offset();
         }
 
         @Override
         public int length() {
-            return length;
+            return input.length();
         }
     }
 }

@@ -48,8 +48,10 @@ public final class StreamedRecords {
             position = next;
             next = end(position);
         }
-        pending.putBytes(0, pending, position, limit - position);
-        limit -= position;
+        if (position > 0) {
+            pending.putBytes(0, pending, position, limit - position);
+            limit -= position;
+        }
     }
 
     private int end(final int position) {

@@ -1,7 +1,7 @@
 package io.everbook.client;
 
-import io.everbook.api.EverbookException;
 import io.everbook.client.link.InquiryLink;
+import io.everbook.files.SnapshotDownload;
 import io.everbook.protocol.MessageHeaderDecoder;
 import io.everbook.protocol.MessageHeaderEncoder;
 import io.everbook.protocol.SiteCopyPartDecoder;
@@ -9,10 +9,7 @@ import io.everbook.protocol.SiteCopyRequestEncoder;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 
 /**
  * Asks one site after another for a snapshot to begin with, and then for records as long as some are missing.
@@ -20,7 +17,6 @@ import java.nio.file.StandardOpenOption;
 final class RecordCopier implements AutoCloseable {
     private static final int PART_HEADER = MessageHeaderDecoder.ENCODED_LENGTH + SiteCopyPartDecoder.BLOCK_LENGTH
         + SiteCopyPartDecoder.bytesHeaderLength();
-    private static final long FOR_SNAPSHOT = -1;
     private static final int MOST_DOUBLINGS = 4;
 
     private final ExpandableArrayBuffer request = new ExpandableArrayBuffer();
@@ -31,7 +27,7 @@ final class RecordCopier implements AutoCloseable {
     private final Credentials credentials;
     private final InquiryLink link;
     private final RecordStream records;
-    private final Path snapshot;
+    private final SnapshotDownload snapshot;
     private final JournalListener listener;
     private RuntimeException thrown;
     private boolean hasBegun;
@@ -41,6 +37,7 @@ final class RecordCopier implements AutoCloseable {
     private long nowNs;
     private long progressNs;
     private int site;
+    private int snapshotSite;
     private int silences;
 
     RecordCopier(
@@ -52,7 +49,7 @@ final class RecordCopier implements AutoCloseable {
         this.config = config;
         this.link = link;
         this.records = records;
-        this.snapshot = snapshot;
+        this.snapshot = new SnapshotDownload(snapshot, Long.MAX_VALUE);
         this.listener = listener;
         credentials = config.credentials();
         correlationId = config.epochClock().nanoTime();
@@ -80,7 +77,7 @@ final class RecordCopier implements AutoCloseable {
             if (++silences % link.sites() == 0) {
                 listener.onTrouble("no site answers the request for records");
             }
-            site = (site + 1) % link.sites();
+            site = isResuming() ? site : (site + 1) % link.sites();
         }
         return work;
     }
@@ -90,14 +87,24 @@ final class RecordCopier implements AutoCloseable {
         return 2 * config.timeouts().replayTimeoutNs() << Math.min(silences, MOST_DOUBLINGS);
     }
 
+    /** Another site may not have the same snapshot, so the site that has sent a part of it gets several attempts. */
+    private boolean isResuming() {
+        return !hasBegun && snapshot.length() > 0 && silences < MOST_DOUBLINGS;
+    }
+
     private void ask() {
+        site = isResuming() ? snapshotSite : site;
+        if (site != snapshotSite) {
+            snapshotSite = site;
+            snapshot.restart();
+        }
         final byte[] channel = link.responseChannel();
         final byte[] proof = credentials.forRequest(channel);
         final SiteCopyRequestEncoder encoder = new SiteCopyRequestEncoder()
             .wrapAndApplyHeader(request, 0, new MessageHeaderEncoder())
             .correlationId(++correlationId)
-            .fromSequence(hasBegun ? records.holeFrom() : FOR_SNAPSHOT)
-            .toSequence(records.holeTo())
+            .fromSequence(hasBegun ? records.holeFrom() : ~snapshot.length())
+            .toSequence(hasBegun ? records.holeTo() : snapshot.maxSequence())
             .responseStream(link.responseStream())
             .putResponseChannel(channel, 0, channel.length)
             .putCredentials(proof, 0, proof.length);
@@ -105,6 +112,7 @@ final class RecordCopier implements AutoCloseable {
         if (!isAsked && nowNs - progressNs < config.timeouts().replayTimeoutNs()) {
             return;
         }
+        silences += !isAsked && isResuming() ? 1 : 0;
         site = isAsked ? site : (site + 1) % link.sites();
         progressNs = nowNs;
         received = 0;
@@ -128,29 +136,20 @@ final class RecordCopier implements AutoCloseable {
         if (hasBegun) {
             records.onCopied(buffer, offset, length);
         } else {
-            keep(buffer, offset, length);
+            snapshot.append(buffer, offset, length);
         }
         received += length;
         if (isLast && !hasBegun) {
-            hasBegun = true;
-            listener.onBeginning(received == 0 ? null : snapshot);
+            hasBegun = snapshot.finish(listener::onTrouble);
+            if (hasBegun) {
+                listener.onBeginning(snapshot.file());
+            }
         } else if (isLast && received == 0) {
             return; // that site is behind: the next is asked when this one's time is over
         }
         isAsked = !isLast;
         silences = 0;
         progressNs = config.nanoClock().nanoTime();
-    }
-
-    private void keep(final DirectBuffer buffer, final int offset, final int length) {
-        final byte[] bytes = new byte[length];
-        buffer.getBytes(offset, bytes);
-        try {
-            Files.write(snapshot, bytes, StandardOpenOption.CREATE,
-                received == 0 ? StandardOpenOption.TRUNCATE_EXISTING : StandardOpenOption.APPEND);
-        } catch (final IOException ex) {
-            throw new EverbookException("can't keep a site's snapshot in " + snapshot + ": " + ex, ex);
-        }
     }
 
     @Override

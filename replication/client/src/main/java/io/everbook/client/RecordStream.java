@@ -82,8 +82,10 @@ final class RecordStream {
         copied.putBytes(copiedLength, buffer, offset, length);
         copiedLength += length;
         final int told = tellWhole(copied, copiedLength);
-        copied.putBytes(0, copied, told, copiedLength - told);
-        copiedLength -= told;
+        if (told > 0) {
+            copied.putBytes(0, copied, told, copiedLength - told);
+            copiedLength -= told;
+        }
         tellHeld();
     }
 

@@ -127,15 +127,26 @@ public final class Drill {
         }
     }
 
+    private SnapshotFile newestSoundSnapshot(final long maxSequence) {
+        final Path file = SnapshotFile.newest(config.directory().resolve("snapshots"), maxSequence);
+        try {
+            return file == null ? null : SnapshotFile.load(file);
+        } catch (final EverbookException ex) {
+            System.getLogger(Drill.class.getName())
+                .log(System.Logger.Level.WARNING, "the drill skips a snapshot: " + ex.getMessage());
+            return newestSoundSnapshot(SnapshotFile.sequenceOf(file) - 1);
+        }
+    }
+
     private void copyTo(final Path copy) throws IOException {
         try (JournalReader from = JournalReader.open(config.directory().resolve("journal"));
             JournalWriter to = JournalWriter.open(
                 JournalConfig.builder().directory(copy.resolve("journal")).cycle(config.journalCycle()).conclude())) {
             final long last = from.lastSequence();
-            final Path snapshot = SnapshotFile.newest(config.directory().resolve("snapshots"), last - 1);
-            if (snapshot != null) {
-                final SnapshotFile file = SnapshotFile.load(Files.copy(
-                    snapshot, Files.createDirectory(copy.resolve("snapshots")).resolve(snapshot.getFileName())));
+            final SnapshotFile file = newestSoundSnapshot(last - 1);
+            if (file != null) {
+                final Path snapshots = Files.createDirectory(copy.resolve("snapshots"));
+                Files.copy(file.path(), snapshots.resolve(file.path().getFileName()));
                 to.beginAt(file.sequence() + 1, file.chain());
             }
             from.seek(to.lastSequence() + 1);

@@ -49,7 +49,9 @@ public final class EmbeddedLink extends Link implements VenueListener {
         agent = exchange.agent();
         journal = JournalReader.open(directory.resolve("journal"));
         try {
-            venue.begin(new EngineStart(exchange.config().engine(), directory.resolve("snapshots")).earliest(journal));
+            final EngineStart start = new EngineStart(exchange.config().engine(), directory.resolve("snapshots"));
+            venue.begin(start.earliest(journal));
+            start.passedOver().forEach(reason -> messages.accept("the gateway skips a snapshot: " + reason));
             if (journal.lastSequence() > 0) {
                 journal.seek(journal.firstSequence());
             }

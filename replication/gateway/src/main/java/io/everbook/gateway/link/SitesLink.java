@@ -34,6 +34,7 @@ import java.nio.file.Path;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
@@ -45,6 +46,8 @@ import java.util.function.IntFunction;
 public final class SitesLink extends Link implements JournalListener {
     private static final int BLOCK = MessageHeaderDecoder.ENCODED_LENGTH;
     private static final int WINDOW = 1 << 20;
+    /** Driver and client share one thread, which restoring a large snapshot occupies for minutes. */
+    private static final long DRIVER_TIMEOUT_NS = TimeUnit.HOURS.toNanos(1);
 
     private final Int2ObjectHashMap<Lane> lanes = new Int2ObjectHashMap<>();
     private final Set<Lane> busy = new LinkedHashSet<>();
@@ -87,10 +90,12 @@ public final class SitesLink extends Link implements JournalListener {
         driver = MediaDriver.launch(new MediaDriver.Context()
             .aeronDirectoryName(name).dirDeleteOnStart(true).dirDeleteOnShutdown(false)
             .threadingMode(ThreadingMode.INVOKER).termBufferSparseFile(true).nameResolver(new IpOnlyResolver())
+            .clientLivenessTimeoutNs(DRIVER_TIMEOUT_NS).publicationUnblockTimeoutNs(2 * DRIVER_TIMEOUT_NS)
             .socketRcvbufLength(receiveBuffer()).initialWindowLength(receiveBuffer())
             .errorHandler(error -> onTrouble(String.valueOf(error))));
         driverDirectory.watch(cause -> driverLoss = cause);
         aeron = Aeron.connect(new Aeron.Context().aeronDirectoryName(driver.aeronDirectoryName())
+            .driverTimeoutMs(TimeUnit.NANOSECONDS.toMillis(DRIVER_TIMEOUT_NS))
             .useConductorAgentInvoker(true).driverAgentInvoker(driver.sharedAgentInvoker())
             .errorHandler(error -> onTrouble(String.valueOf(error))));
         client = new JournalClient(config.aeron(aeron), directory.resolve("copy" + SnapshotFile.UNFINISHED), this);
@@ -156,7 +161,7 @@ public final class SitesLink extends Link implements JournalListener {
             venue.begin(new MatchingEngine(engine));
             return;
         }
-        final SnapshotFile snapshot = SnapshotFile.adopt(copy);
+        final SnapshotFile snapshot = SnapshotFile.load(copy);
         snapshotSequence = snapshot.sequence();
         snapshotChain = snapshot.chain();
         venue.begin(snapshot.restore(engine));

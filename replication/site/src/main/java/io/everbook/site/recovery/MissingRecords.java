@@ -60,10 +60,8 @@ public final class MissingRecords {
 
     /** Begins an empty journal behind the newest snapshot of the first peer, with the record that follows. */
     public void begin() {
-        try (PeerCopy from = new PeerCopy(config, peers.get(0))) {
-            final Path copy = from.snapshot(snapshots, Long.MAX_VALUE);
-            if (copy != null) {
-                beginBehind(SnapshotFile.adopt(copy), peers.get(0));
+        if (beginAfterSnapshot(peers.get(0), Long.MAX_VALUE)) {
+            try (PeerCopy from = new PeerCopy(config, peers.get(0))) {
                 from.records(journal, journal.lastSequence() + 1);
             }
         }
@@ -78,18 +76,24 @@ public final class MissingRecords {
     }
 
     private void ask(final SiteMember peer, final long toSequence, final boolean beginsLater) {
+        if (beginsLater && journal.lastSequence() == 0) {
+            beginAfterSnapshot(peer, toSequence);
+        }
         try (PeerCopy from = new PeerCopy(config, peer)) {
-            final Path copy = beginsLater && journal.lastSequence() == 0 ? from.snapshot(snapshots, toSequence) : null;
-            if (copy != null) {
-                beginBehind(SnapshotFile.adopt(copy), peer);
-            }
             from.records(journal, toSequence);
         }
     }
 
-    private void beginBehind(final SnapshotFile snapshot, final SiteMember peer) {
+    private boolean beginAfterSnapshot(final SiteMember peer, final long maxSequence) {
+        final Path copy = PeerCopy.snapshot(config, peer, snapshots, maxSequence,
+            text -> System.err.println("WARN " + peer.name() + ": " + text));
+        if (copy == null) {
+            return false;
+        }
+        final SnapshotFile snapshot = SnapshotFile.adopt(copy);
         journal.beginAt(snapshot.sequence() + 1, snapshot.chain());
         System.err.println("WARN the other sites have deleted the first records: this site's journal begins with"
             + " sequence " + (snapshot.sequence() + 1) + ", behind a snapshot of " + peer.name());
+        return true;
     }
 }

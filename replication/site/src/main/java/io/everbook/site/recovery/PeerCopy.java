@@ -8,6 +8,7 @@ import io.aeron.logbuffer.Header;
 import io.everbook.api.EverbookException;
 import io.everbook.embedded.SnapshotFile;
 import io.everbook.files.PrivateDirectories;
+import io.everbook.files.SnapshotDownload;
 import io.everbook.journal.JournalWriter;
 import io.everbook.journal.StreamedRecords;
 import io.everbook.protocol.MessageHeaderDecoder;
@@ -27,16 +28,11 @@ import org.agrona.concurrent.BackoffIdleStrategy;
 import org.agrona.concurrent.IdleStrategy;
 
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
-
-import static java.nio.file.StandardOpenOption.CREATE;
-import static java.nio.file.StandardOpenOption.TRUNCATE_EXISTING;
-import static java.nio.file.StandardOpenOption.WRITE;
+import java.util.function.Consumer;
 
 /**
  * Asks another site for what this one needs to come back, and waits for it: for sites that don't run yet. One thread;
@@ -101,48 +97,42 @@ final class PeerCopy implements AutoCloseable {
     }
 
     /**
-     * The newest snapshot of the peer's engine that is no newer than a sequence.
+     * The newest sound snapshot of the peer's engine that is no newer than a sequence.
      *
      * @param directory   to put it into, under a name that the next start deletes.
      * @param maxSequence the highest sequence wanted.
      * @return the file, whose content is not verified yet; null if the peer has none, or doesn't answer.
      */
-    Path snapshot(final Path directory, final long maxSequence) {
-        final Path copy = directory.resolve(config.name() + SnapshotFile.UNFINISHED);
+    static Path snapshot(
+        final SiteConfig config, final SiteMember peer, final Path directory, final long maxSequence,
+        final Consumer<String> warnings) {
         try {
             PrivateDirectories.create(directory);
-            try (FileChannel to = FileChannel.open(copy, CREATE, WRITE, TRUNCATE_EXISTING)) {
-                return fill(to, maxSequence) && to.position() > 0 ? copy : null;
-            }
         } catch (final IOException ex) {
-            throw new EverbookException("can't keep a snapshot of another site: " + ex, ex);
+            throw new EverbookException("cannot create " + directory + ": " + ex, ex);
         }
+        final SnapshotDownload download =
+            new SnapshotDownload(directory.resolve(config.name() + SnapshotFile.UNFINISHED), maxSequence);
+        do {
+            // The Aeron client would time out while a large file is verified.
+            try (PeerCopy from = new PeerCopy(config, peer)) {
+                if (!from.fill(download)) {
+                    return null;
+                }
+            }
+        } while (!download.finish(warnings));
+        return download.file();
     }
 
     /** An answer has its time: what is missing then is asked for again. */
-    private boolean fill(final FileChannel to, final long maxSequence) throws IOException {
+    private boolean fill(final SnapshotDownload download) {
         boolean whole = false;
         long from = -1;
-        while (!whole && to.position() > from) {
-            from = to.position();
-            whole = ask(CopyRequest.snapshotFrom(from), maxSequence, (buffer, offset, length) -> {
-                final byte[] bytes = new byte[length];
-                buffer.getBytes(offset, bytes);
-                write(to, bytes);
-            });
+        while (!whole && download.length() > from) {
+            from = download.length();
+            whole = ask(CopyRequest.snapshotFrom(from), download.maxSequence(), download::append);
         }
         return whole;
-    }
-
-    private static void write(final FileChannel to, final byte[] bytes) {
-        try {
-            final ByteBuffer buffer = ByteBuffer.wrap(bytes);
-            while (buffer.hasRemaining()) {
-                to.write(buffer);
-            }
-        } catch (final IOException ex) {
-            throw new EverbookException("can't keep a snapshot of another site: " + ex, ex);
-        }
     }
 
     @Override
