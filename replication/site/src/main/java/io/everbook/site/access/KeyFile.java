@@ -38,6 +38,7 @@ public final class KeyFile {
     private final Path file;
     private Keyring followed = Keyring.UNKNOWN;
     private Instant seen;
+    private String parsed;
     private long lookNs = System.nanoTime();
 
     /** That of a site's directory, there or not. */
@@ -64,6 +65,7 @@ public final class KeyFile {
             } catch (final IOException ex) {
                 followed = ex instanceof NoSuchFileException ? Keyring.NONE : Keyring.UNKNOWN;
                 seen = null;
+                parsed = null;
             }
         }
         return followed;
@@ -75,13 +77,13 @@ public final class KeyFile {
         if (!written.equals(seen)) {
             seen = Duration.between(written, Instant.now()).abs().toSeconds() > 0 ? written : null;
             final String text = Files.readString(file);
-            final String lines = text.substring(0, text.lastIndexOf("\nend ") + 1);
-            followed = !lines.isEmpty() && text.equals(sealed(lines)) ? after(parse(lines)) : Keyring.UNKNOWN;
+            if (!text.equals(parsed)) {
+                final String lines = text.substring(0, text.lastIndexOf("\nend ") + 1);
+                final boolean isIntact = !lines.isEmpty() && text.equals(sealed(lines));
+                followed = isIntact ? followed.next(parse(lines)) : Keyring.UNKNOWN;
+                parsed = text;
+            }
         }
-    }
-
-    private Keyring after(final AccessView view) {
-        return view.equals(followed.view()) ? followed : followed.next(view);
     }
 
     private static String sealed(final String lines) {

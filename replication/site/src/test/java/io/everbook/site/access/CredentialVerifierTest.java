@@ -16,6 +16,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
@@ -108,5 +110,22 @@ class CredentialVerifierTest {
 
     private static Claim secret(final String credentials) {
         return Claim.of(credentials.getBytes(US_ASCII));
+    }
+
+    @Test
+    void shouldReportParticipantsWhoseQuotaWasSetChangedOrDropped() {
+        final AccessView.Firm same = new AccessView.Firm(1, false, Quota.NONE);
+        final Keyring before = withFirms(same, VIEW.firms().get(0), new AccessView.Firm(8, false, new Quota(1, 1, 1)));
+        final Keyring after = withFirms(
+            same, new AccessView.Firm(7, true, Quota.NONE), new AccessView.Firm(9, false, new Quota(1, 1, 1)));
+        final Set<Integer> changed = new TreeSet<>();
+
+        after.forEachChangedSince(before, changed::add);
+
+        assertThat(changed).containsExactly(7, 8, 9);
+    }
+
+    private static Keyring withFirms(final AccessView.Firm... firms) {
+        return Keyring.NONE.next(new AccessView(List.of(firms), List.of(), List.of(), List.of()));
     }
 }
