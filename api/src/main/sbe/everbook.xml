@@ -213,6 +213,12 @@
       <validValue name="PRO_RATA">2</validValue>
       <validValue name="TOP_PRO_RATA" description="The order that bettered the market first (before logic version 4: the oldest), then pro rata.">3</validValue>
     </enum>
+    <set name="OrderLimitOptions" encodingType="uint8" description="SIZ-2 to SIZ-5: how an instrument's order limits apply.">
+      <choice name="minimumsOnMarket">0</choice>
+      <choice name="minNotionalOnAmend">1</choice>
+      <choice name="closeBelowMinimums">2</choice>
+      <choice name="feeWithinAmount">3</choice>
+    </set>
     <set name="Roles" encodingType="uint8">
       <choice name="trader">0</choice>
       <choice name="risk">1</choice>
@@ -318,6 +324,8 @@
       <validValue name="LOST" sinceVersion="2" description="What had this number was acknowledged, and lost with a quorum.">67</validValue>
       <validValue name="BUSY" sinceVersion="2" description="WRK-2: earlier work must finish first. Nothing has changed; send the command again.">68</validValue>
       <validValue name="WORK_LIMIT" sinceVersion="2" description="WRK-3: checking the order would read more of the book than one record may.">69</validValue>
+      <validValue name="AMOUNT_OVERFLOW" sinceVersion="2" description="AST-2: the asset's outstanding amount would exceed 2^62, or a balance or position would not fit 63 bits.">70</validValue>
+      <validValue name="OPEN_POSITIONS" sinceVersion="2" description="RSK-6: an account still has a position in the instrument.">71</validValue>
     </enum>
     <composite name="feedHeader" description="Opens the block of every market data message about an instrument.">
       <type name="instrumentSequence" primitiveType="int64" description="Counts the instrument's messages on the channel from 1; in a snapshot: of the last one it holds, on each message."/>
@@ -337,7 +345,7 @@
       <validValue name="CIRCUIT_BREAKER" sinceVersion="2" description="BRK-1.">4</validValue>
       <validValue name="STOP_CASCADE" sinceVersion="2" description="STP-2: more stops were elected than a command may elect.">5</validValue>
       <validValue name="BAND" sinceVersion="2" description="AUC-1: the auction's price was outside the band, and the call goes on.">6</validValue>
-      <validValue name="POLICY" sinceVersion="2" description="A policy of the integrator failed where a trade was settled.">7</validValue>
+      <validValue name="POLICY" sinceVersion="2" description="A policy failed or an amount overflowed where a trade was settled.">7</validValue>
       <validValue name="OUTAGE" sinceVersion="2" description="REO-1: halted until a plan re-opens it. FIX 340, 7.">8</validValue>
       <validValue name="REOPENING" sinceVersion="2" description="REO-2: a step of a plan.">9</validValue>
     </enum>
@@ -855,6 +863,23 @@
     <field name="maxInstruments" id="6" type="count32"/>
     <field name="maxAccounts" id="7" type="count32"/>
   </sbe:message>
+  <sbe:message name="DefineAsset" id="65" semanticType="MARKET_OPS SYSTEM" sinceVersion="2" description="AST-1, since logic version 7: fixes the decimals of an asset permanently.">
+    <field name="header" id="1" type="commandHeader"/>
+    <field name="asset" id="2" type="id32"/>
+    <field name="decimals" id="3" type="count32" description="0 to 30; 8 for an asset that is counted in satoshi."/>
+  </sbe:message>
+  <sbe:message name="SetOrderLimits" id="66" semanticType="MARKET_OPS" sinceVersion="2" description="Since logic version 7: replaces the order limit options of the header's instrument.">
+    <field name="header" id="1" type="commandHeader"/>
+    <field name="options" id="2" type="OrderLimitOptions"/>
+    <field name="pad1" id="3" type="pad8"/>
+    <field name="pad2" id="4" type="pad16"/>
+    <field name="pad3" id="5" type="pad32"/>
+  </sbe:message>
+  <sbe:message name="SetBustWindow" id="67" semanticType="SYSTEM" sinceVersion="2" description="BST-2, since logic version 7: how many of the partition's latest trades can be busted.">
+    <field name="header" id="1" type="commandHeader"/>
+    <field name="trades" id="2" type="count32"/>
+    <field name="pad1" id="3" type="pad32"/>
+  </sbe:message>
   <sbe:message name="CommandBatch" id="46" semanticType="ANY" sinceVersion="2" description="Opens a message of several commands, whose layout CommandBatchWriter draws. A site takes it apart; to the engine it is an unknown template.">
     <field name="header" id="1" type="commandHeader" description="The partition; zeros else."/>
   </sbe:message>
@@ -1310,6 +1335,14 @@
     <field name="orderId" id="2" type="id64" description="The taker whose run is interrupted, or 0 for other work."/>
     <field name="instrument" id="3" type="id32"/>
     <field name="pad1" id="4" type="pad32"/>
+  </sbe:message>
+  <sbe:message name="SettlementFailed" id="161" sinceVersion="2" description="AST-3, to the operator: the trade stands, but it has moved no balance, fee or position. The instrument is halted.">
+    <field name="header" id="1" type="eventHeader"/>
+    <field name="tradeId" id="2" type="id64"/>
+    <field name="instrument" id="3" type="id32"/>
+    <field name="reason" id="4" type="Reason" description="AMOUNT_OVERFLOW, or RISK_REFUSED where the risk policy threw."/>
+    <field name="pad1" id="5" type="pad8"/>
+    <field name="pad2" id="6" type="pad16"/>
   </sbe:message>
 
   <!-- Snapshot records, in this order (LimitsState and SiteVersion after SnapshotStart); the file is framed and hashed as EngineSnapshot's Javadoc draws -->
@@ -1889,6 +1922,10 @@
     <field name="side" id="6" type="Side"/>
     <field name="pad1" id="7" type="pad8"/>
     <field name="pad2" id="8" type="pad16"/>
+  </sbe:message>
+  <sbe:message name="FeedSavedBustWindow" id="436" sinceVersion="2" description="Precedes the trades if the window is not the default.">
+    <field name="trades" id="1" type="count32"/>
+    <field name="pad1" id="2" type="pad32"/>
   </sbe:message>
   <sbe:message name="FeedSavedTrade" id="433" sinceVersion="2">
     <field name="tradeId" id="1" type="id64"/>

@@ -45,6 +45,7 @@ import io.everbook.protocol.PolicyFailedDecoder;
 import io.everbook.protocol.Reason;
 import io.everbook.protocol.SessionChangedDecoder;
 import io.everbook.protocol.SessionDefinedDecoder;
+import io.everbook.protocol.SettlementFailedDecoder;
 import io.everbook.protocol.TestResponseDecoder;
 import io.everbook.protocol.TradeBustedDecoder;
 import io.everbook.protocol.UncrossedDecoder;
@@ -104,6 +105,7 @@ public final class EventDispatcher {
     private final CommandAcceptedDecoder commandAccepted = new CommandAcceptedDecoder();
     private final CommandAttributedDecoder commandAttributed = new CommandAttributedDecoder();
     private final CancelFailedDecoder cancelFailed = new CancelFailedDecoder();
+    private final SettlementFailedDecoder settlementFailed = new SettlementFailedDecoder();
     private final MatchingPausedDecoder matchingPaused = new MatchingPausedDecoder();
     private final MatchingResumedDecoder matchingResumed = new MatchingResumedDecoder();
     private final OrderRepeatedDecoder orderRepeated = new OrderRepeatedDecoder();
@@ -301,6 +303,8 @@ public final class EventDispatcher {
                 listener.onCommandAttributed(commandAttributed.wrapAndApplyHeader(buffer, offset, header));
             case CancelFailedDecoder.TEMPLATE_ID ->
                 listener.onCancelFailed(cancelFailed.wrapAndApplyHeader(buffer, offset, header));
+            case SettlementFailedDecoder.TEMPLATE_ID ->
+                listener.onSettlementFailed(settlementFailed.wrapAndApplyHeader(buffer, offset, header));
             case MatchingPausedDecoder.TEMPLATE_ID ->
                 listener.onMatchingPaused(matchingPaused.wrapAndApplyHeader(buffer, offset, header));
             case MatchingResumedDecoder.TEMPLATE_ID ->

@@ -43,6 +43,7 @@ import io.everbook.protocol.PolicyFailedDecoder;
 import io.everbook.protocol.Reason;
 import io.everbook.protocol.SessionChangedDecoder;
 import io.everbook.protocol.SessionDefinedDecoder;
+import io.everbook.protocol.SettlementFailedDecoder;
 import io.everbook.protocol.TestResponseDecoder;
 import io.everbook.protocol.TradeBustedDecoder;
 import io.everbook.protocol.UncrossedDecoder;
@@ -397,6 +398,14 @@ public interface EventListener {
      * @param event valid during the call.
      */
     default void onCancelFailed(final CancelFailedDecoder event) {
+    }
+
+    /**
+     * Tells the operator that a trade has moved no money and that its instrument is being halted (rule AST-3).
+     *
+     * @param event valid during the call.
+     */
+    default void onSettlementFailed(final SettlementFailedDecoder event) {
     }
 
     /**

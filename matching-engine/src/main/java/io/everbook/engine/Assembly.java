@@ -158,9 +158,9 @@ final class Assembly {
 
         // admin: what operators define and change.
         definitions = new Definitions(state, definitionEvents);
-        instruments = new InstrumentCommands(state, calls, withdrawals, definitionEvents, marketEvents);
+        instruments = new InstrumentCommands(state, calls, withdrawals, definitionEvents, marketEvents, accessEvents);
         accounts = new AccountCommands(state, withdrawals, accountEvents);
-        ledger = new LedgerCommands(state, clearing, reductions, ledgerEvents);
+        ledger = new LedgerCommands(state, reductions, ledgerEvents);
         policies = new PolicyDesk(state, calls, reserves, marketEvents);
         siteCommands = new SiteCommands(state, definitionEvents);
         limits = new LimitCommands(state, accessEvents);

@@ -4,6 +4,7 @@ import io.everbook.api.KeyRight;
 import io.everbook.api.ParticipantKey;
 import io.everbook.engine.book.Instrument;
 import io.everbook.engine.book.OrderId;
+import io.everbook.engine.book.OrderLimits;
 import io.everbook.engine.book.OrderSlab;
 import io.everbook.engine.book.Ratio;
 import io.everbook.engine.book.SpecialTerms;
@@ -125,6 +126,27 @@ public final class VenueView {
 
     private static Asset asset(final int id, final Ratio ratio, final Instrument of) {
         return new Asset(id, ratio.decimals(), of.terms().hasScale() ? ratio.multiplier() : 0, ratio.divisor());
+    }
+
+    /**
+     * Tells whether an instrument's minimum notional also applies to market orders (SIZ-2).
+     *
+     * @param instrument its id.
+     * @return false if there is no such instrument.
+     */
+    public boolean hasMinimumsOnMarket(final int instrument) {
+        final Instrument found = state.instruments().find(instrument);
+        return found != null && state.orderLimits().has(found, OrderLimits.MINIMUMS_ON_MARKET);
+    }
+
+    /**
+     * Returns all deposits of an asset less all withdrawals (AST-2).
+     *
+     * @param asset its id.
+     * @return units of the asset. Before logic version 7 it is the sum of all balances.
+     */
+    public long outstanding(final int asset) {
+        return state.ledger().assets().outstanding(asset);
     }
 
     /** {@return all that aren't removed, in the order in which they were defined} */

@@ -41,6 +41,7 @@ import io.everbook.protocol.PolicyChangedDecoder;
 import io.everbook.protocol.PolicyFailedDecoder;
 import io.everbook.protocol.SessionChangedDecoder;
 import io.everbook.protocol.SessionDefinedDecoder;
+import io.everbook.protocol.SettlementFailedDecoder;
 import io.everbook.protocol.TestResponseDecoder;
 import io.everbook.protocol.TradeBustedDecoder;
 
@@ -276,6 +277,11 @@ final class EventText implements EventListener {
     @Override
     public void onOrderRepeated(final OrderRepeatedDecoder event) {
         add(event.header(), "REPEATED #" + event.commandNumber());
+    }
+
+    @Override
+    public void onSettlementFailed(final SettlementFailedDecoder event) {
+        add(event.header(), "UNSETTLED " + event.tradeId() + " " + event.reason());
     }
 
     @Override

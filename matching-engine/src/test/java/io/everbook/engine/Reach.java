@@ -4,10 +4,13 @@ import io.everbook.api.ChangeInstrumentTerms;
 import io.everbook.api.ChangeLogicVersion;
 import io.everbook.api.Command;
 import io.everbook.api.DefineAccount;
+import io.everbook.api.DefineAsset;
 import io.everbook.api.Explain;
 import io.everbook.api.RaiseLimits;
 import io.everbook.api.Remark;
 import io.everbook.api.Reopen;
+import io.everbook.api.SetBustWindow;
+import io.everbook.api.SetOrderLimits;
 import io.everbook.api.SteerReopening;
 import io.everbook.engine.SentCommands.Whom;
 import io.everbook.engine.reference.CommandBytes;
@@ -79,6 +82,9 @@ final class Reach {
             case "SiteDecree" -> isTaken(exchange().decree(SENDER, DecreeKind.OUTAGE, decree -> { })) ? ALL : NOBODY;
             case "Remark" -> passes(new Remark()) ? OWN : NOBODY;
             case "RaiseLimits" -> passes(new RaiseLimits()) ? ALL : NOBODY;
+            case "DefineAsset" -> passes(new DefineAsset().asset(9)) ? ALL : NOBODY;
+            case "SetOrderLimits" -> passes(new SetOrderLimits().instrument(SentCommands.INSTRUMENT)) ? ALL : NOBODY;
+            case "SetBustWindow" -> passes(new SetBustWindow()) ? ALL : NOBODY;
             case "Explain" -> passes(new Explain().text("why")) ? OWN : NOBODY;
             case "ChangeLogicVersion" ->
                 passes(new ChangeLogicVersion().logicVersion(logicVersion + 1)) ? ALL : NOBODY;

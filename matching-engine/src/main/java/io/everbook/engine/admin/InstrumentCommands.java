@@ -6,15 +6,18 @@ import io.everbook.engine.book.InstrumentTerms;
 import io.everbook.engine.book.OrderSlab;
 import io.everbook.engine.book.SpecialTerms;
 import io.everbook.engine.command.IncomingCommand;
+import io.everbook.engine.event.AccessPublisher;
 import io.everbook.engine.event.DefinitionPublisher;
 import io.everbook.engine.event.MarketPublisher;
 import io.everbook.engine.partition.EngineState;
+import io.everbook.engine.risk.Positions;
 import io.everbook.engine.trade.Calls;
 import io.everbook.engine.trade.Withdrawals;
 import io.everbook.protocol.Allocation;
 import io.everbook.protocol.ChangeInstrumentDecoder;
 import io.everbook.protocol.ChangeInstrumentRulesDecoder;
 import io.everbook.protocol.ChangeInstrumentTermsDecoder;
+import io.everbook.protocol.DefineAssetDecoder;
 import io.everbook.protocol.EndReason;
 import io.everbook.protocol.InstrumentState;
 import io.everbook.protocol.Reason;
@@ -32,6 +35,8 @@ public final class InstrumentCommands {
     private final Withdrawals withdrawals;
     private final DefinitionPublisher definitions;
     private final MarketPublisher events;
+    private final AccessPublisher answers;
+    private final DefineAssetDecoder asset = new DefineAssetDecoder();
     private final ChangeInstrumentDecoder filters = new ChangeInstrumentDecoder();
     private final ChangeInstrumentRulesDecoder rules = new ChangeInstrumentRulesDecoder();
     private final ChangeInstrumentTermsDecoder terms = new ChangeInstrumentTermsDecoder();
@@ -43,7 +48,8 @@ public final class InstrumentCommands {
         final Calls calls,
         final Withdrawals withdrawals,
         final DefinitionPublisher definitions,
-        final MarketPublisher events) {
+        final MarketPublisher events,
+        final AccessPublisher answers) {
         this.state = state;
         this.slab = state.slab();
         this.specials = state.orders().specials();
@@ -52,6 +58,17 @@ public final class InstrumentCommands {
         this.withdrawals = withdrawals;
         this.definitions = definitions;
         this.events = events;
+        this.answers = answers;
+    }
+
+    /** Fixes the decimals of an asset (AST-1). */
+    public Reason defineAsset(final IncomingCommand command) {
+        asset.wrap(command.buffer(), command.bodyOffset(), DefineAssetDecoder.BLOCK_LENGTH, command.version());
+        final Reason reason = units.define(asset.asset(), asset.decimals());
+        if (reason == Reason.NONE) {
+            answers.accepted(command);
+        }
+        return reason;
     }
 
     /** Changes tick, lot and bounds, and withdraws the orders that no longer fit them. */
@@ -106,7 +123,7 @@ public final class InstrumentCommands {
     }
 
     private void govern(final Instrument instrument, final InstrumentRules changed) {
-        instrument.rules(changed);
+        units.change(instrument, changed);
         instrument.breaker().clear();
         calls.planIndicative(instrument);
         if (changed.allocation() != Allocation.TOP_PRO_RATA) {
@@ -123,7 +140,7 @@ public final class InstrumentCommands {
         final Instrument instrument = state.instruments().find(command.instrument());
         final Reason reason = instrument == null ? Reason.UNKNOWN_INSTRUMENT : termsFault(instrument, changed);
         if (reason == Reason.NONE) {
-            instrument.terms(changed);
+            units.change(instrument, changed);
             events.termsChanged(command, instrument);
             withdrawals.sweep(instrument, EndReason.INSTRUMENT_CHANGED, misfits);
             withdrawals.tell();
@@ -144,9 +161,13 @@ public final class InstrumentCommands {
         if (instrument == null) {
             return Reason.UNKNOWN_INSTRUMENT;
         }
+        final Positions positions = state.ledger().positions();
+        if (state.isBounded() && positions != null && positions.openIn(instrument.id()) > 0) {
+            return Reason.OPEN_POSITIONS;
+        }
         calls.enter(instrument, InstrumentState.CLOSED);
         withdrawals.sweep(instrument, EndReason.INSTRUMENT_REMOVED, Withdrawals.ALL);
-        instrument.remove();
+        units.remove(instrument);
         events.removed(command, instrument, withdrawals.untold());
         withdrawals.tell();
         return Reason.NONE;

@@ -7,7 +7,8 @@ import io.everbook.engine.partition.EngineState;
 import io.everbook.engine.risk.FeeRates;
 import io.everbook.engine.risk.Ledger;
 import io.everbook.engine.risk.RecentTrades;
-import io.everbook.engine.trade.Clearing;
+import io.everbook.engine.state.WideSums;
+import io.everbook.engine.trade.Corrections;
 import io.everbook.engine.trade.Reductions;
 import io.everbook.protocol.AdjustBalanceDecoder;
 import io.everbook.protocol.BustTradeDecoder;
@@ -24,22 +25,21 @@ public final class LedgerCommands {
 
     private final EngineState state;
     private final Ledger ledger;
-    private final Clearing clearing;
+    private final Corrections corrections;
     private final Reductions reductions;
     private final LedgerPublisher publisher;
     private final AdjustBalanceDecoder adjust = new AdjustBalanceDecoder();
     private final SetFeesDecoder fees = new SetFeesDecoder();
     private final BustTradeDecoder bust = new BustTradeDecoder();
 
-    /** Has trades corrected by the clearing that settled them. */
+    /** Creates it. */
     public LedgerCommands(
         final EngineState state,
-        final Clearing clearing,
         final Reductions reductions,
         final LedgerPublisher publisher) {
         this.state = state;
         this.ledger = state.ledger();
-        this.clearing = clearing;
+        this.corrections = new Corrections(state);
         this.reductions = reductions;
         this.publisher = publisher;
     }
@@ -52,10 +52,17 @@ public final class LedgerCommands {
         if (asset <= 0 || amount == 0) {
             return Reason.INVALID_FIELD;
         }
+        if (state.isBounded() && amount > 0 && !(ledger.assets().admits(asset, amount)
+            && WideSums.fits(ledger.balances().balance(adjust.account(), asset), amount))) {
+            return Reason.AMOUNT_OVERFLOW;
+        }
         if (!isThere(adjust.account(), asset, amount)) {
             return Reason.INSUFFICIENT_BALANCE;
         }
         ledger.balances().add(adjust.account(), asset, amount);
+        if (state.isBounded()) {
+            ledger.assets().add(asset, amount);
+        }
         publisher.adjusted(command, adjust.account(), asset);
         return Reason.NONE;
     }
@@ -95,15 +102,21 @@ public final class LedgerCommands {
             return Reason.UNKNOWN_TRADE;
         }
         final boolean busted = bust.price() == NO_PRICE;
-        final Reason reason = busted
+        Reason reason = busted
             ? Reason.NONE
             : instrument.notionalFault(bust.price(), ledger.trades().get(row, RecentTrades.QUANTITY));
+        if (reason == Reason.NONE) {
+            reason = corrections.correct(instrument, row, bust.price());
+        }
         if (reason == Reason.NONE) {
             publisher.busted(instrument, bust.tradeId(), row, Side.BUY, bust.price());
             publisher.busted(instrument, bust.tradeId(), row, Side.SELL, bust.price());
             publisher.bustedInResponse(command, instrument, bust.tradeId(), row, bust.price());
-            clearing.correct(instrument, row, bust.price(), busted);
-            ledger.trades().set(row, busted ? RecentTrades.ID : RecentTrades.PRICE, busted ? 0 : bust.price());
+            if (busted) {
+                ledger.trades().bust(row);
+            } else {
+                ledger.trades().set(row, RecentTrades.PRICE, bust.price());
+            }
             reductions.trim();
         }
         return reason;

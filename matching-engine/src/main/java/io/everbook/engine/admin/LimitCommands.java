@@ -1,19 +1,26 @@
 package io.everbook.engine.admin;
 
+import io.everbook.api.SetBustWindow;
+import io.everbook.engine.book.Instrument;
+import io.everbook.engine.book.OrderLimits;
 import io.everbook.engine.command.IncomingCommand;
 import io.everbook.engine.event.AccessPublisher;
 import io.everbook.engine.partition.EngineState;
 import io.everbook.engine.partition.Limits;
 import io.everbook.protocol.RaiseLimitsDecoder;
 import io.everbook.protocol.Reason;
+import io.everbook.protocol.SetBustWindowDecoder;
+import io.everbook.protocol.SetOrderLimitsDecoder;
 
 /**
- * Lets the engine hold more (CAP-1).
+ * Changes how much the engine holds (CAP-1, BST-2) and how order limits apply (SIZ-2 to SIZ-5).
  */
 public final class LimitCommands {
     private final EngineState state;
     private final AccessPublisher publisher;
     private final RaiseLimitsDecoder raise = new RaiseLimitsDecoder();
+    private final SetOrderLimitsDecoder orderLimits = new SetOrderLimitsDecoder();
+    private final SetBustWindowDecoder bustWindow = new SetBustWindowDecoder();
 
     /** Answers through the publisher. */
     public LimitCommands(final EngineState state, final AccessPublisher publisher) {
@@ -31,6 +38,32 @@ public final class LimitCommands {
         if (!wanted.equals(state.limits())) {
             state.raiseLimits(wanted);
         }
+        publisher.accepted(command);
+        return Reason.NONE;
+    }
+
+    /** Replaces the order limit options of an instrument. */
+    public Reason setOrderLimits(final IncomingCommand command) {
+        orderLimits.wrap(command.buffer(), command.bodyOffset(), SetOrderLimitsDecoder.BLOCK_LENGTH, command.version());
+        final Instrument instrument = state.instruments().find(command.instrument());
+        if (instrument == null) {
+            return Reason.UNKNOWN_INSTRUMENT;
+        }
+        if (orderLimits.options().getRaw() > OrderLimits.ALL) {
+            return Reason.INVALID_FIELD;
+        }
+        state.orderLimits().set(instrument, orderLimits.options().getRaw());
+        publisher.accepted(command);
+        return Reason.NONE;
+    }
+
+    /** Sets how many trades can be busted. */
+    public Reason setBustWindow(final IncomingCommand command) {
+        bustWindow.wrap(command.buffer(), command.bodyOffset(), SetBustWindowDecoder.BLOCK_LENGTH, command.version());
+        if (bustWindow.trades() < 1 || bustWindow.trades() > SetBustWindow.MAX_TRADES) {
+            return Reason.INVALID_FIELD;
+        }
+        state.ledger().trades().window(bustWindow.trades());
         publisher.accepted(command);
         return Reason.NONE;
     }

@@ -18,6 +18,7 @@ import io.everbook.protocol.ChangeSessionDecoder;
 import io.everbook.protocol.ConnectionClosedDecoder;
 import io.everbook.protocol.ConnectionOpenedDecoder;
 import io.everbook.protocol.DefineAccountDecoder;
+import io.everbook.protocol.DefineAssetDecoder;
 import io.everbook.protocol.DefineInstrumentDecoder;
 import io.everbook.protocol.DefineKeyDecoder;
 import io.everbook.protocol.DefineParticipantDecoder;
@@ -41,10 +42,12 @@ import io.everbook.protocol.ReopenDecoder;
 import io.everbook.protocol.RequireApprovalDecoder;
 import io.everbook.protocol.RevokeKeyDecoder;
 import io.everbook.protocol.ScheduleInstrumentStateDecoder;
+import io.everbook.protocol.SetBustWindowDecoder;
 import io.everbook.protocol.SetClientIdWindowDecoder;
 import io.everbook.protocol.SetDeadMansSwitchDecoder;
 import io.everbook.protocol.SetFeesDecoder;
 import io.everbook.protocol.SetMarketMakerProtectionDecoder;
+import io.everbook.protocol.SetOrderLimitsDecoder;
 import io.everbook.protocol.SetQuotaDecoder;
 import io.everbook.protocol.SiteDecreeDecoder;
 import io.everbook.protocol.SiteReportDecoder;
@@ -155,6 +158,12 @@ public final class Templates {
         add(RemarkDecoder.TEMPLATE_ID, RemarkDecoder.BLOCK_LENGTH, new RemarkDecoder().sbeSemanticType());
         add(RaiseLimitsDecoder.TEMPLATE_ID, RaiseLimitsDecoder.BLOCK_LENGTH,
             new RaiseLimitsDecoder().sbeSemanticType());
+        add(DefineAssetDecoder.TEMPLATE_ID, DefineAssetDecoder.BLOCK_LENGTH,
+            new DefineAssetDecoder().sbeSemanticType());
+        add(SetOrderLimitsDecoder.TEMPLATE_ID, SetOrderLimitsDecoder.BLOCK_LENGTH,
+            new SetOrderLimitsDecoder().sbeSemanticType());
+        add(SetBustWindowDecoder.TEMPLATE_ID, SetBustWindowDecoder.BLOCK_LENGTH,
+            new SetBustWindowDecoder().sbeSemanticType());
         for (int id = NewOrderDecoder.TEMPLATE_ID; id <= AmendOrderDecoder.TEMPLATE_ID; id++) {
             PLAIN_HEADERS[id & 3] = (long) NewOrderDecoder.SCHEMA_VERSION << 48 | (long) NewOrderDecoder.SCHEMA_ID << 32
                 | id << 16 | BLOCK_LENGTHS[id];

@@ -5,11 +5,14 @@ import io.everbook.engine.book.Instrument;
 import io.everbook.engine.command.IncomingCommand;
 import io.everbook.engine.partition.EngineState;
 import io.everbook.engine.risk.RecentTrades;
+import io.everbook.engine.session.Operator;
 import io.everbook.protocol.BalanceAdjustedEncoder;
 import io.everbook.protocol.FeesSetEncoder;
 import io.everbook.protocol.FillSettledEncoder;
 import io.everbook.protocol.MessageHeaderEncoder;
+import io.everbook.protocol.Reason;
 import io.everbook.protocol.SetFeesDecoder;
+import io.everbook.protocol.SettlementFailedEncoder;
 import io.everbook.protocol.Side;
 import io.everbook.protocol.TradeBustedEncoder;
 
@@ -23,6 +26,7 @@ public final class LedgerPublisher {
     private final BalanceAdjustedEncoder adjusted = new BalanceAdjustedEncoder();
     private final FeesSetEncoder feesSet = new FeesSetEncoder();
     private final FillSettledEncoder settled = new FillSettledEncoder();
+    private final SettlementFailedEncoder unsettled = new SettlementFailedEncoder();
     private final TradeBustedEncoder busted = new TradeBustedEncoder();
 
     /** Tells of balances and recent trades as the ledger has them at that moment. */
@@ -63,6 +67,17 @@ public final class LedgerPublisher {
             .account(state.accounts().idOf(state.slab().account(order)))
             .asset(instrument.rules().quoteAsset());
         frame.event(settled.header(), state.ownerOf(order));
+    }
+
+    /** SettlementFailed, to the operator, after both fills. */
+    public void unsettled(final Instrument instrument, final long tradeId, final Reason reason) {
+        unsettled.wrapAndApplyHeader(frame.buffer(), frame.claim(SettlementFailedEncoder.BLOCK_LENGTH), messageHeader)
+            .tradeId(tradeId)
+            .instrument(instrument.id())
+            .reason(reason)
+            .pad1((short) 0)
+            .pad2(0);
+        frame.event(unsettled.header(), state.sessions().find(Operator.SESSION));
     }
 
     /** Tells a side of a trade that it is no more, or was at another price. */

@@ -189,7 +189,7 @@ public class CommandGate {
 
     private boolean isKnownByNow(final int template) {
         if (template >= RaiseLimitsDecoder.TEMPLATE_ID) {
-            return state.canRaiseLimits();
+            return !state.awaitsItsRules(template);
         }
         if (template >= RemarkDecoder.TEMPLATE_ID) {
             return state.hasGatewayRules();

@@ -28,6 +28,7 @@ final class AmendCheck {
     private final OrderLists lists;
     private final Matcher matcher;
     private final Cover cover;
+    private final SizeCheck sizes;
 
     AmendCheck(final EngineState state, final Matcher matcher, final Cover cover) {
         this.state = state;
@@ -36,6 +37,7 @@ final class AmendCheck {
         this.lists = new OrderLists(orders);
         this.matcher = matcher;
         this.cover = cover;
+        this.sizes = new SizeCheck(state, cover.amounts());
     }
 
     Reason fault(final Session session, final Instrument instrument, final int order, final Amendment to) {
@@ -130,24 +132,13 @@ final class AmendCheck {
         if (reason == Reason.NONE && to.stopGiven) {
             reason = instrument.priceFault(to.stopPrice);
         }
-        if (reason == Reason.NONE && to.quantityChanges) {
-            reason = instrument.quantityFault(to.quantity);
+        if (reason == Reason.NONE) {
+            reason = sizes.amendFault(instrument, order, to);
         }
-        if (reason == Reason.NONE && to.price != NONE) {
-            reason = instrument.notionalFault(to.price, to.quantity);
-        }
-        if (reason == Reason.NONE && to.quantityChanges && isSpecial(order)) {
-            reason = partnerFault(order, to.quantity);
+        if (reason == Reason.NONE && to.quantityChanges && isSpecial(order) && lists.partner(order) != OrderSlab.NONE) {
+            reason = sizes.partnerFault(instrument, lists.partner(order), to.quantity);
         }
         return reason == Reason.NONE && repriced ? EntryCheck.bandFault(instrument, to.price) : reason;
-    }
-
-    /** The other order of a pair gets the same quantity (OCO-1). */
-    private Reason partnerFault(final int order, final long quantity) {
-        final int partner = lists.partner(order);
-        return partner == OrderSlab.NONE || slab.price(partner) == NONE
-            ? Reason.NONE
-            : state.instrumentOf(order).notionalFault(slab.price(partner), quantity);
     }
 
     private Reason bookFault(final Instrument instrument, final int order, final Amendment to) {

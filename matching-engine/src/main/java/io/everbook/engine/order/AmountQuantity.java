@@ -1,15 +1,18 @@
 package io.everbook.engine.order;
 
 import io.everbook.engine.book.Instrument;
+import io.everbook.engine.book.OrderLimits;
 import io.everbook.engine.book.OrderSlab;
 import io.everbook.engine.book.Ratio;
 import io.everbook.engine.command.OrderTerms;
 import io.everbook.engine.match.Liquidity;
 import io.everbook.engine.partition.EngineState;
+import io.everbook.engine.risk.FeeRates;
 import io.everbook.engine.session.Session;
 import io.everbook.engine.trade.MatchGuard;
 import io.everbook.engine.trade.OrderRun;
 import io.everbook.protocol.SelfTradePrevention;
+import io.everbook.protocol.Side;
 
 /**
  * How much a market order by amount buys or sells (MKT-3): whole lots, price by price, as long as the amount affords
@@ -39,7 +42,7 @@ public final class AmountQuantity {
         guard.judged(liquidity, instrument, state.accounts().idOf(terms.accountKey), terms.side, OrderSlab.NONE,
             Long.MAX_VALUE);
         long total = 0;
-        long amount = terms.quoteAmount;
+        long amount = spendable(instrument, terms);
         while (liquidity.next() && liquidity.price() > 0) {
             final long taken =
                 Math.min(affordable(instrument, amount, Long.MAX_VALUE - total), liquidity.quantity());
@@ -50,6 +53,23 @@ public final class AmountQuantity {
             }
         }
         return total;
+    }
+
+    /** The largest notional that the amount pays for, together with its fee where that is included (SIZ-5). */
+    private long spendable(final Instrument instrument, final OrderTerms terms) {
+        if (terms.side != Side.BUY.value() || !state.orderLimits().has(instrument, OrderLimits.FEE_WITHIN_AMOUNT)) {
+            return terms.quoteAmount;
+        }
+        final int account = state.accounts().idOf(terms.accountKey);
+        final int rate = FeeRates.taker(state.ledger().rates().of(account, instrument.id()));
+        long notional = 0;
+        for (long bit = Long.highestOneBit(terms.quoteAmount); bit > 0; bit >>= 1) {
+            final long left = terms.quoteAmount - (notional | bit);
+            if (left >= 0 && state.fees().due(account, instrument.id(), rate, notional | bit) <= left) {
+                notional |= bit;
+            }
+        }
+        return notional;
     }
 
     /** Whole lots at the present price, up to a quantity; with a scale found bit by bit, the highest first. */

@@ -57,6 +57,10 @@ public final class Cover {
         this.faults = state.policyFaults();
     }
 
+    AmountQuantity amounts() {
+        return amounts;
+    }
+
     Reserves reserves() {
         return reserves;
     }
@@ -195,8 +199,12 @@ public final class Cover {
         long total = 0;
         while (left > 0 && liquidity.next()) {
             final long taken = Math.min(left, liquidity.quantity());
-            final long sum = total + instrument.terms().quote().unitsUp(liquidity.price(), taken);
-            total = sum < total ? Long.MAX_VALUE : sum;
+            final long cost = instrument.terms().quote().unitsUp(liquidity.price(), taken);
+            if (state.isBounded()) {
+                total = OrderTerms.sum(total, cost);
+            } else {
+                total = total + cost < total ? Long.MAX_VALUE : total + cost;
+            }
             left -= taken;
         }
         return total;

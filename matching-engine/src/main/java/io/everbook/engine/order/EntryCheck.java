@@ -32,6 +32,7 @@ public final class EntryCheck {
     private final OrderSlab slab;
     private final Matcher matcher;
     private final Cover cover;
+    private final SizeCheck sizes;
     private final Reductions reductions;
     private final ClientIds clientIds;
     private final PegPrices pegs;
@@ -49,6 +50,7 @@ public final class EntryCheck {
         this.slab = orders.slab();
         this.matcher = matcher;
         this.cover = cover;
+        this.sizes = new SizeCheck(state, cover.amounts());
         this.reductions = reductions;
         this.clientIds = clientIds;
         this.pegs = new PegPrices(orders);
@@ -211,22 +213,11 @@ public final class EntryCheck {
         if (reason == Reason.NONE && terms.stopPrice != NONE) {
             reason = instrument.priceFault(terms.stopPrice);
         }
-        if (reason == Reason.NONE && !terms.isByAmount()) {
-            reason = instrument.quantityFault(terms.quantity);
-        }
-        if (reason == Reason.NONE && terms.price != NONE) {
-            reason = notionalFault(instrument, terms.price, terms.quantity);
+        if (reason == Reason.NONE) {
+            reason = sizes.entryFault(session, instrument, terms);
         }
         return reason == Reason.NONE && instrument.rules().maxOpenOrders() > 0
             ? openOrdersFault(session, instrument, terms)
-            : reason;
-    }
-
-    private static Reason notionalFault(final Instrument instrument, final long price, final long quantity) {
-        final Reason reason = instrument.notionalFault(price, quantity);
-        final long least = instrument.rules().minNotional();
-        return reason == Reason.NONE && least > 0 && instrument.terms().quote().units(price, quantity) < least
-            ? Reason.NOTIONAL_BELOW_MINIMUM
             : reason;
     }
 

@@ -5,6 +5,7 @@ import io.everbook.engine.access.Access;
 import io.everbook.engine.book.Instrument;
 import io.everbook.engine.book.Instruments;
 import io.everbook.engine.book.OrderId;
+import io.everbook.engine.book.OrderLimits;
 import io.everbook.engine.book.OrderSlab;
 import io.everbook.engine.book.Orders;
 import io.everbook.engine.policy.Policies;
@@ -55,6 +56,7 @@ public class EngineState {
     private final Instruments instruments;
     private final Accounts accounts;
     private final Quotes quotes = new Quotes();
+    private final OrderLimits orderLimits = new OrderLimits();
     private final Ledger ledger;
     private final Policies policies;
     private final OpenQuantities open;
@@ -177,6 +179,11 @@ public class EngineState {
     /** {@return balances, fee rates, reserves and recent trades} */
     public Ledger ledger() {
         return ledger;
+    }
+
+    /** {@return the order limit options of the instruments} */
+    public OrderLimits orderLimits() {
+        return orderLimits;
     }
 
     /** {@return the policies in force, and what they fail at} */
@@ -342,6 +349,9 @@ public class EngineState {
 
     /** Whether a command that administers is of version 4 or later, and its rules are yet to come. */
     public boolean awaitsItsRules(final int template) {
+        if (template > RaiseLimitsDecoder.TEMPLATE_ID) {
+            return !isBounded();
+        }
         return template == RaiseLimitsDecoder.TEMPLATE_ID ? !canRaiseLimits() : awaitsVenueRules(template);
     }
 
@@ -362,6 +372,10 @@ public class EngineState {
     public final void logicVersion(final int version) {
         logicVersion = version;
         policies.faults().logicVersion(version);
+        ledger.checkAmounts(isBounded());
+        if (open != null) {
+            open.cap(isBounded());
+        }
     }
 
     /** {@return the session that entered a live order} */

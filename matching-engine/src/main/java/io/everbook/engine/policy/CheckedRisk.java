@@ -52,6 +52,9 @@ public final class CheckedRisk implements RiskPolicy {
             final Words state = new Words();
             policy.write(state);
             next.read(state);
+            if (balances.hasOverflowed()) {
+                throw new ArithmeticException("the next risk policy overflows a balance");
+            }
             judgesTrades = next.judgesTrades();
             policy = next;
             balances.keep();
@@ -135,13 +138,26 @@ public final class CheckedRisk implements RiskPolicy {
             policy.settle(order, price, quantity);
             return;
         }
+        if (balances.isWatched()) {
+            // The caller takes the whole trade back.
+            trySettle(order, price, quantity);
+            return;
+        }
         balances.watch();
+        if (trySettle(order, price, quantity)) {
+            balances.keep();
+        } else {
+            balances.takeBack();
+        }
+    }
+
+    private boolean trySettle(final RiskOrder order, final long price, final long quantity) {
         try {
             policy.settle(order, price, quantity);
-            balances.keep();
+            return true;
         } catch (final Exception ex) {
-            balances.takeBack();
             fail(order, ex);
+            return false;
         }
     }
 

@@ -73,7 +73,8 @@ public final class Exposure implements RiskOrder {
         if (priced) {
             final int rate = Math.max(Math.max(FeeRates.maker(rates), FeeRates.taker(rates)), 0);
             notional = instrument.terms().quote().unitsUp(worst, quantity);
-            fee = fees.due(account, instrument.id(), rate, notional) + (rate > 0 ? 1 : 0);
+            fee = fees.due(account, instrument.id(), rate, notional);
+            fee += rate > 0 && (fee < Long.MAX_VALUE || !isCapped()) ? 1 : 0;
         }
         return this;
     }
@@ -107,11 +108,11 @@ public final class Exposure implements RiskOrder {
         return instrument.terms().base().units(1, traded);
     }
 
-    /** Without a scale the product wraps around, as balances do. */
+    /** Before logic version 7 the product wraps if there is no scale. */
     @Override
     public long quoteUnits(final long atPrice, final long traded) {
         final Ratio quote = instrument.terms().quote();
-        return quote.isOne() ? atPrice * traded : quote.units(atPrice, traded);
+        return quote.isOne() && !isCapped() ? atPrice * traded : quote.units(atPrice, traded);
     }
 
     @Override
@@ -182,11 +183,16 @@ public final class Exposure implements RiskOrder {
     @Override
     public long openQuantity(final Side ofSide) {
         return open == null ? 0
-            : open.sum(account, instrument.id(), ofSide.value()) - (ofSide == side ? counted : 0);
+            : open.sumLess(account, instrument.id(), ofSide.value(), ofSide == side ? counted : 0);
     }
 
     @Override
     public long fees() {
         return fee;
+    }
+
+    /** The engine's own policies need no cap: they are never asked to settle a value that does not fit. */
+    private boolean isCapped() {
+        return open != null && open.isCapped();
     }
 }

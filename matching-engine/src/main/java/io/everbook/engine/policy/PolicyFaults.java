@@ -42,7 +42,7 @@ public final class PolicyFaults {
     }
 
     /** A policy threw, or answered what can't be. */
-    void raise(final PolicyKind policy, final int instrument, final Exception why) {
+    public void raise(final PolicyKind policy, final int instrument, final Exception why) {
         mark(instrument, 1 << policy.value());
         cause = cause == null ? why : cause;
         raised++;
@@ -85,7 +85,7 @@ public final class PolicyFaults {
 
     /** The next command begins. */
     public void begin() {
-        if (raised > 0) {
+        if (rows > 0) {
             rows = 0;
             raised = 0;
             cause = null;

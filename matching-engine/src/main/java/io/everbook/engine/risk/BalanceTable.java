@@ -2,24 +2,30 @@ package io.everbook.engine.risk;
 
 import io.everbook.api.Balances;
 import io.everbook.engine.state.LongTable;
+import io.everbook.engine.state.WideSums;
 
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 
 /**
- * Balances in rows of account and asset, balance, and what is reserved, in the order in which they came to be. Sums
- * wrap around, so that whatever is added up and taken away again leaves no trace. Allocates only when it grows.
+ * Balances in rows of account and asset, balance, and what is reserved, in the order in which they came to be. From
+ * logic version 7 on, a change that does not fit is not made (AST-3); before, sums wrap. Allocates only when it grows.
  */
 public final class BalanceTable implements Balances {
     private static final int WORDS = 2;
     private static final int BALANCE = 0;
     private static final int RESERVED = 1;
     private static final int UNWATCHED = -1;
+    /** Stands in the undo log in place of a word, for a change that created its row. */
+    private static final int NEW_ROW = -1;
 
     private final AccountRows rows = new AccountRows(WORDS);
     /** Per watched change: the row, the word and its previous value. */
     private final LongTable before = new LongTable();
+    private final Assets assets = new Assets();
     private int changes = UNWATCHED;
+    private boolean checked;
+    private boolean overflowed;
 
     BalanceTable() {
     }
@@ -53,19 +59,71 @@ public final class BalanceTable implements Balances {
     }
 
     private void change(final int account, final int asset, final int word, final long amount) {
-        final int row = rows.findOrAdd(AccountRows.key(account, asset));
-        final long value = rows.get(row, word);
-        if (changes != UNWATCHED) {
-            before.set(changes++, row);
-            before.set(changes++, word);
-            before.set(changes++, value);
+        if (!tryChange(account, asset, word, amount)) {
+            if (changes == UNWATCHED) {
+                throw new ArithmeticException(
+                    "adding " + amount + " of asset " + asset + " to account " + account + " overflows");
+            }
+            overflowed = true;
         }
-        rows.set(row, word, value + amount);
     }
 
-    /** Changes can be taken back from now on. */
+    /**
+     * {@return false, with nothing changed, if the reserved sum would overflow}
+     *
+     * @param account the account's id.
+     * @param asset   the asset's id.
+     * @param amount  signed, in units of the asset.
+     */
+    public boolean tryReserve(final int account, final int asset, final long amount) {
+        return amount == 0 || tryChange(account, asset, RESERVED, amount);
+    }
+
+    private boolean tryChange(final int account, final int asset, final int word, final long amount) {
+        final int found = rows.find(AccountRows.key(account, asset));
+        final long value = rows.get(found, word);
+        if (checked && !WideSums.fits(value, amount)) {
+            return false;
+        }
+        final int row = found == AccountRows.NONE ? rows.add(AccountRows.key(account, asset)) : found;
+        if (changes != UNWATCHED) {
+            before.set(changes++, row);
+            before.set(changes++, checked && row != found ? NEW_ROW : word);
+            before.set(changes++, value);
+        }
+        set(row, word, value + amount);
+        return true;
+    }
+
+    private void set(final int row, final int word, final long value) {
+        if (!checked && word == BALANCE) {
+            assets.follow((int) rows.keyOf(row), rows.get(row, BALANCE), value);
+        }
+        rows.set(row, word, value);
+    }
+
+    Assets assets() {
+        return assets;
+    }
+
+    void check(final boolean checksSums) {
+        checked = checksSums;
+    }
+
+    /** Changes can be taken back from now on. One that overflows is noted instead of throwing. */
     public void watch() {
         changes = 0;
+        overflowed = false;
+    }
+
+    /** {@return whether changes can be taken back now} */
+    public boolean isWatched() {
+        return changes != UNWATCHED;
+    }
+
+    /** {@return whether a change since {@link #watch()} did not fit} */
+    public boolean hasOverflowed() {
+        return overflowed;
     }
 
     /** Changes stay. */
@@ -73,11 +131,15 @@ public final class BalanceTable implements Balances {
         changes = UNWATCHED;
     }
 
-    /** Takes back what was changed since {@link #watch()}. A row that came to be stays, empty. */
+    /** Takes back what was changed since {@link #watch()}. Before logic version 7 a new row stays, empty. */
     public void takeBack() {
         while (changes > 0) {
             changes -= 3;
-            rows.set((int) before.get(changes), (int) before.get(changes + 1), before.get(changes + 2));
+            if (before.get(changes + 1) == NEW_ROW) {
+                rows.remove((int) before.get(changes));
+            } else {
+                set((int) before.get(changes), (int) before.get(changes + 1), before.get(changes + 2));
+            }
         }
         changes = UNWATCHED;
     }
@@ -102,5 +164,8 @@ public final class BalanceTable implements Balances {
 
     void read(final LongSupplier in) {
         rows.read(in, "a balance is there twice");
+        for (int row = rows.first(); !checked && row != AccountRows.NONE; row = rows.next(row)) {
+            assets.add((int) rows.keyOf(row), rows.get(row, BALANCE));
+        }
     }
 }

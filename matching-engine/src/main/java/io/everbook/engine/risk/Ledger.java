@@ -41,8 +41,22 @@ public final class Ledger {
      *
      * @return the balances.
      */
-    public Balances balances() {
+    public BalanceTable balances() {
         return balances;
+    }
+
+    /** {@return the decimals and outstanding amounts of assets} */
+    public Assets assets() {
+        return balances.assets();
+    }
+
+    /**
+     * Sets whether sums are checked for overflow, as they are from logic version 7 on.
+     *
+     * @param checked whether to check.
+     */
+    public void checkAmounts(final boolean checked) {
+        balances.check(checked);
     }
 
     /**

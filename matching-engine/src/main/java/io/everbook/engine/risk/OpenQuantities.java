@@ -1,6 +1,7 @@
 package io.everbook.engine.risk;
 
 import io.everbook.engine.state.LongTable;
+import io.everbook.engine.state.WideSums;
 
 /**
  * What accounts have open in instruments, by side, for a risk policy that asks. Made from the orders, so that hash and
@@ -9,8 +10,10 @@ import io.everbook.engine.state.LongTable;
 public final class OpenQuantities {
     private static final int SIDES = 2;
 
-    private final AccountRows sums = new AccountRows(SIDES);
+    private final AccountRows rows = new AccountRows(0);
+    private final WideSums sums = new WideSums();
     private final LongTable counted = new LongTable();
+    private boolean capped;
 
     /**
      * Creates it empty.
@@ -29,8 +32,8 @@ public final class OpenQuantities {
      */
     public void count(final int order, final int account, final int instrument, final int side, final long open) {
         if (open != counted.get(order)) {
-            final int row = sums.findOrAdd(AccountRows.key(account, instrument));
-            sums.set(row, side & 1, sums.get(row, side & 1) + open - counted.get(order));
+            final int row = rows.findOrAdd(AccountRows.key(account, instrument));
+            sums.add(index(row, side), open - counted.get(order));
             counted.set(order, open);
         }
     }
@@ -54,7 +57,41 @@ public final class OpenQuantities {
      * @return the sum.
      */
     public long sum(final int account, final int instrument, final int side) {
-        return sums.get(sums.find(AccountRows.key(account, instrument)), side & 1);
+        return sumLess(account, instrument, side, 0);
+    }
+
+    /**
+     * {@return what an account has open, less a part of it}
+     *
+     * @param account    the account's id.
+     * @param instrument the instrument's id.
+     * @param side       as the schema numbers it.
+     * @param part       a quantity that is counted in the sum.
+     */
+    public long sumLess(final int account, final int instrument, final int side, final long part) {
+        final int row = rows.find(AccountRows.key(account, instrument));
+        if (row == AccountRows.NONE) {
+            return -part;
+        }
+        return capped ? sums.capped(index(row, side), -part) : sums.wrapped(index(row, side)) - part;
+    }
+
+    private static long index(final int row, final int side) {
+        return (long) row * SIDES + (side & 1);
+    }
+
+    /**
+     * Sets whether the policy sees the largest value in place of one that wraps, as from logic version 7 on.
+     *
+     * @param caps whether to cap.
+     */
+    public void cap(final boolean caps) {
+        capped = caps;
+    }
+
+    /** {@return whether the values that the policy sees are capped} */
+    public boolean isCapped() {
+        return capped;
     }
 
     /**
@@ -63,6 +100,6 @@ public final class OpenQuantities {
      * @param account its id.
      */
     public void removeAccount(final int account) {
-        sums.removeAccount(account);
+        rows.removeAccount(account);
     }
 }

@@ -53,7 +53,7 @@ public final class Position {
      *
      * @param now in quantity units.
      */
-    public void quantity(final long now) {
+    void quantity(final long now) {
         quantity = now;
     }
 

@@ -1,6 +1,7 @@
 package io.everbook.engine.risk;
 
 import io.everbook.engine.state.DueTimes;
+import io.everbook.engine.state.IdIndex;
 import io.everbook.engine.state.IntTable;
 import io.everbook.engine.state.ObjectTable;
 
@@ -17,6 +18,8 @@ public final class Positions {
     /** The rows of changed positions: the lowest account first, and within an account the last noted first. */
     private final DueTimes changed = new DueTimes();
     private final IntTable places = new IntTable();
+    /** By instrument id, how many positions are not zero. */
+    private final IdIndex openCounts = new IdIndex();
     private int noted;
 
     Positions() {
@@ -58,6 +61,29 @@ public final class Positions {
         final int row = rows.add(AccountRows.key(account, instrument));
         all.set(row, new Position(account, instrument, row));
         return all.get(row);
+    }
+
+    /**
+     * Sets the quantity of a position.
+     *
+     * @param position the position.
+     * @param quantity positive for long, negative for short.
+     */
+    public void set(final Position position, final long quantity) {
+        final int opened = Boolean.compare(quantity != 0, position.quantity() != 0);
+        if (opened != 0) {
+            openCounts.put(position.instrument(), openIn(position.instrument()) + opened);
+        }
+        position.quantity(quantity);
+    }
+
+    /**
+     * {@return how many accounts are long or short in an instrument}
+     *
+     * @param instrument the instrument's id.
+     */
+    public int openIn(final int instrument) {
+        return Math.max(0, openCounts.find(instrument));
     }
 
     /**
@@ -135,7 +161,7 @@ public final class Positions {
 
     void read(final LongSupplier in) {
         for (long left = in.getAsLong(); left > 0; left--) {
-            of((int) in.getAsLong(), (int) in.getAsLong()).quantity(in.getAsLong());
+            set(of((int) in.getAsLong(), (int) in.getAsLong()), in.getAsLong());
         }
     }
 }

@@ -3,6 +3,7 @@ package io.everbook.engine.snapshot;
 import io.everbook.engine.book.Book;
 import io.everbook.engine.book.Instrument;
 import io.everbook.engine.book.InstrumentTerms;
+import io.everbook.engine.book.OrderLimits;
 import io.everbook.engine.book.OrderSlab;
 import io.everbook.engine.book.SpecialTerms;
 import io.everbook.engine.partition.EngineState;
@@ -31,6 +32,8 @@ final class Extras {
     private static final int CLIENT_IDS = 5;
     private static final int REOPENING = 6;
     private static final int SUCCESSION = 7;
+    private static final int ASSET = 9;
+    private static final int ORDER_LIMITS = 10;
     private static final int ANY_FLAG = -1;
     private static final int BUY = Side.BUY.value();
     private static final int SELL = Side.SELL.value();
@@ -60,6 +63,9 @@ final class Extras {
     }
 
     void writeBooks(final LongConsumer out) {
+        if (state.isBounded()) {
+            state.ledger().assets().write(ASSET, out);
+        }
         for (int i = 0; i < state.instruments().count(); i++) {
             writeInstrument(state.instruments().at(i), out);
         }
@@ -73,6 +79,9 @@ final class Extras {
     private void writeInstrument(final Instrument instrument, final LongConsumer out) {
         if (instrument.hasTerms()) {
             instrument.terms().write(begin(TERMS, instrument.slot(), out));
+        }
+        if (state.orderLimits().of(instrument) != 0) {
+            begin(ORDER_LIMITS, instrument.slot(), out).accept(state.orderLimits().of(instrument));
         }
         if (state.reopening(instrument) != null) {
             state.reopening(instrument).write(begin(REOPENING, instrument.slot(), out));
@@ -124,13 +133,17 @@ final class Extras {
                 case CREDIT -> funds.set(order(in), OrderFunds.CREDIT, in.getAsLong());
                 case REOPENING -> state.reopening(instrument(in), Reopening.read(in));
                 case SUCCESSION -> state.succession().read(in, state.sessions().count());
-                default -> readClientIds(in);
+                case ASSET -> state.ledger().assets().read(in);
+                case ORDER_LIMITS ->
+                    state.orderLimits().set(instrument(in), Words.within("order limits", in, 1, OrderLimits.ALL));
+                case CLIENT_IDS -> readClientIds(in);
+                default -> Invariant.that(false, "the kind of an extra", kind);
             }
         }
     }
 
     private static int kind(final LongSupplier in) {
-        return Words.within("the kind of an extra", in, END, SUCCESSION);
+        return Words.within("the kind of an extra", in, END, Integer.MAX_VALUE);
     }
 
     private Instrument instrument(final LongSupplier in) {

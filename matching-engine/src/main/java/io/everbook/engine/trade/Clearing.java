@@ -8,14 +8,14 @@ import io.everbook.engine.command.OrderTerms;
 import io.everbook.engine.event.EventPublisher;
 import io.everbook.engine.event.LedgerPublisher;
 import io.everbook.engine.partition.EngineState;
-import io.everbook.engine.policy.Exposure;
 import io.everbook.engine.policy.PolicyFaults;
 import io.everbook.engine.risk.FeeRates;
 import io.everbook.engine.risk.Ledger;
 import io.everbook.engine.risk.OrderFunds;
-import io.everbook.engine.risk.Position;
 import io.everbook.engine.risk.RecentTrades;
+import io.everbook.engine.state.WideSums;
 import io.everbook.protocol.Liquidity;
+import io.everbook.protocol.Reason;
 import io.everbook.protocol.Side;
 
 /**
@@ -35,7 +35,7 @@ public final class Clearing {
     private final Reserves reserves;
     private final EventPublisher publisher;
     private final LedgerPublisher ledgerEvents;
-    private final Exposure exposure;
+    private final Settlement settlement;
 
     /** Tells of fills through one publisher, of fees through the other. */
     public Clearing(
@@ -53,7 +53,7 @@ public final class Clearing {
         this.reserves = reserves;
         this.publisher = publisher;
         this.ledgerEvents = ledgerEvents;
-        this.exposure = new Exposure(fees, state.open());
+        this.settlement = new Settlement(state);
     }
 
     /** A trade between an aggressor and an order that rested. */
@@ -65,8 +65,12 @@ public final class Clearing {
         final long price,
         final long quantity) {
         final int row = remember(instrument, tradeId, aggressor, maker, price, quantity);
-        tell(instrument, row, tradeId, aggressor, price, quantity, Liquidity.TAKER);
-        tell(instrument, row, tradeId, maker, price, quantity, Liquidity.MAKER);
+        if (ledger.isKept()) {
+            clear(instrument, row, tradeId, aggressor, maker, Liquidity.TAKER, Liquidity.MAKER);
+        } else {
+            publisher.executed(instrument, tradeId, aggressor, price, quantity, Liquidity.TAKER);
+            publisher.executed(instrument, tradeId, maker, price, quantity, Liquidity.MAKER);
+        }
     }
 
     /** A trade in a call, where there is no aggressor: the buyer is told first. */
@@ -78,8 +82,12 @@ public final class Clearing {
         final long price,
         final long quantity) {
         final int row = remember(instrument, tradeId, buy, sell, price, quantity);
-        tell(instrument, row, tradeId, buy, price, quantity, Liquidity.AUCTION);
-        tell(instrument, row, tradeId, sell, price, quantity, Liquidity.AUCTION);
+        if (ledger.isKept()) {
+            clear(instrument, row, tradeId, buy, sell, Liquidity.AUCTION, Liquidity.AUCTION);
+        } else {
+            publisher.executed(instrument, tradeId, buy, price, quantity, Liquidity.AUCTION);
+            publisher.executed(instrument, tradeId, sell, price, quantity, Liquidity.AUCTION);
+        }
     }
 
     private int remember(
@@ -96,9 +104,7 @@ public final class Clearing {
     }
 
     private void remember(final int row, final int order) {
-        final int side = sideOf(order);
-        trades.set(row, RecentTrades.BUY_ORDER + side, state.orderId(order));
-        trades.set(row, RecentTrades.BUYER + side, (long) slab.session(order) << 32 | slab.account(order));
+        trades.party(row, sideOf(order), state.orderId(order), (long) slab.session(order) << 32 | slab.account(order));
     }
 
     /** 0: the buyer, 1: the seller. */
@@ -106,46 +112,79 @@ public final class Clearing {
         return slab.side(order) == BUY ? 0 : 1;
     }
 
-    private void tell(
+    private void clear(
         final Instrument instrument,
         final int row,
         final long tradeId,
-        final int order,
-        final long price,
-        final long quantity,
-        final Liquidity liquidity) {
-        publisher.executed(instrument, tradeId, order, price, quantity, liquidity);
-        if (ledger.isKept()) {
-            final int raised = faults.raised();
-            final long fee = charge(instrument, row, order, price, quantity, liquidity == Liquidity.MAKER);
-            if (funds.get(order, OrderFunds.RATES) != 0 || fee != 0) {
-                ledgerEvents.settled(instrument, order, tradeId, fee);
-            }
-            if (ledger.policy() != null) {
-                move(instrument, row, sideOf(order), price, quantity, fee);
-                hold(instrument, row, sideOf(order), quantity);
-                reserves.update(order);
-            }
-            if (faults.raised() != raised) {
-                faults.halt(instrument.id());
-            }
+        final int first,
+        final int second,
+        final Liquidity ofFirst,
+        final Liquidity ofSecond) {
+        final int raised = faults.raised();
+        Reason failure = Reason.NONE;
+        settlement.of(instrument, row);
+        if (state.isBounded()) {
+            charge(instrument, row, first, false);
+            charge(instrument, row, second, ofSecond == Liquidity.MAKER);
+            failure = settleBothSides(row, first, second);
+        } else {
+            settleSide(instrument, row, first, false);
+            settleSide(instrument, row, second, ofSecond == Liquidity.MAKER);
+        }
+        publish(instrument, row, tradeId, first, ofFirst);
+        publish(instrument, row, tradeId, second, ofSecond);
+        if (failure != Reason.NONE) {
+            ledgerEvents.unsettled(instrument, tradeId, failure);
+        }
+        if (failure != Reason.NONE || faults.raised() != raised) {
+            faults.halt(instrument.id());
         }
     }
 
-    private long charge(
-        final Instrument instrument,
-        final int row,
-        final int order,
-        final long price,
-        final long quantity,
-        final boolean made) {
+    private Reason settleBothSides(final int row, final int first, final int second) {
+        final Reason failure = settlement.post(sideOf(first), Settlement.NO_PRICE, trades.get(row, RecentTrades.PRICE),
+            trades.fee(row, 0), trades.fee(row, 1));
+        if (failure != Reason.NONE) {
+            trades.settled(row, false);
+            trades.charge(row, 0, 0, trades.rate(row, 0));
+            trades.charge(row, 1, 0, trades.rate(row, 1));
+        }
+        reserves.update(first);
+        reserves.update(second);
+        return failure;
+    }
+
+    /** Before logic version 7 each side is settled on its own, and sums wrap. */
+    private void settleSide(final Instrument instrument, final int row, final int order, final boolean made) {
+        charge(instrument, row, order, made);
+        if (ledger.policy() != null) {
+            settlement.settle(sideOf(order), trades.get(row, RecentTrades.PRICE), settlement.quantity());
+            settlement.charge(sideOf(order), trades.fee(row, sideOf(order)));
+            settlement.hold(sideOf(order), settlement.quantity());
+            reserves.update(order);
+        }
+    }
+
+    private void publish(
+        final Instrument instrument, final int row, final long tradeId, final int order, final Liquidity liquidity) {
+        publisher.executed(instrument, tradeId, order,
+            trades.get(row, RecentTrades.PRICE), trades.get(row, RecentTrades.QUANTITY), liquidity);
+        final long fee = trades.fee(row, sideOf(order));
+        if (funds.get(order, OrderFunds.RATES) != 0 || fee != 0) {
+            ledgerEvents.settled(instrument, order, tradeId, fee);
+        }
+    }
+
+    /** Computes the fee of one side and notes it with the trade. */
+    private void charge(final Instrument instrument, final int row, final int order, final boolean made) {
+        final long price = trades.get(row, RecentTrades.PRICE);
+        final long quantity = trades.get(row, RecentTrades.QUANTITY);
         final Ratio quote = instrument.terms().quote();
         final long rates = funds.get(order, OrderFunds.RATES);
         final int rate = made ? FeeRates.maker(rates) : FeeRates.taker(rates);
         final long fee = (rates == 0 ? 0 : fee(instrument, order, rate, quote.units(price, quantity), made))
             + (quote.isOne() || ledger.policy() == null ? 0 : rounding(quote, order, price, quantity));
         trades.charge(row, sideOf(order), fee, rate);
-        return fee;
     }
 
     /**
@@ -163,7 +202,9 @@ public final class Clearing {
     private long fee(
         final Instrument instrument, final int order, final int rate, final long notional, final boolean made) {
         final int word = made ? OrderFunds.MAKER_NOTIONAL : OrderFunds.TAKER_NOTIONAL;
-        final long before = funds.get(order, word);
+        final long sum = funds.get(order, word);
+        // A sum that is full starts again, or the order's further trades would be free.
+        final long before = WideSums.fits(sum, notional) || !state.isBounded() ? sum : 0;
         final long after = OrderTerms.sum(before, notional);
         final int raised = faults.raised();
         final long due = due(instrument, order, rate, after) - due(instrument, order, rate, before);
@@ -173,67 +214,5 @@ public final class Clearing {
 
     private long due(final Instrument instrument, final int order, final int rate, final long notional) {
         return fees.due(state.accounts().idOf(slab.account(order)), instrument.id(), rate, notional);
-    }
-
-    /** Settles one side of a trade, with a quantity below 0 of one that is taken back, and its fee. */
-    private void move(
-        final Instrument instrument,
-        final int row,
-        final int at,
-        final long price,
-        final long quantity,
-        final long fee) {
-        final int account = accountOf(row, at);
-        final Side side = at == 0 ? Side.BUY : Side.SELL;
-        exposure.of(account, instrument, side.value(), 0).trades(accountOf(row, 1 - at));
-        ledger.policy().settle(exposure, price, quantity);
-        ledger.balances().add(account, instrument.rules().quoteAsset(), -fee);
-        ledger.balances().add(0, instrument.rules().quoteAsset(), fee);
-    }
-
-    /** Changes the position of one side of a trade, with a quantity below 0 of one that is taken back. */
-    private void hold(final Instrument instrument, final int row, final int at, final long quantity) {
-        if (ledger.positions() != null) {
-            final Position position = ledger.positions().of(accountOf(row, at), instrument.id());
-            position.quantity(OrderTerms.sum(position.quantity(), at == 0 ? quantity : -quantity));
-            ledger.positions().changed(position);
-        }
-    }
-
-    private int accountOf(final int row, final int at) {
-        return state.accounts().idOf((int) trades.get(row, RecentTrades.BUYER + at));
-    }
-
-    /** Takes a trade back, or has it been at another price: the difference is charged by the same rates (BST-1). */
-    public void correct(final Instrument instrument, final int row, final long price, final boolean busted) {
-        correct(instrument, row, Side.BUY, price, busted);
-        correct(instrument, row, Side.SELL, price, busted);
-    }
-
-    private void correct(
-        final Instrument instrument, final int row, final Side side, final long price, final boolean busted) {
-        final int at = side == Side.BUY ? 0 : 1;
-        final long before = trades.get(row, RecentTrades.PRICE);
-        final long quantity = trades.get(row, RecentTrades.QUANTITY);
-        final int rate = trades.rate(row, at);
-        final long fee = trades.fee(row, at);
-        final int raised = faults.raised();
-        final Ratio quote = instrument.terms().quote();
-        final long change = busted ? -fee : rate == 0 ? 0 : fees.due(accountOf(row, at), instrument.id(), rate,
-            OrderTerms.sum(quote.units(price, quantity), -quote.units(before, quantity)));
-        if (ledger.policy() != null) {
-            move(instrument, row, at, before, -quantity, change);
-            if (busted) {
-                hold(instrument, row, at, -quantity);
-            } else {
-                move(instrument, row, at, price, quantity, 0);
-            }
-        }
-        if (ledger.isKept()) {
-            trades.charge(row, at, fee + change, rate);
-        }
-        if (faults.raised() != raised) {
-            faults.halt(instrument.id());
-        }
     }
 }

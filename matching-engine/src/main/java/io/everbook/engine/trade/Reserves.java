@@ -17,6 +17,7 @@ import io.everbook.engine.risk.OpenQuantities;
 import io.everbook.engine.risk.OrderFunds;
 import io.everbook.engine.risk.Position;
 import io.everbook.engine.risk.Positions;
+import io.everbook.protocol.PolicyKind;
 import io.everbook.protocol.Side;
 
 /**
@@ -126,6 +127,10 @@ public final class Reserves {
             final int raised = faults.raised();
             final long need = need(order);
             final int partner = partner(order);
+            if (partner != OrderSlab.NONE && state.isBounded()) {
+                // Otherwise both shares would count for a moment, and their sum might not fit.
+                hold(partner, 0);
+            }
             hold(order, need);
             if (positions != null) {
                 positions.changed(position(order));
@@ -227,17 +232,26 @@ public final class Reserves {
     /** Where there is an amount, the order is the one exposed last. */
     private void hold(final int order, final long amount) {
         final int account = state.accounts().idOf(slab.account(order));
-        final long before = funds.get(order, OrderFunds.RESERVED);
         final int assetBefore = (int) funds.get(order, OrderFunds.ASSET);
         final int asset = amount == 0 ? assetBefore : asset(assetBefore);
-        if (asset == assetBefore) {
-            ledger.balances().reserve(account, asset, amount - before);
-        } else {
-            ledger.balances().reserve(account, assetBefore, -before);
-            ledger.balances().reserve(account, asset, amount);
+        if (asset != assetBefore) {
+            if (!setReserve(order, account, assetBefore, 0)) {
+                return;
+            }
             funds.set(order, OrderFunds.ASSET, asset);
         }
+        setReserve(order, account, asset, amount);
+    }
+
+    /** A policy whose reserves add up to more than 63 bits has failed, and the order keeps the reserve it had. */
+    private boolean setReserve(final int order, final int account, final int asset, final long amount) {
+        if (!ledger.balances().tryReserve(account, asset, amount - funds.get(order, OrderFunds.RESERVED))) {
+            faults.raise(PolicyKind.RISK, instrument(order).id(),
+                new ArithmeticException("the reserves of account " + account + " in asset " + asset + " overflow"));
+            return false;
+        }
         funds.set(order, OrderFunds.RESERVED, amount);
+        return true;
     }
 
     private long worstPrice(final int order) {

@@ -74,6 +74,9 @@ public final class CommandBytes {
     static final int GENERATION_STARTED = 58;
     static final int REMARK = 63;
     static final int RAISE_LIMITS = 64;
+    static final int DEFINE_ASSET = 65;
+    static final int SET_ORDER_LIMITS = 66;
+    static final int SET_BUST_WINDOW = 67;
 
     static final int SCHEMA = 17730;
     static final int VERSION = 2;

@@ -23,6 +23,7 @@ final class CommandGenerator {
     private final AccountGenerator accounts;
     private final SpecialGenerator specials;
     private final VenueGenerator venues;
+    private final AmountGenerator amounts;
     private final InstrumentGenerator instruments;
     private final DefinitionGenerator definitions;
     private final List<Step> setup = new ArrayList<>();
@@ -39,6 +40,7 @@ final class CommandGenerator {
         this.accounts = new AccountGenerator(chance, state, orders);
         this.specials = new SpecialGenerator(chance, state, orders);
         this.venues = new VenueGenerator(chance, state, orders);
+        this.amounts = new AmountGenerator(chance, state, orders);
         this.instruments = new InstrumentGenerator(chance, state);
         this.definitions = new DefinitionGenerator(chance, state);
         final BiConsumer<CommandBytes, Long> add = (command, connection) ->
@@ -177,6 +179,10 @@ final class CommandGenerator {
 
     private Step ordinary(final ReferenceSession session, final int dice) {
         final long until = validUntil();
+        if (amounts.isDue()) {
+            final ReferenceSession sender = chance.percent(5) ? session : state.operator();
+            return step(connectionOf(sender), amounts.command(sender, until));
+        }
         if (dice < 54 || dice < 92 && session.orders.isEmpty() && chance.percent(70)) {
             final Step step = step(connectionOf(session), newOrder(session, until));
             entered.add(step.id);

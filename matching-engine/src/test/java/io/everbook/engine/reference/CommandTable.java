@@ -50,7 +50,10 @@ enum CommandTable {
     CANCEL_REPLACE(CommandBytes.CANCEL_REPLACE, "CancelReplace", 184, TRADER),
     SET_CLIENT_ID_WINDOW(CommandBytes.SET_CLIENT_ID_WINDOW, "SetClientIdWindow", 56, TRADER),
     CHANGE_INSTRUMENT_TERMS(CommandBytes.CHANGE_INSTRUMENT_TERMS, "ChangeInstrumentTerms", 408, MARKET_OPS),
-    RAISE_LIMITS(CommandBytes.RAISE_LIMITS, "RaiseLimits", 72, SYSTEM);
+    RAISE_LIMITS(CommandBytes.RAISE_LIMITS, "RaiseLimits", 72, SYSTEM),
+    DEFINE_ASSET(CommandBytes.DEFINE_ASSET, "DefineAsset", 56, MARKET_OPS | SYSTEM),
+    SET_ORDER_LIMITS(CommandBytes.SET_ORDER_LIMITS, "SetOrderLimits", 56, MARKET_OPS),
+    SET_BUST_WINDOW(CommandBytes.SET_BUST_WINDOW, "SetBustWindow", 56, SYSTEM);
 
     private static final Map<Integer, CommandTable> ROWS =
         Arrays.stream(values()).collect(Collectors.toMap(row -> row.template, row -> row));

@@ -87,6 +87,7 @@ final class DifferentialRun {
         }
         player.played(step, expected);
         coverage.count(command, events);
+        reference.state.rulesMet.forEach(rule -> tally.count("rule", rule));
         if (step.resendOf != Step.NONE) {
             tally.count("resends", "of all");
         }

@@ -66,6 +66,7 @@ final class EventLine {
     private static String ofMoney(final Event e) {
         return switch (e.name()) {
             case "BalanceAdjusted" -> "balance " + e.number("balance") + ", reserved " + e.number("reserved");
+            case "SettlementFailed" -> "trade " + e.number("tradeId") + " unsettled: " + e.text("reason");
             case "FillSettled" -> "pays " + e.number("fee") + " of " + e.number("asset") + " for trade "
                 + e.number("tradeId");
             case "TradeBusted" -> "trade " + e.number("tradeId") + " of " + e.number("quantity") + " at "

@@ -91,7 +91,8 @@ final class EventReader {
             + "instrument:4 endReason:EndReason -:1 -:2"),
         Map.entry(158, "CancelFailed commandNumber:8 orderId:8 clientOrderId:16 instrument:4 reason:Reason -:1 -:2"),
         Map.entry(159, "MatchingPaused orderId:8 instrument:4 -:4"),
-        Map.entry(160, "MatchingResumed orderId:8 instrument:4 -:4"));
+        Map.entry(160, "MatchingResumed orderId:8 instrument:4 -:4"),
+        Map.entry(161, "SettlementFailed tradeId:8 instrument:4 reason:Reason -:1 -:2"));
 
     private static final Map<Integer, List<Field>> FIELDS = LAYOUTS.entrySet().stream()
         .collect(Collectors.toMap(Map.Entry::getKey, layout -> Field.of(layout.getValue())));

@@ -32,6 +32,7 @@ public final class Exchange {
     private long sequence;
     private long timeNs = 1_000;
     private byte[] last;
+    private int logicVersion = 1;
 
     private Exchange(final Core core) {
         this.core = core;
@@ -157,12 +158,24 @@ public final class Exchange {
      * @return the events, a line each.
      */
     public List<String> changeToNewestRules() {
+        return upgradeTo(4);
+    }
+
+    /**
+     * Goes over to a later logic version, which all sites know.
+     *
+     * @param version the version.
+     * @return the events of the last step.
+     */
+    public List<String> upgradeTo(final int version) {
         open(DefinitionGenerator.SITES_CONNECTION, -1);
         raw(DefinitionGenerator.SITES_CONNECTION, CommandBytes.of(CommandBytes.SITE_REPORT, 0, 0, 0)
-            .putI32(84, 1).putI32(88, 4).array());
-        send(OPERATOR, new ChangeLogicVersion().logicVersion(2));
-        send(OPERATOR, new ChangeLogicVersion().logicVersion(3));
-        return send(OPERATOR, new ChangeLogicVersion().logicVersion(4));
+            .putI32(84, 1).putI32(88, version).array());
+        List<String> events = List.of();
+        while (logicVersion < version) {
+            events = send(OPERATOR, new ChangeLogicVersion().logicVersion(++logicVersion));
+        }
+        return events;
     }
 
     /**

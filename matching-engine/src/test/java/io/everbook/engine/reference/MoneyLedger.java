@@ -2,6 +2,7 @@ package io.everbook.engine.reference;
 
 import io.everbook.engine.MatchingEngine;
 
+import java.math.BigInteger;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -13,7 +14,7 @@ import java.util.Map;
  */
 final class MoneyLedger {
     private final ReferenceEngine reference;
-    private final Map<Integer, Long> deposits = new HashMap<>();
+    private final Map<Integer, BigInteger> deposits = new HashMap<>();
 
     MoneyLedger(final ReferenceEngine reference) {
         this.reference = reference;
@@ -22,18 +23,21 @@ final class MoneyLedger {
     void record(final byte[] command, final List<Event> events) {
         for (final Event event : events) {
             if (event.is("BalanceAdjusted")) {
-                deposits.merge(event.integer("asset"), new CommandBytes(command).i64(56), Long::sum);
+                deposits.merge(event.integer("asset"), Sums.big(new CommandBytes(command).i64(56)), BigInteger::add);
+            } else if (event.is("LogicVersionChanged") && event.integer("logicVersion") == 7) {
+                // Earlier versions conserve money modulo 2^64 only.
+                deposits.replaceAll((asset, before) -> reference.money.total(asset));
             }
         }
     }
 
     /** What is wrong; null: nothing. */
     String difference(final MatchingEngine engine) {
-        for (final Map.Entry<Integer, Long> deposit : deposits.entrySet()) {
+        for (final Map.Entry<Integer, BigInteger> deposit : deposits.entrySet()) {
             final int asset = deposit.getKey();
-            long sum = engine.balance(0, asset);
+            BigInteger sum = Sums.big(engine.balance(0, asset));
             for (final int account : reference.state.accounts.keySet()) {
-                sum += engine.balance(account, asset);
+                sum = sum.add(Sums.big(engine.balance(account, asset)));
                 if (engine.balance(account, asset) != reference.money.balance(account, asset)) {
                     return "account " + account + " owns " + engine.balance(account, asset) + " of asset " + asset
                         + ", not " + reference.money.balance(account, asset);
@@ -44,7 +48,11 @@ final class MoneyLedger {
                         + " reserved, its open orders tie up " + open;
                 }
             }
-            if (sum != deposit.getValue()) {
+            if (engine.venue().outstanding(asset) != Sums.capped(sum)) {
+                return engine.venue().outstanding(asset) + " of asset " + asset + " are outstanding, not " + sum;
+            }
+            final BigInteger excess = sum.subtract(deposit.getValue());
+            if (reference.state.isBounded() ? excess.signum() != 0 : excess.longValue() != 0) {
                 return "all accounts own " + sum + " of asset " + asset + ", paid in were " + deposit.getValue();
             }
         }

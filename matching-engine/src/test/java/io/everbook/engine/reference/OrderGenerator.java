@@ -18,11 +18,18 @@ final class OrderGenerator {
 
     private final Chance chance;
     private final ReferenceState state;
+    private final boolean huge;
     private long clientIds;
 
     OrderGenerator(final Chance chance, final ReferenceState state) {
         this.chance = chance;
         this.state = state;
+        huge = chance.percent(state.limits.hasRisk() ? 35 : 10);
+    }
+
+    /** Whether this is one of the worlds whose amounts come close to 2^63. */
+    boolean isHuge() {
+        return huge && state.isBounded();
     }
 
     CommandBytes enter(final ReferenceSession session, final int instrument, final long validUntilNs) {
@@ -163,6 +170,10 @@ final class OrderGenerator {
         if (chance.percent(3)) {
             return chance.oneOf(List.of(instrument.minQuantity, instrument.minQuantity - instrument.lotSize,
                 instrument.maxQuantity, instrument.maxQuantity + instrument.lotSize));
+        }
+        if (isHuge() && instrument.maxQuantity > Integer.MAX_VALUE && chance.percent(40)) {
+            return Long.MAX_VALUE / instrument.tickSize / chance.between(USUAL_PRICE, 5 * USUAL_PRICE)
+                / instrument.lotSize * instrument.lotSize;
         }
         final long least = (instrument.minQuantity + instrument.lotSize - 1) / instrument.lotSize;
         return (least + chance.below(12)) * instrument.lotSize + (chance.percent(2) ? 1 : 0);

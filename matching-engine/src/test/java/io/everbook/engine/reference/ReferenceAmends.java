@@ -102,7 +102,7 @@ final class ReferenceAmends {
             () -> when(amend.isInvalidField(state.timeNs), Reason.INVALID_FIELD),
             () -> when(amend.isInvalidCombination(), Reason.INVALID_COMBINATION),
             () -> filterReason(amend),
-            () -> partnerReason(amend),
+            () -> parts.sizes.ofAmend(amend),
             () -> when(next.price != order.price && !next.isMarket()
                 && ReferenceBands.refuses(next.instrument, next.price), Reason.PRICE_OUTSIDE_BAND),
             () -> parts.money.amendReason(amend),
@@ -116,18 +116,11 @@ final class ReferenceAmends {
         final long quantity = changed(order.quantity, next.quantity);
         return ReferenceFilters.of(order.instrument,
             new long[] {price, changed(order.stopPrice, next.stopPrice)},
-            new long[] {quantity, changed(order.displayQuantity, next.displayQuantity)},
-            next.price, next.quantity, 0);
+            new long[] {quantity, changed(order.displayQuantity, next.displayQuantity)});
     }
 
     private static long changed(final long before, final long after) {
         return before == after ? NULL : after;
-    }
-
-    private static Reason partnerReason(final ReferenceAmend amend) {
-        final ReferenceOrder partner = amend.partner();
-        return partner == null ? Reason.NONE : ReferenceFilters.of(partner.instrument, new long[] {NULL, NULL},
-            new long[] {NULL}, partner.price, amend.next.quantity, 0);
     }
 
     private static Reason marketReason(final ReferenceAmend amend) {

@@ -114,12 +114,7 @@ final class ReferenceAuction {
             order.executed += quantity;
             order.tip = Math.min(order.tip, order.leaves());
         });
-        final long[] fees = new long[2];
-        for (int side = 0; side < 2; side++) {
-            events.executed(both.get(side), price, quantity, Liquidity.AUCTION);
-            fees[side] = money.settle(both.get(side), price, quantity, Liquidity.AUCTION);
-        }
-        balances.traded(buyer, seller, price, quantity, fees, new int[] {buyer.takerRate, seller.takerRate});
+        balances.trade(both, List.of(Liquidity.AUCTION, Liquidity.AUCTION), price, quantity);
         ReferenceBands.traded(i, state.timeNs, price);
         final List<ReferenceOrder> filled = both.stream().filter(order -> order.leaves() == 0).toList();
         filled.forEach(endings::withdraw);

@@ -1,10 +1,14 @@
 package io.everbook.engine.reference;
 
+import io.everbook.protocol.Liquidity;
 import io.everbook.protocol.Reason;
 import io.everbook.protocol.Side;
 
+import java.math.BigInteger;
 import java.util.ArrayDeque;
+import java.util.Arrays;
 import java.util.Deque;
+import java.util.List;
 
 import static io.everbook.engine.reference.CommandBytes.NULL;
 import static io.everbook.engine.reference.ReferenceChecks.first;
@@ -14,14 +18,16 @@ import static io.everbook.engine.reference.ReferenceChecks.when;
  * Deposits, withdrawals, fees and busted trades (RSK-1, FEE-1, BST-1).
  */
 final class ReferenceBalances {
-    private static final int REMEMBERED = 65_536;
     private static final int WHOLE = 1_000_000;
 
     private final ReferenceState state;
     private final ReferenceMoney money;
     private final Deque<Fill> fills = new ArrayDeque<>();
+    private final ReferenceEvents events;
+    private int window = 65_536;
 
-    ReferenceBalances(final ReferenceState state, final ReferenceMoney money) {
+    ReferenceBalances(final ReferenceState state, final ReferenceMoney money, final ReferenceEvents events) {
+        this.events = events;
         this.state = state;
         this.money = money;
     }
@@ -37,6 +43,10 @@ final class ReferenceBalances {
         final long reserved = money.reserved(account, asset);
         final boolean isCovered = amount > 0
             || Sums.big(balance).subtract(Sums.big(reserved)).add(Sums.big(amount)).signum() >= 0;
+        if (state.meets("AST-2", state.isBounded() && amount > 0 && (!Sums.fits(Sums.big(balance).add(Sums.big(amount)))
+            || money.total(asset).add(Sums.big(amount)).compareTo(BigInteger.TWO.pow(62)) > 0))) {
+            return Outcome.rejected(Reason.AMOUNT_OVERFLOW);
+        }
         if (!isCovered || Sums.big(balance).add(Sums.big(amount)).bitLength() > 63) {
             return Outcome.rejected(Reason.INSUFFICIENT_BALANCE);
         }
@@ -66,38 +76,103 @@ final class ReferenceBalances {
         return rate >= -WHOLE && rate <= WHOLE;
     }
 
-    void traded(
-        final ReferenceOrder buyer, final ReferenceOrder seller, final long price, final long quantity,
-        final long[] feesOfBoth, final int[] ratesOfBoth) {
-        fills.add(new Fill(buyer.instrument.lastTradeId, buyer, seller, price, quantity, feesOfBoth, ratesOfBoth));
-        if (fills.size() > REMEMBERED) {
+    Outcome setWindow(final CommandBytes c) {
+        return state.carryOut(
+            c, when(c.i32(48) < 1 || c.i32(48) > 30_000_000, Reason.INVALID_FIELD), () -> keep(c.i32(48)));
+    }
+
+    private void keep(final int trades) {
+        window = trades;
+        while (fills.size() > window) {
             fills.poll();
         }
     }
 
+    /** Charges, settles and reports a trade. The orders are in the order of their events. */
+    void trade(final List<ReferenceOrder> orders, final List<Liquidity> roles, final long price, final long quantity) {
+        final Fill fill = new Fill(orders, price, quantity);
+        for (int i = 0; i < 2; i++) {
+            final ReferenceOrder order = orders.get(i);
+            fill.feesOfBoth[side(order)] = money.fee(order, price, quantity, roles.get(i));
+            fill.ratesOfBoth[side(order)] = roles.get(i) == Liquidity.MAKER ? order.makerRate : order.takerRate;
+        }
+        settle(fill, orders);
+        for (int i = 0; i < 2; i++) {
+            events.executed(orders.get(i), price, quantity, roles.get(i));
+            events.settled(orders.get(i), fill.feesOfBoth[side(orders.get(i))]);
+        }
+        if (!fill.settled) {
+            state.unsettled.add(fill.buyer.instrument);
+            state.event("SettlementFailed", state.operator()).with("tradeId", fill.tradeId)
+                .with("instrument", fill.buyer.instrument.id).with("reason", Reason.AMOUNT_OVERFLOW);
+        }
+        fills.add(fill);
+        keep(window);
+    }
+
+    private static int side(final ReferenceOrder order) {
+        return order.isBuy() ? 0 : 1;
+    }
+
+    private void settle(final Fill fill, final List<ReferenceOrder> orders) {
+        orders.forEach(order -> ReferencePositions.check(order, fill.quantity));
+        if (!state.isBounded()) {
+            for (final ReferenceOrder order : orders) {
+                money.move(order, fill.price, fill.quantity, fill.feesOfBoth[side(order)]);
+                ReferencePositions.hold(order, fill.quantity);
+            }
+        } else if (!postings().post(orders, fill.quantity, NULL, fill.price, fill.feesOfBoth)) {
+            fill.settled = false;
+            Arrays.fill(fill.feesOfBoth, 0);
+        }
+    }
+
+    private ReferencePostings postings() {
+        return new ReferencePostings(state, money);
+    }
+
     Outcome bust(final CommandBytes c) {
         final long price = c.i64(56);
-        final Fill fill = fills.stream().filter(each -> each.tradeId == c.i64(48)
+        final Fill fill = fills.stream().filter(each -> each.price != NULL && each.tradeId == c.i64(48)
             && each.buyer.instrument.id == c.instrument()).findFirst().orElse(null);
         final Reason reason = first(
             () -> state.instrumentReason(c),
             () -> when(fill == null, Reason.UNKNOWN_TRADE),
             () -> when(price != NULL && fill.buyer.instrument.terms.overflows(price, fill.quantity),
-                Reason.NOTIONAL_OVERFLOW));
+                Reason.NOTIONAL_OVERFLOW),
+            () -> when(state.meets("AST-3 in a correction", !correct(fill, price)), Reason.AMOUNT_OVERFLOW));
         if (reason != Reason.NONE) {
             return Outcome.rejected(reason);
         }
         tell(state.event("TradeBusted", fill.buyer.session).with("commandNumber", 0), fill, price, fill.buyer);
         tell(state.event("TradeBusted", fill.seller.session).with("commandNumber", 0), fill, price, fill.seller);
         tell(state.answer("TradeBusted"), fill, price, null);
-        reverse(fill, fill.buyer, 0, price);
-        reverse(fill, fill.seller, 1, price);
-        fills.remove(fill);
-        if (price != NULL) {
-            fills.add(new Fill(fill.tradeId, fill.buyer, fill.seller, price, fill.quantity, fill.feesOfBoth,
-                fill.ratesOfBoth));
-        }
+        fill.price = price;
+        fill.settled = true;
         return Outcome.accepted(0);
+    }
+
+    /** Returns false, with nothing changed, if an amount does not fit. */
+    private boolean correct(final Fill fill, final long price) {
+        if (!state.isBounded()) {
+            reverse(fill, fill.buyer, 0, price);
+            reverse(fill, fill.seller, 1, price);
+            return true;
+        }
+        final long from = fill.settled ? fill.price : NULL;
+        final BigInteger more = fill.valueAt(price).subtract(fill.valueAt(from));
+        final long[] changes = new long[2];
+        boolean fits = Sums.fits(more);
+        for (int side = 0; side < 2 && fits; side++) {
+            changes[side] = price == NULL ? -fill.feesOfBoth[side]
+                : ReferenceFees.due(fill.ratesOfBoth[side], more).longValueExact();
+            fits = Sums.fits(Sums.big(changes[side]).add(Sums.big(fill.feesOfBoth[side])));
+        }
+        if (!fits || !postings().post(List.of(fill.buyer, fill.seller), fill.quantity, from, price, changes)) {
+            return false;
+        }
+        Arrays.setAll(fill.feesOfBoth, side -> fill.feesOfBoth[side] + changes[side]);
+        return true;
     }
 
     private static void tell(final Event event, final Fill fill, final long price, final ReferenceOrder order) {
@@ -110,7 +185,7 @@ final class ReferenceBalances {
     private void reverse(final Fill fill, final ReferenceOrder order, final int side, final long price) {
         money.move(order, fill.price, -fill.quantity, -fill.feesOfBoth[side]);
         if (price == NULL) {
-            ReferencePositions.traded(order, -fill.quantity);
+            ReferencePositions.hold(order, -fill.quantity);
         } else {
             final ReferenceTerms terms = order.instrument.terms;
             final long difference = ReferenceFees.due(fill.ratesOfBoth[side], Sums.big(Sums.minus(
@@ -124,7 +199,27 @@ final class ReferenceBalances {
     /**
      * A trade that can still be busted, with what its buyer and its seller were charged.
      */
-    private record Fill(long tradeId, ReferenceOrder buyer, ReferenceOrder seller, long price, long quantity,
-                        long[] feesOfBoth, int[] ratesOfBoth) {
+    private static final class Fill {
+        private final long tradeId;
+        private final ReferenceOrder buyer;
+        private final ReferenceOrder seller;
+        private final long quantity;
+        private final long[] feesOfBoth = new long[2];
+        private final int[] ratesOfBoth = new int[2];
+        /** Null once the trade is busted. */
+        private long price;
+        private boolean settled = true;
+
+        private Fill(final List<ReferenceOrder> orders, final long price, final long quantity) {
+            buyer = orders.get(side(orders.get(0)));
+            seller = orders.get(side(orders.get(1)));
+            tradeId = buyer.instrument.lastTradeId;
+            this.price = price;
+            this.quantity = quantity;
+        }
+
+        private BigInteger valueAt(final long at) {
+            return Sums.big(at == NULL ? 0 : Sums.capped(buyer.instrument.terms.worth(at, quantity)));
+        }
     }
 }

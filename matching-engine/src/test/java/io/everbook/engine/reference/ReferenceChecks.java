@@ -23,8 +23,10 @@ final class ReferenceChecks {
 
     private final ReferenceState state;
     private final ReferenceMoney money;
+    private final ReferenceSizes sizes;
 
-    ReferenceChecks(final ReferenceState state, final ReferenceMoney money) {
+    ReferenceChecks(final ReferenceState state, final ReferenceMoney money, final ReferenceSizes sizes) {
+        this.sizes = sizes;
         this.state = state;
         this.money = money;
     }
@@ -79,6 +81,7 @@ final class ReferenceChecks {
             () -> order.type == OrderType.PEGGED ? ReferencePegs.price(order) : Reason.NONE,
             () -> slide(order),
             () -> ReferenceFilters.ofNew(order),
+            () -> sizes.ofNew(order),
             () -> when(before + openOrders(order) >= maxOpenOrders(order), Reason.TOO_MANY_OPEN_ORDERS),
             () -> when(!order.isMarket() && ReferenceBands.refuses(order.instrument, order.price),
                 Reason.PRICE_OUTSIDE_BAND),

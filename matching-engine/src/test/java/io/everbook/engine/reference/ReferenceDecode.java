@@ -49,7 +49,8 @@ final class ReferenceDecode {
         }
         final CommandTable row = CommandTable.of(c.template());
         if (row == null || row.template >= CommandBytes.CANCEL_REPLACE && !state.hasVenueRules()
-            || row == CommandTable.RAISE_LIMITS && !state.canRaiseLimits()) {
+            || row == CommandTable.RAISE_LIMITS && !state.canRaiseLimits()
+            || row.template > CommandBytes.RAISE_LIMITS && !state.isBounded()) {
             return Reason.UNKNOWN_TEMPLATE;
         }
         final int expected = row.lengthIn(c.version());

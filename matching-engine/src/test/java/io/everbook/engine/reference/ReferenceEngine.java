@@ -17,6 +17,7 @@ class ReferenceEngine {
     private final ReferenceDecode decode;
     private final ReferenceTimers timers;
     private final ReferencePegs pegs;
+    private final ReferencePhases phases;
     private final ReferenceAuthority authority;
     private final ReferenceAccounts accounts;
     private final ReferenceCommands commands;
@@ -26,6 +27,7 @@ class ReferenceEngine {
         this.decode = new ReferenceDecode(state);
         final ReferenceParts parts = parts(state);
         this.money = parts.money;
+        this.phases = parts.phases;
         this.timers = new ReferenceTimers(parts);
         this.pegs = new ReferencePegs(parts);
         this.authority = new ReferenceAuthority(state);
@@ -46,6 +48,11 @@ class ReferenceEngine {
         } else {
             route(connection, c, decode.reason(c));
         }
+        return end();
+    }
+
+    private List<Event> end() {
+        state.unsettled.forEach(phases::halt);
         return state.takeEvents();
     }
 
@@ -68,7 +75,7 @@ class ReferenceEngine {
         } else if (connection != 0) {
             refuseUnread(Reason.QUARANTINED);
         }
-        return state.takeEvents();
+        return end();
     }
 
     private static CommandTable rowOf(final CommandBytes c) {

@@ -69,6 +69,13 @@ final class ReferenceEvents {
             .with("side", order.side).with("liquidity", liquidity);
     }
 
+    void settled(final ReferenceOrder order, final long fee) {
+        if (order.makerRate != 0 || order.takerRate != 0 || fee != 0) {
+            of("FillSettled", order).with("tradeId", order.instrument.lastTradeId).with("fee", fee)
+                .with("account", order.account).with("asset", order.instrument.rules.quoteAsset());
+        }
+    }
+
     Event cancelled(final ReferenceOrder order, final EndReason reason) {
         return ended("OrderCancelled", order, reason).with("commandNumber", state.numberFor(order.session));
     }

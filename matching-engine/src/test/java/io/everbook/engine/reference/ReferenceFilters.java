@@ -18,31 +18,17 @@ final class ReferenceFilters {
     static Reason ofNew(final ReferenceOrder o) {
         final boolean byAmount = o.quoteAmount != NULL;
         return of(o.instrument, new long[] {o.price, o.stopPrice, o.protection},
-            byAmount ? new long[] {NULL} : new long[] {o.quantity, o.displayQuantity, o.minQuantity},
-            o.price, o.quantity, o.instrument.rules.minNotional());
+            byAmount ? new long[] {NULL} : new long[] {o.quantity, o.displayQuantity, o.minQuantity});
     }
 
-    /**
-     * Judges prices and quantities.
-     *
-     * @param prices      limit, stop, protection; the last is a distance, which has no bounds but the tick.
-     * @param quantities  total, displayed, minimum; only the total has bounds.
-     * @param limit       price that the notional is of; null: none.
-     * @param total       quantity that the notional is of.
-     * @param minNotional 0: none.
-     */
-    static Reason of(
-        final ReferenceInstrument i, final long[] prices, final long[] quantities, final long limit,
-        final long total, final long minNotional) {
+    /** Judges ticks, lots and the price range. The first two prices are the limit and the stop price. */
+    static Reason of(final ReferenceInstrument i, final long[] prices, final long[] quantities) {
         return first(
             () -> when(anyOff(i.tickSize, prices) || anyOff(i.tickAt(prices[0]), prices[0])
                 || anyOff(i.tickAt(prices[1]), prices[1]), Reason.PRICE_OFF_TICK),
             () -> when(anyOff(i.lotSize, quantities), Reason.QUANTITY_OFF_LOT),
             () -> boundsReason(i, prices[0]),
-            () -> boundsReason(i, prices[1]),
-            () -> when(quantities[0] != NULL && quantities[0] < i.minQuantity, Reason.QUANTITY_BELOW_MINIMUM),
-            () -> when(quantities[0] != NULL && quantities[0] > i.maxQuantity, Reason.QUANTITY_ABOVE_MAXIMUM),
-            () -> notionalReason(i.terms, limit, total, minNotional));
+            () -> boundsReason(i, prices[1]));
     }
 
     private static boolean anyOff(final long step, final long... values) {
@@ -53,16 +39,5 @@ final class ReferenceFilters {
         return first(
             () -> when(price != NULL && price < i.minPrice, Reason.PRICE_BELOW_MINIMUM),
             () -> when(price != NULL && price > i.maxPrice, Reason.PRICE_ABOVE_MAXIMUM));
-    }
-
-    private static Reason notionalReason(
-        final ReferenceTerms terms, final long limit, final long total, final long minNotional) {
-        if (limit == NULL) {
-            return Reason.NONE;
-        }
-        return first(
-            () -> when(terms.overflows(limit, total), Reason.NOTIONAL_OVERFLOW),
-            () -> when(minNotional > 0 && terms.worth(limit, total).compareTo(Sums.big(minNotional)) < 0,
-                Reason.NOTIONAL_BELOW_MINIMUM));
     }
 }

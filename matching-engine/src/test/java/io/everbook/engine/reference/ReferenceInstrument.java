@@ -33,6 +33,7 @@ final class ReferenceInstrument {
     final Map<Integer, Long> positions = new HashMap<>();
     /** The best bid and offer that its pegs went by last; null: they are yet to. */
     List<Long> followed;
+    int limitOptions;
     long tickSize;
     long lotSize;
     long minPrice;

@@ -41,6 +41,7 @@ final class ReferenceInstruments {
             return Outcome.rejected(Reason.TOO_MANY);
         }
         state.instruments.put(instrument.id, instrument);
+        parts.assets.everListed.add(instrument);
         tell(instrument);
         return Outcome.accepted(0);
     }
@@ -108,6 +109,9 @@ final class ReferenceInstruments {
 
     private boolean hasTwoMeanings(
         final ReferenceInstrument i, final ReferenceRules rules, final ReferenceTerms terms) {
+        if (state.isBounded() && parts.assets.areContradicted(rules, terms)) {
+            return true;
+        }
         return state.instruments.values().stream().filter(other -> other != i).anyMatch(other ->
             Stream.of(true, false).anyMatch(here -> Stream.of(true, false)
                 .filter(there -> rules.asset(here) != 0 && rules.asset(here) == other.rules.asset(there))
@@ -165,10 +169,17 @@ final class ReferenceInstruments {
     }
 
     Outcome remove(final CommandBytes c) {
-        final ReferenceInstrument instrument = state.instruments.remove(c.instrument());
+        final ReferenceInstrument instrument = state.instruments.get(c.instrument());
         if (instrument == null) {
             return Outcome.rejected(Reason.UNKNOWN_INSTRUMENT);
         }
+        if (state.isBounded()) {
+            if (ReferencePositions.areOpen(state, instrument)) {
+                return Outcome.rejected(Reason.OPEN_POSITIONS);
+            }
+            parts.assets.beforeRemoval(instrument);
+        }
+        state.instruments.remove(instrument.id);
         state.removedInstruments.add(instrument.id);
         final ReferenceEndings.Bulk ended = parts.endings.cancelAll(instrument.orders(), EndReason.INSTRUMENT_REMOVED);
         state.answer("InstrumentRemoved").with("instrument", instrument.id)

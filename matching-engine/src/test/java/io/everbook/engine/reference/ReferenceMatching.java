@@ -24,7 +24,6 @@ final class ReferenceMatching {
     private final SelfTrades selfTrades;
     private final ReferenceReach reach;
     private final ReferencePhases phases;
-    private final ReferenceMoney money;
     private final ReferenceBalances balances;
     private final ReferenceQuotes quotes;
     private final ReferencePositions positions;
@@ -37,7 +36,6 @@ final class ReferenceMatching {
         this.selfTrades = parts.selfTrades;
         this.reach = parts.reach;
         this.phases = parts.phases;
-        this.money = parts.money;
         this.balances = parts.balances;
         this.quotes = parts.quotes;
         this.positions = parts.positions;
@@ -124,14 +122,7 @@ final class ReferenceMatching {
         taker.executed += quantity;
         maker.executed += quantity;
         maker.tip -= maker.tip == 0 ? 0 : quantity;
-        events.executed(taker, maker.price, quantity, Liquidity.TAKER);
-        final long takersFee = money.settle(taker, maker.price, quantity, Liquidity.TAKER);
-        events.executed(maker, maker.price, quantity, Liquidity.MAKER);
-        final long makersFee = money.settle(maker, maker.price, quantity, Liquidity.MAKER);
-        balances.traded(taker.isBuy() ? taker : maker, taker.isBuy() ? maker : taker, maker.price, quantity,
-            taker.isBuy() ? new long[] {takersFee, makersFee} : new long[] {makersFee, takersFee},
-            taker.isBuy() ? new int[] {taker.takerRate, maker.makerRate}
-                : new int[] {maker.makerRate, taker.takerRate});
+        balances.trade(List.of(taker, maker), List.of(Liquidity.TAKER, Liquidity.MAKER), maker.price, quantity);
         ReferenceBands.traded(i, state.timeNs, maker.price);
         run.trades.add(new ReferenceTrade(maker.price, previous,
             Stream.of(taker, maker).filter(order -> order.leaves() == 0).toList()));

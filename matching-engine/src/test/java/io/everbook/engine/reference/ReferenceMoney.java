@@ -34,6 +34,17 @@ final class ReferenceMoney {
         balances.merge(List.of(account, asset), amount, Long::sum);
     }
 
+    void set(final List<Integer> accountAndAsset, final long balance) {
+        state.meets("AST-3 above 2^62", Math.abs(balance) > 1L << 62);
+        balances.put(accountAndAsset, balance);
+    }
+
+    /** The exact sum of all balances of an asset. */
+    BigInteger total(final int asset) {
+        return balances.entrySet().stream().filter(entry -> entry.getKey().get(1) == asset)
+            .map(entry -> Sums.big(entry.getValue())).reduce(BigInteger.ZERO, BigInteger::add);
+    }
+
     /** What live orders tie up; of the two legs of an OCO the larger alone. */
     long reserved(final int account, final int asset) {
         return account == 0 || !state.limits.spot() ? 0 : Sums.capped(state.sessions.values().stream()
@@ -216,24 +227,18 @@ final class ReferenceMoney {
         return more.signum() <= 0 || more.compareTo(Sums.big(available(amend.order))) <= 0;
     }
 
-    /** Charges a fill and settles it; gives what was charged. */
-    long settle(final ReferenceOrder order, final long price, final long quantity, final Liquidity liquidity) {
+    /** Returns the fee of a fill. */
+    long fee(final ReferenceOrder order, final long price, final long quantity, final Liquidity liquidity) {
         final boolean made = liquidity == Liquidity.MAKER;
         final int rate = made ? order.makerRate : order.takerRate;
-        final BigInteger before = made ? order.makerNotional : order.takerNotional;
-        final BigInteger after = Sums.big(Sums.capped(before.add(Sums.big(Sums.capped(
-            order.instrument.terms.worth(price, quantity))))));
+        final BigInteger worth = Sums.big(Sums.capped(order.instrument.terms.worth(price, quantity)));
+        final BigInteger sum = made ? order.makerNotional : order.takerNotional;
+        final BigInteger before = state.isBounded() && !Sums.fits(sum.add(worth)) ? BigInteger.ZERO : sum;
+        final BigInteger after = Sums.big(Sums.capped(before.add(worth)));
         final long fee = ReferenceFees.due(rate, after).subtract(ReferenceFees.due(rate, before)).longValueExact()
             + rounding(order, price, quantity);
         order.makerNotional = made ? after : order.makerNotional;
         order.takerNotional = made ? order.takerNotional : after;
-        if (order.makerRate != 0 || order.takerRate != 0 || fee != 0) {
-            state.event("FillSettled", order.session).with("tradeId", order.instrument.lastTradeId)
-                .with("orderId", order.id).with("fee", fee).with("account", order.account)
-                .with("asset", order.instrument.rules.quoteAsset());
-        }
-        move(order, price, quantity, fee);
-        ReferencePositions.traded(order, quantity);
         return fee;
     }
 

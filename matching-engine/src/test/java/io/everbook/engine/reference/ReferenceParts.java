@@ -20,6 +20,8 @@ class ReferenceParts {
     final ReferenceAuction auction;
     final ReferenceChecks checks;
     final ReferencePositions positions = new ReferencePositions(this);
+    final ReferenceAssets assets = new ReferenceAssets(this);
+    final ReferenceSizes sizes = new ReferenceSizes(this);
 
     ReferenceParts(final ReferenceState state) {
         this.state = state;
@@ -29,9 +31,9 @@ class ReferenceParts {
         this.selfTrades = new SelfTrades(state);
         this.reach = new ReferenceReach(state, selfTrades);
         this.money = new ReferenceMoney(state, reach);
-        this.balances = new ReferenceBalances(state, money);
+        this.balances = new ReferenceBalances(state, money, events);
         this.accounts = new ReferenceAccounts(this);
-        this.checks = new ReferenceChecks(state, money);
+        this.checks = new ReferenceChecks(state, money, sizes);
         this.quotes = new ReferenceQuotes(this);
         this.auction = new ReferenceAuction(this);
         this.phases = new ReferencePhases(this);

@@ -162,6 +162,14 @@ final class ReferencePhases {
         }
     }
 
+    /** A trade of this record could not be settled (AST-3). */
+    void halt(final ReferenceInstrument instrument) {
+        if (state.instruments.containsKey(instrument.id) && MOVES.get(instrument.state).contains(HALTED)) {
+            enter(instrument, HALTED);
+            parts.events.stateChanged(instrument, StateReason.POLICY);
+        }
+    }
+
     void tellIndicativePrice(final ReferenceInstrument instrument) {
         parts.events.call(
             "IndicativePrice", instrument,

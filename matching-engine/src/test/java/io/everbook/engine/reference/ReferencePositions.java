@@ -4,6 +4,7 @@ import io.everbook.protocol.EndReason;
 import io.everbook.protocol.Reason;
 import io.everbook.protocol.TimeInForce;
 
+import java.math.BigInteger;
 import java.util.Comparator;
 import java.util.List;
 
@@ -32,11 +33,27 @@ final class ReferencePositions {
     }
 
     /** Every trade of such an order is held to its promise here, whatever the rules before were meant to achieve. */
-    static void traded(final ReferenceOrder order, final long quantity) {
+    static void check(final ReferenceOrder order, final long quantity) {
         if (order.has(ReferenceOrder.REDUCE_ONLY) && quantity > reducible(order)) {
             throw new AssertionError("RED-1: " + order + " trades " + quantity + " of " + order.instrument.positions);
         }
-        order.instrument.positions.merge(order.account, order.isBuy() ? quantity : -quantity, Sums::plus);
+    }
+
+    static void hold(final ReferenceOrder order, final long quantity) {
+        order.instrument.positions.put(order.account, Sums.capped(after(order, quantity)));
+    }
+
+    static BigInteger after(final ReferenceOrder order, final long quantity) {
+        return Sums.big(order.instrument.positions.getOrDefault(order.account, 0L))
+            .add(Sums.big(order.isBuy() ? quantity : -quantity));
+    }
+
+    static boolean areOpen(final ReferenceState state, final ReferenceInstrument i) {
+        return state.limits.positions() && i.positions.values().stream().anyMatch(position -> position != 0);
+    }
+
+    static long closable(final ReferenceOrder order) {
+        return lots(order, reducible(order));
     }
 
     private static long reducible(final ReferenceOrder order) {

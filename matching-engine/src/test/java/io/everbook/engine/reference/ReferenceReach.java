@@ -53,7 +53,7 @@ final class ReferenceReach {
     long affordable(final ReferenceRun run, final long quoteAmount) {
         final BigInteger lot = Sums.big(run.taker.instrument.lotSize);
         final ReferenceTerms terms = run.taker.instrument.terms;
-        BigInteger left = Sums.big(quoteAmount);
+        BigInteger left = ReferenceSizes.spendable(state, run.taker, quoteAmount);
         BigInteger bought = BigInteger.ZERO;
         for (final Price price : prices(run, STOPPED_BEFORE_OWN)) {
             if (price.price <= 0) {

@@ -4,8 +4,10 @@ import io.everbook.protocol.Reason;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
@@ -23,6 +25,10 @@ final class ReferenceState {
     final TreeSet<Integer> removedInstruments = new TreeSet<>();
     final TreeMap<Integer, ReferenceAccount> accounts = new TreeMap<>();
     final List<Event> events = new ArrayList<>();
+    /** The rules that made a difference in this record where its events don't show that. */
+    final Set<String> rulesMet = new TreeSet<>();
+    /** The instruments in which a trade of this record could not be settled. */
+    final Set<ReferenceInstrument> unsettled = new LinkedHashSet<>();
     long sequence;
     long timeNs;
     long epoch;
@@ -51,6 +57,8 @@ final class ReferenceState {
         sequence = nextSequence;
         timeNs = Math.max(timeNs, logTimeNs);
         didDueWork = false;
+        rulesMet.clear();
+        unsettled.clear();
     }
 
     boolean hasVenueRules() {
@@ -59,6 +67,27 @@ final class ReferenceState {
 
     boolean canRaiseLimits() {
         return logicVersion >= 6;
+    }
+
+    boolean isBounded() {
+        return logicVersion >= 7;
+    }
+
+    /** Returns the condition, and notes the rule if it is true. */
+    boolean meets(final String rule, final boolean condition) {
+        if (condition) {
+            rulesMet.add(rule);
+        }
+        return condition;
+    }
+
+    /** Rejects a command for a reason, or makes its change and answers CommandAccepted. */
+    Outcome carryOut(final CommandBytes c, final Reason reason, final Runnable change) {
+        if (reason == Reason.NONE) {
+            change.run();
+            answer("CommandAccepted").with("commandTemplate", c.template());
+        }
+        return new Outcome(reason, 0);
     }
 
     ReferenceSession operator() {

@@ -45,4 +45,8 @@ final class Sums {
     static BigInteger floor(final BigInteger value, final BigInteger divisor) {
         return value.subtract(value.mod(divisor)).divide(divisor);
     }
+
+    static boolean fits(final BigInteger value) {
+        return value.abs().compareTo(MOST) <= 0;
+    }
 }

@@ -29,8 +29,8 @@ final class VenueGenerator {
     /** Most worlds go over at once, half of those with scales; the others later, amid their orders, or never. */
     Map<CommandBytes, Long> world() {
         final Map<CommandBytes, Long> world = new LinkedHashMap<>();
-        if (state.limits.has(Family.VENUES) && chance.percent(70)) {
-            final int newest = chance.oneOf(4, 5, 6, 6);
+        if (state.limits.has(Family.VENUES) && chance.percent(80)) {
+            final int newest = chance.percent(75) ? 7 : chance.between(4, 6);
             world.put(CommandBytes.of(CommandBytes.SITE_REPORT, 0, 0, 0).putI32(84, 1).putI32(88, newest),
                 DefinitionGenerator.SITES_CONNECTION);
             IntStream.rangeClosed(2, newest).forEach(version ->
@@ -109,6 +109,9 @@ final class VenueGenerator {
         final ReferenceInstrument i = state.instruments.get(c.instrument());
         if (i == null || (c.u8(147) & ReferenceOrder.REDUCE_ONLY) == 0 || c.i64(88) != NULL || chance.percent(10)) {
             return c;
+        }
+        if (state.isBounded() && chance.percent(15)) {
+            c.putI64(72, Math.abs(i.positions.getOrDefault(state.sessions.get(c.session()).account, 1L)));
         }
         return c.putU8(144, i.positions.getOrDefault(state.sessions.get(c.session()).account, 0L) < 0 ? 1 : 2);
     }

@@ -81,7 +81,8 @@ final class MarketApi {
                     "minQty", quantity.of(Math.max(listing.lotSize(), listing.minQuantity())),
                     "maxQty", quantity.of(listing.maxQuantity()), "stepSize", quantity.of(listing.lotSize())),
                 Json.object("filterType", "NOTIONAL", "minNotional", symbol.quoteUnits().of(listing.minNotional()),
-                    "applyMinToMarket", false, "maxNotional", symbol.quoteUnits().of(Long.MAX_VALUE),
+                    "applyMinToMarket", venue.view().hasMinimumsOnMarket(symbol.id()),
+                    "maxNotional", symbol.quoteUnits().of(Long.MAX_VALUE),
                     "applyMaxToMarket", false, "avgPriceMins", 0)));
     }
 

@@ -46,8 +46,9 @@ final class Markets {
             builder.begunWith(order.instrument(), order.orderId(), order.side(), order.price(), order.shown());
             final Market market = of(order.instrument());
             final Market.Level before = market.side(order.side()).getOrDefault(order.price(), new Market.Level(0, 0));
+            final long sum = before.quantity() + order.shown();
             market.set(builder.sequence(), order.side(), order.price(),
-                new Market.Level(before.quantity() + order.shown(), before.orders() + 1));
+                new Market.Level(sum < 0 ? Long.MAX_VALUE : sum, before.orders() + 1));
         }
     }
 

@@ -3,8 +3,10 @@ package io.everbook.cli.journal;
 import io.everbook.api.EverbookException;
 import io.everbook.protocol.ChangePolicyDecoder;
 import io.everbook.protocol.CommandAcceptedDecoder;
+import io.everbook.protocol.DefineAssetDecoder;
 import io.everbook.protocol.DefineKeyDecoder;
 import io.everbook.protocol.JournalRecordDecoder;
+import io.everbook.protocol.MatchingPausedDecoder;
 import io.everbook.protocol.MessageHeaderDecoder;
 import io.everbook.protocol.PolicyFailedDecoder;
 import org.agrona.DirectBuffer;
@@ -112,6 +114,9 @@ final class Schema {
     /** Later messages add their columns behind the others, which keep their places. */
     private static int logicVersionOf(final int template) {
         final boolean isEvent = template >= FIRST_EVENT;
+        if (template >= (isEvent ? MatchingPausedDecoder.TEMPLATE_ID : DefineAssetDecoder.TEMPLATE_ID)) {
+            return 7;
+        }
         if (template >= (isEvent ? CommandAcceptedDecoder.TEMPLATE_ID : DefineKeyDecoder.TEMPLATE_ID)) {
             return 3;
         }

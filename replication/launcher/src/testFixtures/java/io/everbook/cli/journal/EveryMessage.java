@@ -7,6 +7,7 @@ import io.everbook.api.ChangeInstrumentState;
 import io.everbook.api.ChangeInstrumentTerms;
 import io.everbook.api.ChangeLogicVersion;
 import io.everbook.api.Command;
+import io.everbook.api.DefineAsset;
 import io.everbook.api.DefineInstrument;
 import io.everbook.api.DefineKey;
 import io.everbook.api.DefineParticipant;
@@ -23,7 +24,9 @@ import io.everbook.api.Remark;
 import io.everbook.api.Reopen;
 import io.everbook.api.RequireApproval;
 import io.everbook.api.RevokeKey;
+import io.everbook.api.SetBustWindow;
 import io.everbook.api.SetClientIdWindow;
+import io.everbook.api.SetOrderLimits;
 import io.everbook.api.SetQuota;
 import io.everbook.api.SteerReopening;
 import io.everbook.embedded.CommandPipeline;
@@ -63,6 +66,7 @@ import io.everbook.protocol.PolicyKind;
 import io.everbook.protocol.Reason;
 import io.everbook.protocol.RecordHeaderEncoder;
 import io.everbook.protocol.SessionRestatedEncoder;
+import io.everbook.protocol.SettlementFailedEncoder;
 import io.everbook.protocol.Side;
 import io.everbook.protocol.SiteReportEncoder;
 import io.everbook.protocol.TermStartedEncoder;
@@ -292,6 +296,10 @@ final class EveryMessage implements AutoCloseable {
         appendAccepted(new Remark().memo("35=0\u0001112=a,\"b\"\u0001".getBytes(StandardCharsets.US_ASCII)));
         appendAccepted(new RaiseLimits().maxOrders(1 << 21).maxParticipants(5_001).maxSessions(5_002)
             .maxConnections(9_003).maxInstruments(5_004).maxAccounts(5_005));
+        appendAccepted(new DefineAsset().asset(1).decimals(8));
+        appendAccepted(new SetOrderLimits().instrument(INSTRUMENT).minimumsOnMarket(true).feeWithinAmount(true));
+        append(new SetBustWindow(), start -> new SettlementFailedEncoder().wrapAndApplyHeader(buffer, start, message)
+            .tradeId(3).reason(Reason.AMOUNT_OVERFLOW).limit());
     }
 
     private void appendWithoutAnswer(final DirectBuffer command) {

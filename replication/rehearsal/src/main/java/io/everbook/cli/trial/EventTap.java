@@ -42,6 +42,7 @@ import io.everbook.protocol.OrderTriggeredDecoder;
 import io.everbook.protocol.ParticipantDefinedDecoder;
 import io.everbook.protocol.SessionChangedDecoder;
 import io.everbook.protocol.SessionDefinedDecoder;
+import io.everbook.protocol.SettlementFailedDecoder;
 import io.everbook.protocol.TradeBustedDecoder;
 import io.everbook.protocol.UncrossedDecoder;
 
@@ -248,6 +249,11 @@ public abstract class EventTap implements EventListener {
 
     @Override
     public void onOrderRepeated(final OrderRepeatedDecoder event) {
+        see(event.header(), 0, 0, 0);
+    }
+
+    @Override
+    public void onSettlementFailed(final SettlementFailedDecoder event) {
         see(event.header(), 0, 0, 0);
     }
 

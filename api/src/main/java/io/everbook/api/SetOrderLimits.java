@@ -1,0 +1,95 @@
+package io.everbook.api;
+
+import io.everbook.protocol.CommandHeaderEncoder;
+import io.everbook.protocol.MessageHeaderEncoder;
+import io.everbook.protocol.SetOrderLimitsEncoder;
+import org.agrona.MutableDirectBuffer;
+
+/**
+ * Chooses how the order limits of the command's instrument apply in the cases where venues differ. It replaces all
+ * four options and leaves live orders as they are.
+ *
+ * <p>Answered by CommandAccepted or CommandRejected. Needs logic version 7 and the MARKET_OPS role.
+ */
+public final class SetOrderLimits extends Command<SetOrderLimits> {
+    private final MessageHeaderEncoder messageHeader = new MessageHeaderEncoder();
+    private final SetOrderLimitsEncoder encoder = new SetOrderLimitsEncoder();
+    private boolean minimumsOnMarket;
+    private boolean minNotionalOnAmend;
+    private boolean closeBelowMinimums;
+    private boolean feeWithinAmount;
+
+    /**
+     * Creates the command with every field at its default.
+     */
+    public SetOrderLimits() {
+    }
+
+    /**
+     * Applies the minimum notional to orders without a limit price, and the minimum quantity to orders by amount
+     * (SIZ-2).
+     *
+     * @param minimumsOnMarket false by default.
+     * @return this.
+     */
+    public SetOrderLimits minimumsOnMarket(final boolean minimumsOnMarket) {
+        this.minimumsOnMarket = minimumsOnMarket;
+        return this;
+    }
+
+    /**
+     * Applies the minimum notional to amends (SIZ-3).
+     *
+     * @param minNotionalOnAmend false by default.
+     * @return this.
+     */
+    public SetOrderLimits minNotionalOnAmend(final boolean minNotionalOnAmend) {
+        this.minNotionalOnAmend = minNotionalOnAmend;
+        return this;
+    }
+
+    /**
+     * Exempts a reduce-only order that closes a whole position from the minimum quantity and notional (SIZ-4).
+     *
+     * @param closeBelowMinimums false by default.
+     * @return this.
+     */
+    public SetOrderLimits closeBelowMinimums(final boolean closeBelowMinimums) {
+        this.closeBelowMinimums = closeBelowMinimums;
+        return this;
+    }
+
+    /**
+     * Makes a market buy by amount pay its fee out of that amount (SIZ-5).
+     *
+     * @param feeWithinAmount false by default.
+     * @return this.
+     */
+    public SetOrderLimits feeWithinAmount(final boolean feeWithinAmount) {
+        this.feeWithinAmount = feeWithinAmount;
+        return this;
+    }
+
+    @Override
+    public int templateId() {
+        return SetOrderLimitsEncoder.TEMPLATE_ID;
+    }
+
+    @Override
+    int blockLength() {
+        return SetOrderLimitsEncoder.BLOCK_LENGTH;
+    }
+
+    @Override
+    CommandHeaderEncoder encodeBody(final MutableDirectBuffer buffer, final int offset) {
+        encoder.wrapAndApplyHeader(buffer, offset, messageHeader).options().clear()
+            .minimumsOnMarket(minimumsOnMarket).minNotionalOnAmend(minNotionalOnAmend)
+            .closeBelowMinimums(closeBelowMinimums).feeWithinAmount(feeWithinAmount);
+        return encoder.header();
+    }
+
+    @Override
+    SetOrderLimits self() {
+        return this;
+    }
+}

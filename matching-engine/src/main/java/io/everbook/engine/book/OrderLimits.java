@@ -1,0 +1,54 @@
+package io.everbook.engine.book;
+
+import io.everbook.engine.state.IntTable;
+
+/**
+ * The order limit options of all instruments, as bits of the schema's {@code OrderLimitOptions}.
+ */
+public final class OrderLimits {
+    /** The minimums also apply to orders without a limit price (SIZ-2). */
+    public static final int MINIMUMS_ON_MARKET = 1;
+    /** The minimum notional also applies to amends (SIZ-3). */
+    public static final int MIN_NOTIONAL_ON_AMEND = 1 << 1;
+    /** An order that closes a whole position is exempt from the minimums (SIZ-4). */
+    public static final int CLOSE_BELOW_MINIMUMS = 1 << 2;
+    /** A buy by amount pays its fee out of the amount (SIZ-5). */
+    public static final int FEE_WITHIN_AMOUNT = 1 << 3;
+    /** Every option. */
+    public static final int ALL = MINIMUMS_ON_MARKET | MIN_NOTIONAL_ON_AMEND | CLOSE_BELOW_MINIMUMS | FEE_WITHIN_AMOUNT;
+
+    private final IntTable options = new IntTable();
+
+    /** Creates the table with every option off. */
+    public OrderLimits() {
+    }
+
+    /**
+     * {@return the options of an instrument}
+     *
+     * @param instrument the instrument.
+     */
+    public int of(final Instrument instrument) {
+        return options.get(instrument.slot());
+    }
+
+    /**
+     * {@return whether an option is on}
+     *
+     * @param instrument the instrument.
+     * @param option     one of the constants.
+     */
+    public boolean has(final Instrument instrument, final int option) {
+        return (of(instrument) & option) != 0;
+    }
+
+    /**
+     * Replaces the options of an instrument.
+     *
+     * @param instrument the instrument.
+     * @param bits       the options that are on.
+     */
+    public void set(final Instrument instrument, final int bits) {
+        options.set(instrument.slot(), bits);
+    }
+}
