@@ -1,9 +1,12 @@
 package io.everbook.api;
 
+import io.everbook.api.internal.Internal;
+import org.agrona.BufferUtil;
 import org.agrona.DirectBuffer;
 import org.agrona.UnsafeApi;
 
 import java.nio.ByteOrder;
+import java.util.zip.Checksum;
 
 /**
  * The 64-bit xxHash of a range of bytes, as its specification defines it (xxHash fast digest algorithm, revision
@@ -51,7 +54,12 @@ public final class Xxh64 {
     private static long hash(final byte[] array, final long address, final int length, final long seed) {
         final long end = address + length;
         final long stripesEnd = address + (length & -STRIPE);
-        long hash = (length >= STRIPE ? stripes(array, address, stripesEnd, seed) : seed + PRIME_5) + length;
+        final long hash = (length >= STRIPE ? stripes(array, address, stripesEnd, seed) : seed + PRIME_5) + length;
+        return finish(array, stripesEnd, end, hash);
+    }
+
+    private static long finish(final byte[] array, final long stripesEnd, final long end, final long before) {
+        long hash = before;
         long position = stripesEnd;
         while (position + Long.BYTES <= end) {
             hash ^= round(0, longAt(array, position));
@@ -72,6 +80,10 @@ public final class Xxh64 {
             v3 = round(v3, longAt(array, position + 16));
             v4 = round(v4, longAt(array, position + 24));
         }
+        return converge(v1, v2, v3, v4);
+    }
+
+    private static long converge(final long v1, final long v2, final long v3, final long v4) {
         long hash = Long.rotateLeft(v1, 1) + Long.rotateLeft(v2, 7) + Long.rotateLeft(v3, 12) + Long.rotateLeft(v4, 18);
         hash = merge(hash, v1);
         hash = merge(hash, v2);
@@ -118,5 +130,51 @@ public final class Xxh64 {
         h = (h ^ (h >>> 33)) * PRIME_2;
         h = (h ^ (h >>> 29)) * PRIME_3;
         return h ^ (h >>> 32);
+    }
+
+    /** The same hash with seed 0, of a stream of any length. Not thread safe. */
+    @Internal
+    public static final class Streaming implements Checksum {
+        private static final long BASE = BufferUtil.ARRAY_BASE_OFFSET;
+
+        private final byte[] stripe = new byte[STRIPE];
+        private long[] lanes;
+        private long length;
+
+        /** Creates the hash of no bytes. */
+        public Streaming() {
+            reset();
+        }
+
+        @Override
+        public void reset() {
+            lanes = new long[] {PRIME_1 + PRIME_2, PRIME_2, 0, -PRIME_1};
+            length = 0;
+        }
+
+        @Override
+        public void update(final int value) {
+            update(new byte[] {(byte) value});
+        }
+
+        @Override
+        public void update(final byte[] bytes, final int offset, final int count) {
+            for (int done = 0; done < count;) {
+                final int filled = (int) (length % STRIPE);
+                final int taken = Math.min(count - done, STRIPE - filled);
+                System.arraycopy(bytes, offset + done, stripe, filled, taken);
+                done += taken;
+                length += taken;
+                for (int i = 0; filled + taken == STRIPE && i < lanes.length; i++) {
+                    lanes[i] = round(lanes[i], longAt(stripe, BASE + (long) i * Long.BYTES));
+                }
+            }
+        }
+
+        @Override
+        public long getValue() {
+            final long hash = length >= STRIPE ? converge(lanes[0], lanes[1], lanes[2], lanes[3]) : PRIME_5;
+            return finish(stripe, BASE, BASE + length % STRIPE, hash + length);
+        }
     }
 }

@@ -6,6 +6,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 import java.nio.charset.StandardCharsets;
+import java.util.Random;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -39,6 +40,20 @@ class Xxh64Test {
             buffer.putByte(bit / 8, (byte) (whole ^ 1 << bit % 8));
             assertThat(Xxh64.hash(buffer, 0, 73, 1)).as("bit %d", bit).isNotEqualTo(before);
             buffer.putByte(bit / 8, whole);
+        }
+    }
+
+    @Test
+    void shouldHashAStreamAsItsBytesTogetherWhereverItIsSplit() {
+        final byte[] bytes = new byte[140];
+        new Random(1).nextBytes(bytes);
+        for (int length = 0; length <= bytes.length; length++) {
+            for (int split = 0; split <= length; split++) {
+                final Xxh64.Streaming stream = new Xxh64.Streaming();
+                stream.update(bytes, 0, split);
+                stream.update(bytes, split, length - split);
+                assertThat(stream.getValue()).isEqualTo(Xxh64.hash(new UnsafeBuffer(bytes), 0, length, 0));
+            }
         }
     }
 

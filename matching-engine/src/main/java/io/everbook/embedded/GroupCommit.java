@@ -14,6 +14,8 @@ import java.nio.ByteBuffer;
  */
 final class GroupCommit {
     private static final int INITIAL_CAPACITY = 1 << 16;
+    /** Ends a group of large records early, so that the buffer has a bound. */
+    private static final int MAX_HELD_BYTES = 8 << 20;
 
     private final JournalWriter journal;
     private final EventDelivery delivery;
@@ -43,7 +45,8 @@ final class GroupCommit {
     void add(final long nowNs, final EventBuffer events, final EmbeddedSession sender) {
         if (forced) {
             hold(nowNs, events, sender);
-            if (count == senders.length || sender != null && sender.isWindowFull() || isDue(nowNs)) {
+            if (count == senders.length || start(count) >= MAX_HELD_BYTES
+                || sender != null && sender.isWindowFull() || isDue(nowNs)) {
                 commit();
             }
         } else {

@@ -3,21 +3,15 @@ package io.everbook.feed;
 import io.everbook.api.EverbookException;
 import io.everbook.api.JournalReader;
 import io.everbook.api.JournalRecord;
-import io.everbook.api.Xxh64;
+import io.everbook.files.SnapshotInput;
 import io.everbook.protocol.MessageHeaderDecoder;
 import io.everbook.protocol.OrderStateDecoder;
 import io.everbook.protocol.SessionStateDecoder;
-import io.everbook.protocol.SnapshotEndDecoder;
-import io.everbook.protocol.SnapshotStartDecoder;
 import io.everbook.protocol.WordsStateDecoder;
-import org.agrona.IoUtil;
-import org.agrona.collections.LongArrayList;
-import org.agrona.concurrent.UnsafeBuffer;
+import org.agrona.DirectBuffer;
+import org.agrona.collections.IntArrayList;
 
 import java.io.IOException;
-import java.nio.ByteOrder;
-import java.nio.MappedByteBuffer;
-import java.nio.channels.FileChannel.MapMode;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -25,29 +19,25 @@ import java.util.stream.Stream;
 
 /**
  * What a snapshot of the exchange tells of sessions, accounts and orders, for a journal whose beginning was deleted.
- * The files are read by the schema's records; each stands behind its length and a zero, all in a chain of hashes, as
- * {@code io.everbook.embedded.SnapshotFile} draws it.
  */
 final class OwnerSnapshot {
-    private static final int FRAME = 2 * Integer.BYTES;
-    private static final int FIRST = Long.BYTES + FRAME;
     private static final int ACCOUNTS = 2;
     private static final int ACCOUNT_WORDS = 4;
     private static final int SIDE_MASK = 3;
 
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
-    private final SnapshotStartDecoder start = new SnapshotStartDecoder();
-    private final SnapshotEndDecoder last = new SnapshotEndDecoder();
     private final SessionStateDecoder session = new SessionStateDecoder();
     private final WordsStateDecoder part = new WordsStateDecoder();
     private final OrderStateDecoder order = new OrderStateDecoder();
-    private final LongArrayList words = new LongArrayList();
-    private final UnsafeBuffer content;
-    private final int end;
+    private final IntArrayList accounts = new IntArrayList();
+    private final Path file;
+    private final SnapshotInput.Summary summary;
+    private long wordsRead;
+    private long accountWordsEnd = ACCOUNTS;
 
-    private OwnerSnapshot(final UnsafeBuffer content) {
-        this.content = content;
-        end = verify();
+    private OwnerSnapshot(final Path file) {
+        this.file = file;
+        summary = SnapshotInput.verify(file);
     }
 
     /**
@@ -57,13 +47,14 @@ final class OwnerSnapshot {
      */
     static boolean teach(final OwnerDirectory owners, final Path snapshots, final JournalReader journal) {
         for (final Path file : list(snapshots)) {
-            final MappedByteBuffer mapped = map(file);
             try {
-                if (mapped != null && new OwnerSnapshot(new UnsafeBuffer(mapped)).teach(owners, journal)) {
+                if (new OwnerSnapshot(file).teach(owners, journal)) {
                     return true;
                 }
-            } finally {
-                IoUtil.unmap(mapped);
+            } catch (final EverbookException e) {
+                owners.forgetOrders();
+                System.getLogger(OwnerSnapshot.class.getName())
+                    .log(System.Logger.Level.WARNING, "drop copy skips a snapshot: " + e.getMessage());
             }
         }
         return false;
@@ -77,60 +68,30 @@ final class OwnerSnapshot {
         }
     }
 
-    /** Null where the file is gone, since a newer one took its place. */
-    private static MappedByteBuffer map(final Path file) {
-        try {
-            return IoUtil.mapExistingFile(file.toFile(), MapMode.READ_ONLY, "snapshot");
-        } catch (final IllegalStateException e) {
-            return null;
-        }
-    }
-
-    /** Where its last record ends; 0 if it isn't whole. */
-    private int verify() {
-        int offset = FIRST;
-        long hash = 0;
-        while (fits(offset) && lengthAt(offset) > 0) {
-            hash = Xxh64.hash(content, offset - FRAME, lengthAt(offset) + FRAME, hash);
-            offset += lengthAt(offset) + FRAME;
-        }
-        return fits(offset) && content.getLong(offset, ByteOrder.LITTLE_ENDIAN) == hash ? offset : 0;
-    }
-
-    private boolean fits(final int offset) {
-        return offset + Long.BYTES <= content.capacity() && lengthAt(offset) >= 0
-            && lengthAt(offset) <= content.capacity() - offset - FRAME;
-    }
-
-    private int lengthAt(final int offset) {
-        return content.getInt(offset - FRAME, ByteOrder.LITTLE_ENDIAN);
-    }
-
     private boolean teach(final OwnerDirectory owners, final JournalReader journal) {
-        if (end == 0 || !isOf(journal)) {
+        if (!isOf(journal)) {
             return false;
         }
-        for (int offset = FIRST; offset < end; offset += lengthAt(offset) + FRAME) {
-            teach(owners, offset);
+        try (SnapshotInput input = new SnapshotInput(file)) {
+            while (input.next()) {
+                teach(owners, input.buffer(), input.offset());
+            }
         }
         return true;
     }
 
     /** It must not be older than the journal's beginning, else orders are missing that neither tells of. */
     private boolean isOf(final JournalReader journal) {
-        start.wrapAndApplyHeader(content, FIRST, header);
-        last.wrapAndApplyHeader(content, end - FRAME - SnapshotEndDecoder.BLOCK_LENGTH
-            - MessageHeaderDecoder.ENCODED_LENGTH, header);
-        final long sequence = start.sequence();
+        final long sequence = summary.sequence();
         if (sequence < journal.firstSequence() || sequence > journal.lastSequence()) {
             return sequence == journal.firstSequence() - 1;
         }
         journal.seek(sequence);
         final JournalRecord record = journal.next();
-        return record != null && record.checksum() == last.chain();
+        return record != null && record.checksum() == summary.chain();
     }
 
-    private void teach(final OwnerDirectory owners, final int offset) {
+    private void teach(final OwnerDirectory owners, final DirectBuffer content, final int offset) {
         header.wrap(content, offset);
         switch (header.templateId()) {
             case SessionStateDecoder.TEMPLATE_ID -> {
@@ -141,26 +102,25 @@ final class OwnerSnapshot {
             case OrderStateDecoder.TEMPLATE_ID -> {
                 order.wrapAndApplyHeader(content, offset, header);
                 owners.order(order.orderId(), account(order.account()), order.traits() & SIDE_MASK,
-                    order.leavesQuantity(), order.quantity() - order.leavesQuantity(), start.sequence());
+                    order.leavesQuantity(), order.quantity() - order.leavesQuantity(), summary.sequence());
             }
             default -> {
             }
         }
     }
 
+    /** The first words are a sequence, the count of accounts, and four words of each, of which the first is its id. */
     private void readAccounts(final WordsStateDecoder from) {
-        for (int i = 0; i < from.count() && isAccountMissing(); i++) {
-            words.addLong(from.words(i));
+        for (int i = 0; i < from.count() && wordsRead < accountWordsEnd; i++, wordsRead++) {
+            if (wordsRead == ACCOUNTS - 1) {
+                accountWordsEnd += from.words(i) * ACCOUNT_WORDS;
+            } else if (wordsRead % ACCOUNT_WORDS == ACCOUNTS) {
+                accounts.addInt((int) from.words(i));
+            }
         }
     }
 
-    /** The first words are a sequence, the count of accounts, and four words of each, of which the first is its id. */
-    private boolean isAccountMissing() {
-        return words.size() < ACCOUNTS || words.size() < ACCOUNTS + words.getLong(1) * ACCOUNT_WORDS;
-    }
-
     private int account(final int place) {
-        final int at = ACCOUNTS + (place - 1) * ACCOUNT_WORDS;
-        return place == 0 ? 0 : at < words.size() ? (int) words.getLong(at) : KnownOrders.NO_ACCOUNT;
+        return place == 0 ? 0 : place <= accounts.size() ? accounts.getInt(place - 1) : KnownOrders.NO_ACCOUNT;
     }
 }

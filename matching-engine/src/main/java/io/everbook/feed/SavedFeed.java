@@ -15,9 +15,12 @@ import io.everbook.protocol.FeedStatisticsDecoder;
 import io.everbook.protocol.MessageHeaderDecoder;
 import org.agrona.concurrent.UnsafeBuffer;
 
+import java.io.BufferedInputStream;
+import java.io.BufferedOutputStream;
+import java.io.DataInputStream;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
+import java.io.UncheckedIOException;
+import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,6 +37,7 @@ import static java.nio.file.StandardOpenOption.WRITE;
  */
 final class SavedFeed {
     private static final int HASH_LENGTH = Long.BYTES;
+    private static final int BUFFER_LENGTH = 1 << 16;
 
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final FeedSavedDecoder saved = new FeedSavedDecoder();
@@ -46,24 +50,21 @@ final class SavedFeed {
     private final FeedSavedOrderDecoder order = new FeedSavedOrderDecoder();
     private final FeedSavedTradeDecoder trade = new FeedSavedTradeDecoder();
     private final MarketDataBuilder builder;
-    private final UnsafeBuffer buffer;
+    private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[BUFFER_LENGTH]);
 
-    private SavedFeed(final MarketDataBuilder builder, final UnsafeBuffer buffer) {
+    private SavedFeed(final MarketDataBuilder builder) {
         this.builder = builder;
-        this.buffer = buffer;
     }
 
     static void write(final MarketDataBuilder builder, final Path file) {
         final Path unfinished = file.resolveSibling(file.getFileName() + ".unfinished");
         try (FileChannel channel = FileChannel.open(unfinished, CREATE, WRITE, TRUNCATE_EXISTING)) {
-            final ByteBuffer bytes = new SavedFeedPacker(builder).pack();
-            while (bytes.hasRemaining()) {
-                channel.write(bytes);
-            }
+            new SavedFeedPacker(builder, new BufferedOutputStream(Channels.newOutputStream(channel), BUFFER_LENGTH))
+                .pack();
             channel.force(true);
             Files.move(unfinished, file, ATOMIC_MOVE, REPLACE_EXISTING);
             forceDirectory(file);
-        } catch (final IOException e) {
+        } catch (final IOException | UncheckedIOException e) {
             throw new EverbookException("cannot save the state of market data to " + file + ": " + e, e);
         }
     }
@@ -75,31 +76,43 @@ final class SavedFeed {
     }
 
     static void read(final Path file, final MarketDataBuilder builder) {
-        final UnsafeBuffer buffer = new UnsafeBuffer(bytes(file));
-        final int end = buffer.capacity() - HASH_LENGTH;
-        if (end < 0 || Xxh64.hash(buffer, 0, end, 0) != buffer.getLong(end, ByteOrder.LITTLE_ENDIAN)) {
-            throw new EverbookException(file + " is damaged: remove it, and begin with the journal's first record");
-        }
         if (builder.sequence() > 0) {
             throw new EverbookException("market data has begun already, at sequence " + builder.sequence());
         }
-        new SavedFeed(builder, buffer).readParts(end);
-    }
-
-    private static byte[] bytes(final Path file) {
-        try {
-            return Files.readAllBytes(file);
+        try (FileChannel channel = FileChannel.open(file, READ)) {
+            final long end = channel.size() - HASH_LENGTH;
+            if (end <= 0 || !isSound(fromStart(channel), end)) {
+                throw new EverbookException(file + " is damaged: remove it, and begin with the journal's first record");
+            }
+            new SavedFeed(builder).readParts(fromStart(channel), end);
         } catch (final IOException e) {
             throw new EverbookException("cannot read the state of market data from " + file + ": " + e, e);
         }
     }
 
-    private void readParts(final int end) {
-        int offset = 0;
-        while (offset < end) {
-            saved.wrapAndApplyHeader(buffer, offset, header);
-            readPart(offset + MessageHeaderDecoder.ENCODED_LENGTH + header.blockLength(), offset + saved.length());
-            offset += saved.length();
+    private static DataInputStream fromStart(final FileChannel file) throws IOException {
+        return new DataInputStream(new BufferedInputStream(Channels.newInputStream(file.position(0)), BUFFER_LENGTH));
+    }
+
+    private static boolean isSound(final DataInputStream in, final long end) throws IOException {
+        final Xxh64.Streaming hash = new Xxh64.Streaming();
+        final byte[] bytes = new byte[BUFFER_LENGTH];
+        for (long left = end; left > 0; left -= bytes.length) {
+            final int length = (int) Math.min(left, bytes.length);
+            in.readFully(bytes, 0, length);
+            hash.update(bytes, 0, length);
+        }
+        return Long.reverseBytes(in.readLong()) == hash.getValue();
+    }
+
+    private void readParts(final DataInputStream in, final long end) throws IOException {
+        for (long offset = 0; offset < end; offset += saved.length()) {
+            in.readFully(buffer.byteArray(), 0, MessageHeaderDecoder.ENCODED_LENGTH);
+            saved.wrapAndApplyHeader(buffer, 0, header);
+            in.readFully(buffer.byteArray(), MessageHeaderDecoder.ENCODED_LENGTH, header.blockLength());
+            final int messages = MessageHeaderDecoder.ENCODED_LENGTH + header.blockLength();
+            in.readFully(buffer.byteArray(), messages, saved.length() - messages);
+            readPart(messages, saved.length());
         }
         restoreChannels();
         builder.instruments().forEach(InstrumentFeed::takeAsTold);

@@ -9,8 +9,10 @@ import io.everbook.protocol.FeedSavedOrderEncoder;
 import io.everbook.protocol.FeedSavedTradeEncoder;
 import io.everbook.protocol.MessageHeaderEncoder;
 import io.everbook.protocol.Side;
-import org.agrona.ExpandableArrayBuffer;
 
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 
@@ -24,22 +26,24 @@ final class SavedFeedPacker extends Packer {
     private final FeedSavedOrderEncoder order = new FeedSavedOrderEncoder();
     private final FeedSavedTradeEncoder trade = new FeedSavedTradeEncoder();
     private final FeedMessages messages = new FeedMessages();
-    private final ExpandableArrayBuffer bytes = new ExpandableArrayBuffer(1 << 16);
+    private final byte[] part = new byte[MAX_LENGTH];
+    private final Xxh64.Streaming hash = new Xxh64.Streaming();
+    private final OutputStream out;
     private final MarketDataBuilder builder;
     private final RecordPacker top;
     private final RecordPacker levels;
     private final RecordPacker orders;
-    private int end;
 
-    SavedFeedPacker(final MarketDataBuilder builder) {
+    SavedFeedPacker(final MarketDataBuilder builder, final OutputStream out) {
         super(FeedChannel.ORDERS, FeedSavedEncoder.BLOCK_LENGTH);
         this.builder = builder;
+        this.out = out;
         top = builder.channel(FeedChannel.TOP);
         levels = builder.channel(FeedChannel.LEVELS);
         orders = builder.channel(FeedChannel.ORDERS);
     }
 
-    ByteBuffer pack() {
+    void pack() throws IOException {
         builder.instruments().forEach(this::add);
         final RecentTrades trades = builder.books().trades();
         for (int i = 0; i < trades.count(); i++) {
@@ -47,8 +51,8 @@ final class SavedFeedPacker extends Packer {
             trades.encode(i, trade.wrapAndApplyHeader(buffer(), offset, messageHeader));
         }
         flush(true);
-        bytes.putLong(end, Xxh64.hash(bytes, 0, end, 0), ByteOrder.LITTLE_ENDIAN);
-        return ByteBuffer.wrap(bytes.byteArray(), 0, end + Long.BYTES);
+        out.write(ByteBuffer.allocate(Long.BYTES).order(ByteOrder.LITTLE_ENDIAN).putLong(hash.getValue()).array());
+        out.flush();
     }
 
     private void add(final InstrumentFeed feed) {
@@ -116,7 +120,12 @@ final class SavedFeedPacker extends Packer {
             .ordersGeneration(orders.generationPacket())
             .partition(builder.partition())
             .length(length);
-        bytes.putBytes(end, buffer(), 0, length);
-        end += length;
+        buffer().getBytes(0, part, 0, length);
+        hash.update(part, 0, length);
+        try {
+            out.write(part, 0, length);
+        } catch (final IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 }

@@ -15,6 +15,8 @@ public final class JournalConfig {
     public static final long FREE_SPACE_FLOOR_DEFAULT = 64L << 20;
 
     private static final long BLOCK_SIZE_MIN = 1L << 20;
+    /** A quarter of this holds the engine's largest record of 4 MiB with the queue's own headers. */
+    private static final long BLOCK_SIZE_FLOOR = 20L << 20;
 
     private final Path directory;
     private final JournalCycle cycle;
@@ -27,7 +29,7 @@ public final class JournalConfig {
     private JournalConfig(final Builder builder) {
         directory = builder.directory;
         cycle = builder.cycle;
-        blockSize = builder.blockSize;
+        blockSize = Math.max(builder.blockSize, builder.blockSizeFloor);
         freeSpaceFloor = builder.freeSpaceFloor;
         onOpen = builder.onOpen;
         onRoll = builder.onRoll;
@@ -98,6 +100,7 @@ public final class JournalConfig {
         private Path directory;
         private JournalCycle cycle = JournalCycle.DAILY;
         private long blockSize = BLOCK_SIZE_DEFAULT;
+        private long blockSizeFloor = BLOCK_SIZE_FLOOR;
         private long freeSpaceFloor = FREE_SPACE_FLOOR_DEFAULT;
         private Runnable onOpen = () -> {
         };
@@ -132,7 +135,7 @@ public final class JournalConfig {
 
         /**
          * Sets how much of a file is mapped at a time; files are sparse and grow by it. A record takes at most a
-         * quarter of it.
+         * quarter of it, so a value below 20 MiB is raised to that: the engine writes records of up to 4 MiB.
          *
          * @param blockSize in bytes, 1 MiB or more.
          * @return this.
@@ -140,6 +143,12 @@ public final class JournalConfig {
         public Builder blockSize(final long blockSize) {
             this.blockSize = blockSize;
             return this;
+        }
+
+        /** Sets a block size that is not raised, so that a test crosses many block boundaries with few records. */
+        Builder exactBlockSize(final long size) {
+            blockSizeFloor = 0;
+            return blockSize(size);
         }
 
         /**

@@ -3,6 +3,7 @@ package io.everbook.journal;
 import io.everbook.api.EverbookException;
 import io.everbook.api.JournalRecord;
 import io.everbook.api.JvmFlags;
+import io.everbook.api.internal.Internal;
 import io.everbook.journal.JournalException.Finding;
 import net.openhft.chronicle.bytes.Bytes;
 import net.openhft.chronicle.queue.ExcerptTailer;
@@ -261,6 +262,23 @@ public final class JournalReader implements io.everbook.api.JournalReader {
             throw e;
         } catch (final RuntimeException | Error e) {
             throw damage("cannot be read: " + e, e);
+        }
+    }
+
+    /**
+     * Reads the next record without computing its checksum, for a caller that verifies it at another time.
+     *
+     * @param view is wrapped around the record.
+     * @return whether there was a record.
+     */
+    @Internal
+    public boolean nextWithoutChecksum(final RecordView view) {
+        final boolean wasTrusting = trusting;
+        trusting = true;
+        try {
+            return next(view);
+        } finally {
+            trusting = wasTrusting;
         }
     }
 

@@ -206,9 +206,7 @@ public final class JournalWriter implements AutoCloseable {
             throw new EverbookException("record not appended, its caller laid it out wrongly: " + fault);
         }
         if (length > config.blockSize() / 4 - RecordLayout.CHECKSUM_LENGTH) {
-            throw new EverbookException("record " + header.sequence() + " not appended, it has " + length
-                + " bytes: with blockSize=" + config.blockSize() + " a record takes at most a quarter of that. Open the"
-                + " journal with larger blocks");
+            throw new RecordTooLargeException(header.sequence(), length, config.blockSize());
         }
         if (header.sequence() != lastSequence + 1) {
             throw new EverbookException("record not appended, its sequence is " + header.sequence()

@@ -3,6 +3,7 @@ package io.everbook.embedded;
 import io.everbook.api.Durability;
 import io.everbook.api.EventListener;
 import io.everbook.api.NewOrder;
+import io.everbook.api.NewSpecialOrder;
 import io.everbook.api.TradingSession;
 import io.everbook.engine.EngineConfig;
 import io.everbook.journal.JournalCycle;
@@ -79,6 +80,19 @@ class GroupCommitTest {
             assertThat(session.poll()).isEqualTo(2);
             assertThat(told).containsExactly("accepted 1", "accepted 2");
             assertThat(session.poll()).isZero();
+        }
+    }
+
+    @Test
+    void shouldEndAGroupThatHoldsManyMegabytes() {
+        try (EmbeddedExchange exchange = open(1_000)) {
+            final TradingSession session = exchange.logon(11, listener);
+            for (int i = 0; i < 30 && told.isEmpty(); i++) {
+                session.submit(new NewSpecialOrder().instrument(1).clientOrderId(1, ++number)
+                    .side(Side.SELL).quantity(1_000).iceberg(1).limit(100));
+                session.submit(order(Side.BUY).quantity(1_000).limit(100));
+            }
+            assertThat(told).contains("executed 1");
         }
     }
 

@@ -135,7 +135,8 @@ class EngineArchitectureTest {
     void feedShouldReachTheApiAndTheProtocolAlone() {
         classes().that().resideInAPackage("io.everbook.feed..")
             .should().onlyDependOnClassesThat().resideInAnyPackage(
-                "io.everbook.feed..", "io.everbook.api", "io.everbook.protocol", "org.agrona..", "java..")
+                "io.everbook.feed..", "io.everbook.files", "io.everbook.logging",
+                "io.everbook.api", "io.everbook.protocol", "org.agrona..", "java..")
             .check(CLASSES);
     }
 

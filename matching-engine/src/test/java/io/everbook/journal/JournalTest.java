@@ -9,6 +9,8 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -205,6 +207,25 @@ class JournalTest {
             assertThatThrownBy(() -> records.append(writer, 5, 5)).hasMessageContaining("its sequence is 5 after 3");
             assertThatThrownBy(() -> records.append(writer, 3, 3)).hasMessageContaining("its sequence is 3 after 3");
             records.append(writer, 4, 5);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {1 << 20, 16 << 20, 21_000_001})
+    void shouldAppendTheEnginesLargestRecordsWithAnyBlockSize(final long blockSize) {
+        final UnsafeBuffer largest = new UnsafeBuffer(ByteBuffer.allocateDirect(4 << 20));
+        final int length = largest.capacity() - RecordLayout.CHECKSUM_LENGTH;
+        records.write(directory, 1);
+        try (JournalReader reader = JournalReader.open(directory);
+            JournalWriter writer = JournalWriter.open(
+                JournalConfig.builder().directory(directory).blockSize(blockSize).conclude())) {
+            assertThat(reader.next()).isNotNull();
+            for (int sequence = 2; sequence <= 13; sequence++) {
+                new RecordHeaderEncoder().wrap(largest, 0).sequence(sequence).timeNs(records.timeNs(sequence))
+                    .eventsLength(length - RecordLayout.HEADER_LENGTH);
+                writer.append(largest, 0, length);
+                assertThat(reader.next().checksum()).isEqualTo(writer.chain());
+            }
         }
     }
 

@@ -27,7 +27,7 @@ final class SampleRecords {
         return JournalConfig.builder()
             .directory(directory)
             .cycle(JournalCycle.HOURLY)
-            .blockSize(BLOCK_SIZE)
+            .exactBlockSize(BLOCK_SIZE)
             .conclude();
     }
 

@@ -125,7 +125,8 @@ class TornTailTest {
         write(directory.resolve("forced"), atCut);
         Files.delete(atCut.resolve(WriterRun.FORCED));
         final JournalConfig full = JournalConfig.builder().directory(atCut).cycle(JournalCycle.HOURLY)
-            .blockSize(SampleRecords.BLOCK_SIZE).bootId(ANOTHER_BOOT).freeSpaceFloor(Long.MAX_VALUE / 2).conclude();
+            .exactBlockSize(SampleRecords.BLOCK_SIZE).bootId(ANOTHER_BOOT)
+            .freeSpaceFloor(Long.MAX_VALUE / 2).conclude();
         assertThatThrownBy(() -> JournalWriter.open(full)).hasMessageContaining("to mend it takes")
             .hasMessageContaining("make room");
         recoverAndGoOn(atCut);
@@ -242,7 +243,7 @@ class TornTailTest {
 
     private static JournalConfig config(final Path directory, final long bootId) {
         return JournalConfig.builder().directory(directory).cycle(JournalCycle.HOURLY)
-            .blockSize(SampleRecords.BLOCK_SIZE).bootId(bootId).conclude();
+            .exactBlockSize(SampleRecords.BLOCK_SIZE).bootId(bootId).conclude();
     }
 
     private static void mix(

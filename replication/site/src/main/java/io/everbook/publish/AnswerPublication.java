@@ -51,14 +51,13 @@ final class AnswerPublication implements AutoCloseable {
         return isConnected() && publication.availableWindow() >= length;
     }
 
-    void send(final DirectBuffer buffer, final int offset, final int length) {
-        if (isConnected()) {
-            for (int i = 0; i < TRIES; i++) {
-                if (publication.offer(buffer, offset, length) != Publication.ADMIN_ACTION) {
-                    return;
-                }
-            }
+    /** Returns whether the message was sent. */
+    boolean send(final DirectBuffer buffer, final int offset, final int length) {
+        long result = Publication.ADMIN_ACTION;
+        for (int i = 0; i < TRIES && result == Publication.ADMIN_ACTION && isConnected(); i++) {
+            result = publication.offer(buffer, offset, length);
         }
+        return result > 0;
     }
 
     @Override

@@ -51,6 +51,7 @@ final class DropCopyPart implements ReaderPart {
 
     private final class Subscription implements AskerSession {
         private final AnswerPublication answers;
+        private final ReportBacklog backlog;
         private final int asker;
         private final JournalReader reader;
         private final DropCopyPublisher publisher;
@@ -60,20 +61,22 @@ final class DropCopyPart implements ReaderPart {
         private Subscription(final AnswerPublication answers, final int asker) {
             this.answers = answers;
             this.asker = asker;
+            backlog = new ReportBacklog(answers);
             reader = JournalReader.open(config.journal());
-            publisher = new DropCopyPublisher(reader, config.snapshots(), answers::send);
+            publisher = new DropCopyPublisher(reader, config.snapshots(), backlog::send);
         }
 
         @Override
         public void onRequest(final DirectBuffer buffer, final int offset, final int length, final long nowNs) {
+            backlog.clear();
             begun = publisher.onRequest(buffer, offset, length, asker);
             nextHeartbeatNs = nowNs;
         }
 
         @Override
         public int poll(final long nowNs) {
-            final int taken = report();
-            if (begun && nowNs - nextHeartbeatNs >= 0) {
+            final int taken = backlog.drain() + report();
+            if (begun && backlog.isEmpty() && nowNs - nextHeartbeatNs >= 0) {
                 nextHeartbeatNs = nowNs + HEARTBEAT_NS;
                 publisher.heartbeat();
             }
@@ -83,7 +86,8 @@ final class DropCopyPart implements ReaderPart {
         private int report() {
             int taken = 0;
             try {
-                while (begun && taken < RECORDS_A_TURN && answers.hasRoom(ROOM) && publisher.poll(1) == 1) {
+                while (begun && taken < RECORDS_A_TURN && backlog.isEmpty() && answers.hasRoom(ROOM)
+                    && publisher.poll(1) == 1) {
                     taken++;
                 }
             } catch (final EverbookException e) {

@@ -53,8 +53,7 @@ final class MarketDataPart implements ReaderPart {
             reader = open(RegisteredReaders.openKeeping(config.journal(), READER_NAME));
             aeron = open(AeronClients.connect(config.aeronDirectory(), READER_NAME));
             live = open(new LivePublications(aeron, config.liveChannels()));
-            publisher = new MarketDataPublisher(reader, config.partition(), live);
-            begin();
+            publisher = begin(config.partition());
             requests = open(new RequestEndpoint(aeron, config.requestChannels(), Streams.MARKET_DATA_REQUESTS,
                 ReaderDoor.open(), messages, (answers, asker) -> new Answers(answers)));
         } catch (final Throwable t) {
@@ -71,15 +70,22 @@ final class MarketDataPart implements ReaderPart {
         return part;
     }
 
-    private void begin() {
+    private MarketDataPublisher begin(final int partition) {
         if (Files.exists(saved)) {
-            publisher.restore(saved);
-        } else if (reader.firstSequence() <= 1) {
-            reader.seek(1);
-        } else {
-            throw new EverbookException("market data is made from the first record on, but the journal begins with "
-                + reader.firstSequence() + " and there is no " + saved + ": copy that from a site that has one");
+            try {
+                final MarketDataPublisher restored = new MarketDataPublisher(reader, partition, live);
+                restored.restore(saved);
+                return restored;
+            } catch (final EverbookException e) {
+                messages.accept(READER_NAME + " skips its saved state: " + e.getMessage());
+            }
         }
+        if (reader.firstSequence() > 1) {
+            throw new EverbookException("market data is made from the first record on, but the journal begins with "
+                + reader.firstSequence() + " and there is no usable " + saved + ": copy that from a site that has one");
+        }
+        reader.seek(1);
+        return new MarketDataPublisher(reader, partition, live);
     }
 
     @Override
@@ -111,7 +117,18 @@ final class MarketDataPart implements ReaderPart {
             caughtUp = taken < RECORDS_A_TURN;
             return taken;
         }
-        return nowNs - nextSaveNs >= 0 ? takeOneAndSave(nowNs) : publisher.poll(RECORDS_A_TURN);
+        return nowNs - nextSaveNs >= 0 ? takeOneAndSave(nowNs) : takeUntilHeartbeat();
+    }
+
+    /** A series of large records must not delay heartbeats and retransmissions. */
+    private int takeUntilHeartbeat() {
+        int taken = 0;
+        while (publisher.poll(1) == 1) {
+            if (++taken == RECORDS_A_TURN || System.nanoTime() - nextHeartbeatNs >= 0) {
+                break;
+            }
+        }
+        return taken;
     }
 
     /** The position stays on the record that the state is after, by which it is known again. */

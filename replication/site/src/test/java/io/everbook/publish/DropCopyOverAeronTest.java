@@ -83,6 +83,20 @@ class DropCopyOverAeronTest {
     }
 
     @Test
+    void shouldReportRecordsThatAreLargerThanTheWindowWithoutGaps() {
+        final Tape tape = new Tape();
+        rig.sweep(14);
+        final List<Long> expected = journalIds(Set.of(12), 1);
+        assertThat(expected).hasSize(14_001);
+        try (DropCopySubscriber subscriber = subscribe(rig.udp(rig.driver(seed, 0)), "3:three", 1, 3, tape)) {
+            PublishRig.until(() -> subscriber.poll() >= 0 && !tape.ids.isEmpty());
+            final long requests = subscriber.receiver().requestCount();
+            settle(subscriber, tape, expected);
+            assertThat(subscriber.receiver().requestCount() - requests).as("repeated requests").isLessThan(4);
+        }
+    }
+
+    @Test
     void shouldBeginAnywhereAndRefuseWhatIsNotTheirs() {
         rig.run(1_000);
         final List<Long> ids = journalIds(Set.of(11), 1);

@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -132,6 +133,21 @@ class MarketDataOverAeronTest {
         rig.settle(subscriber);
         requireTheEnginesBook(subscriber);
         requireNoMessage();
+    }
+
+    @Test
+    void shouldBeginWithTheJournalWhenItsSavedStateIsDamagedAndSaySo() throws IOException {
+        rig.run(300);
+        Files.write(Files.createDirectories(directory.resolve("readers")).resolve("market-data.saved"), new byte[99]);
+        rig.startReaders(config().conclude());
+        final MarketDataSubscriber subscriber = rig.subscribe(rig.ipc(), FeedChannel.LEVELS, NOBODY);
+
+        rig.settle(subscriber);
+
+        requireTheEnginesBook(subscriber);
+        synchronized (rig.messages) {
+            assertThat(rig.messages).singleElement().asString().contains("skips its saved state", "is damaged");
+        }
     }
 
     private long position() {

@@ -9,6 +9,7 @@ import io.everbook.api.DefineParticipant;
 import io.everbook.api.DefineSession;
 import io.everbook.api.EventListener;
 import io.everbook.api.NewOrder;
+import io.everbook.api.NewSpecialOrder;
 import io.everbook.api.TradingSession;
 import io.everbook.embedded.EmbeddedConfig;
 import io.everbook.embedded.EmbeddedExchange;
@@ -196,6 +197,17 @@ final class PublishRig implements AutoCloseable {
         for (int i = 0; i < commands; i++) {
             step();
         }
+    }
+
+    /** One order takes that many thousand single lots from icebergs. */
+    void sweep(final int thousands) {
+        for (int i = 0; i < thousands; i++) {
+            sessions[0].submit(new NewSpecialOrder().instrument(INSTRUMENT).clientOrderId(0, ++names).side(Side.SELL)
+                .quantity(1_000).iceberg(1).limit(10_000));
+        }
+        sessions[1].submit(new NewOrder().instrument(INSTRUMENT).clientOrderId(0, ++names).side(Side.BUY)
+            .quantity(1_000L * thousands).limit(10_000));
+        until(() -> exchange.poll() == 0);
     }
 
     void step() {
