@@ -8,6 +8,7 @@ import io.everbook.journal.JournalWriter;
 import io.everbook.protocol.ChangeLogicVersionDecoder;
 import io.everbook.protocol.ChangePolicyDecoder;
 import io.everbook.protocol.CloseReason;
+import io.everbook.protocol.CommandHeaderDecoder;
 import io.everbook.protocol.MessageHeaderDecoder;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -32,6 +33,10 @@ final class ExchangeCore implements AutoCloseable {
     private final PolicyComplaints complaints;
     private final SnapshotSchedule schedule;
     private final UnsafeBuffer buffer = new UnsafeBuffer(ByteBuffer.allocateDirect(Command.MAX_ENCODED_LENGTH));
+    /** Apart from the buffer, which holds the command that waits. */
+    private final UnsafeBuffer timeAdvanced = new UnsafeBuffer(ByteBuffer.allocateDirect(Command.MAX_ENCODED_LENGTH));
+    private final int timeAdvancedLength;
+    private final CommandHeaderDecoder commandHeader = new CommandHeaderDecoder();
     private final LogCommands logCommands;
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final ChangePolicyDecoder change = new ChangePolicyDecoder();
@@ -49,6 +54,7 @@ final class ExchangeCore implements AutoCloseable {
         complaints = new PolicyComplaints(config.messages());
         schedule = new SnapshotSchedule(config);
         logCommands = new LogCommands(buffer, config.engine().partition());
+        timeAdvancedLength = new LogCommands(timeAdvanced, config.engine().partition()).timeAdvanced();
     }
 
     /**
@@ -104,6 +110,10 @@ final class ExchangeCore implements AutoCloseable {
             change.wrapAndApplyHeader(buffer, 0, header);
             config.engine().requirePolicy(change.policy(), change.name());
         }
+        final int instrument = commandHeader.wrap(buffer, MessageHeaderDecoder.ENCODED_LENGTH).instrument();
+        while (engine.mayBeBusy(timeNs, header.templateId(), instrument)) {
+            process(timeNs, 0, timeAdvanced, timeAdvancedLength);
+        }
         pipeline.process(timeNs, 0, session.connection(), buffer, 0, length);
         session.decided(number);
         complaints.look(engine);
@@ -141,12 +151,16 @@ final class ExchangeCore implements AutoCloseable {
 
     private long decide(final long connection, final int length) {
         final long timeNs = config.clock().getAsLong();
-        pipeline.process(timeNs, 0, connection, buffer, 0, length);
+        process(timeNs, connection, buffer, length);
+        return timeNs;
+    }
+
+    private void process(final long timeNs, final long connection, final UnsafeBuffer command, final int length) {
+        pipeline.process(timeNs, 0, connection, command, 0, length);
         complaints.look(engine);
         if (pipeline.events().count() > 0) {
             commits.add(timeNs, pipeline.events(), null);
         }
-        return timeNs;
     }
 
     /** Everything decided is durable, and told but for the events of a logon. */

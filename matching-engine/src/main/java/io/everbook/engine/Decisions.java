@@ -11,6 +11,7 @@ import io.everbook.engine.command.IncomingCommand;
 import io.everbook.engine.command.Templates;
 import io.everbook.engine.gate.AbsentSessions;
 import io.everbook.engine.gate.Authority;
+import io.everbook.engine.gate.BusyCheck;
 import io.everbook.engine.gate.KeyCommands;
 import io.everbook.engine.gate.Oversight;
 import io.everbook.engine.order.ListEntry;
@@ -79,6 +80,7 @@ final class Decisions {
     private final EngineState state;
     private final IncomingCommand command;
     private final Authority authority;
+    private final BusyCheck busy;
     private final Oversight oversight;
     private final KeyCommands keys;
     private final OrderEntry orderEntry;
@@ -105,6 +107,7 @@ final class Decisions {
         this.state = state;
         command = parts.command;
         authority = parts.authority;
+        busy = parts.busy;
         oversight = parts.oversight;
         keys = parts.keys;
         orderEntry = parts.orderEntry;
@@ -162,7 +165,10 @@ final class Decisions {
             return Reason.NOT_AUTHORISED;
         }
         final Reason reason = authority.fault(command);
-        return reason == Reason.NONE && isStale() ? Reason.STALE : reason;
+        if (reason != Reason.NONE) {
+            return reason;
+        }
+        return isStale() ? Reason.STALE : busy.rejects(command) ? Reason.BUSY : Reason.NONE;
     }
 
     private boolean isStale() {

@@ -6,6 +6,7 @@ import io.everbook.engine.event.EventPublisher;
 import io.everbook.engine.gate.CommandGate;
 import io.everbook.engine.gate.Logons;
 import io.everbook.engine.partition.EngineState;
+import io.everbook.engine.phase.DueWork;
 import io.everbook.engine.phase.Generations;
 import io.everbook.protocol.ConnectionClosedDecoder;
 import io.everbook.protocol.ConnectionOpenedDecoder;
@@ -30,6 +31,7 @@ final class Dispatch {
     private final Logons logons;
     private final SiteCommands siteCommands;
     private final Generations generations;
+    private final DueWork dueWork;
     private final Decisions decisions;
 
     Dispatch(final EngineState state, final Assembly parts) {
@@ -40,6 +42,7 @@ final class Dispatch {
         logons = parts.logons;
         siteCommands = parts.siteCommands;
         generations = parts.generations;
+        dueWork = parts.dueWork;
         decisions = new Decisions(state, parts);
     }
 
@@ -63,7 +66,8 @@ final class Dispatch {
             case ConnectionClosedDecoder.TEMPLATE_ID -> logons.connectionClosed(command);
             case TermStartedDecoder.TEMPLATE_ID -> logons.termStarted(command);
             case SiteReportDecoder.TEMPLATE_ID -> siteCommands.report(command);
-            case LeaderMoveDecoder.TEMPLATE_ID, TimeAdvancedDecoder.TEMPLATE_ID -> {
+            case TimeAdvancedDecoder.TEMPLATE_ID -> dueWork.onTimeAdvanced();
+            case LeaderMoveDecoder.TEMPLATE_ID -> {
             }
             case GenerationStartedDecoder.TEMPLATE_ID, SiteDecreeDecoder.TEMPLATE_ID -> passOn();
             default -> decideNext();

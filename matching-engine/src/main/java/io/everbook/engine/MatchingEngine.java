@@ -7,6 +7,7 @@ import io.everbook.engine.book.Instrument;
 import io.everbook.engine.book.OrderId;
 import io.everbook.engine.command.IncomingCommand;
 import io.everbook.engine.event.EventFrame;
+import io.everbook.engine.gate.BusyCheck;
 import io.everbook.engine.gate.CommandGate;
 import io.everbook.engine.order.Pegs;
 import io.everbook.engine.partition.EngineState;
@@ -20,6 +21,8 @@ import io.everbook.engine.snapshot.SnapshotReader;
 import io.everbook.engine.snapshot.SnapshotWriter;
 import io.everbook.engine.snapshot.StateHash;
 import io.everbook.engine.state.Invariant;
+import io.everbook.engine.trade.Reductions;
+import io.everbook.engine.work.PendingWork;
 import org.agrona.DirectBuffer;
 
 /**
@@ -43,6 +46,9 @@ public final class MatchingEngine {
     private final CommandGate gate;
     private final DueWork dueWork;
     private final Pegs pegs;
+    private final PendingWork work;
+    private final Reductions reductions;
+    private final BusyCheck busy;
     private final PolicyDesk policies;
     private final Dispatch dispatch;
     private final StateHash hash;
@@ -73,6 +79,9 @@ public final class MatchingEngine {
         gate = parts.gate;
         dueWork = parts.dueWork;
         pegs = parts.pegs;
+        work = state.work();
+        reductions = parts.reductions;
+        busy = parts.busy;
         policies = parts.policies;
         dispatch = new Dispatch(state, parts);
         hash = new StateHash(state);
@@ -148,13 +157,19 @@ public final class MatchingEngine {
     }
 
     private void end() {
-        if (pegs.areThere()) {
-            pegs.follow(command);
-        }
+        followPegs();
         if (policyFaults.count() > 0) {
             policies.tell();
+            followPegs();
         }
+        reductions.forgetChanged();
         frame.end();
+    }
+
+    private void followPegs() {
+        if (work.isPending() && !work.isBehind()) {
+            pegs.follow();
+        }
     }
 
     /**
@@ -175,6 +190,19 @@ public final class MatchingEngine {
      */
     public long nextDueNs() {
         return dueWork.nextNs();
+    }
+
+    /**
+     * Tells a caller that orders the commands itself how to avoid BUSY: apply TimeAdvanced while this is true (WRK-2).
+     *
+     * @param timeNs     the time that the command will have.
+     * @param template   its template id.
+     * @param instrument the instrument in its header, or 0.
+     * @return whether the command could meet unfinished work.
+     */
+    public boolean mayBeBusy(final long timeNs, final int template, final int instrument) {
+        final long engineTimeNs = Math.max(timeNs, state.timeNs());
+        return dueWork.nextNs() <= engineTimeNs && busy.mayMeetWork(engineTimeNs, template, instrument);
     }
 
     /**

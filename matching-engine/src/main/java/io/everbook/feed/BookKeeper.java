@@ -9,6 +9,7 @@ import io.everbook.protocol.InstrumentRemovedDecoder;
 import io.everbook.protocol.InstrumentStateChangedDecoder;
 import io.everbook.protocol.InstrumentTermsChangedDecoder;
 import io.everbook.protocol.MatchPreventedDecoder;
+import io.everbook.protocol.MatchingPausedDecoder;
 import io.everbook.protocol.OrderAcceptedDecoder;
 import io.everbook.protocol.OrderAmendedDecoder;
 import io.everbook.protocol.OrderCancelledDecoder;
@@ -156,6 +157,14 @@ final class BookKeeper implements EventListener {
     /** A special order, which shows by events of its own. */
     @Override
     public void onOrderInstructions(final OrderInstructionsDecoder event) {
+        if (entrant.is(event.orderId())) {
+            entrant.clear();
+        }
+    }
+
+    /** An interrupted taker shows only if a later OrderDisplayed says so. */
+    @Override
+    public void onMatchingPaused(final MatchingPausedDecoder event) {
         if (entrant.is(event.orderId())) {
             entrant.clear();
         }

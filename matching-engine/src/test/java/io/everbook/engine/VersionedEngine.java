@@ -35,6 +35,20 @@ public final class VersionedEngine {
         return MatchingEngine.restore(blank(config, maxLogicVersion), CommandGate::new, source);
     }
 
+    /**
+     * Creates an engine whose records have a budget of that many events, from a snapshot or, if null, from genesis.
+     *
+     * @param config the configuration.
+     * @param events the budget.
+     * @param source the snapshot, or null.
+     * @return the engine.
+     */
+    public static MatchingEngine withBudget(final EngineConfig config, final int events, final SnapshotSource source) {
+        final EngineState blank = new EngineState(config.bounds(), OrderId.MAX_GENERATION, Integer.MAX_VALUE, events);
+        return source == null ? new MatchingEngine(blank.withGenesis(), CommandGate::new)
+            : MatchingEngine.restore(blank, CommandGate::new, source);
+    }
+
     private static EngineState blank(final EngineConfig config, final int maxLogicVersion) {
         return new EngineState(config.bounds(), OrderId.MAX_GENERATION, maxLogicVersion);
     }

@@ -1,6 +1,5 @@
 package io.everbook.engine.admin;
 
-import io.everbook.engine.book.OrderSlab;
 import io.everbook.engine.command.IncomingCommand;
 import io.everbook.engine.event.AccountPublisher;
 import io.everbook.engine.partition.EngineState;
@@ -12,7 +11,6 @@ import io.everbook.engine.trade.Withdrawals;
 import io.everbook.protocol.ChangeAccountDecoder;
 import io.everbook.protocol.ChangeSessionDecoder;
 import io.everbook.protocol.DefineAccountDecoder;
-import io.everbook.protocol.EndReason;
 import io.everbook.protocol.Reason;
 
 /**
@@ -21,19 +19,15 @@ import io.everbook.protocol.Reason;
  */
 public final class AccountCommands {
     private final EngineState state;
-    private final OrderSlab slab;
     private final Withdrawals withdrawals;
     private final AccountPublisher publisher;
     private final DefineAccountDecoder define = new DefineAccountDecoder();
     private final ChangeAccountDecoder change = new ChangeAccountDecoder();
     private final ChangeSessionDecoder session = new ChangeSessionDecoder();
-    private final Withdrawals.Choice ofSwitchedOff = this::isOfSwitchedOff;
-    private int switchedOff;
 
     /** Ends the orders of an account that is switched off through the withdrawals. */
     public AccountCommands(final EngineState state, final Withdrawals withdrawals, final AccountPublisher publisher) {
         this.state = state;
-        this.slab = state.slab();
         this.withdrawals = withdrawals;
         this.publisher = publisher;
     }
@@ -80,18 +74,9 @@ public final class AccountCommands {
     }
 
     private void cancelOrders(final IncomingCommand command, final Account account) {
-        switchedOff = account.key();
-        for (int i = 0; i < state.sessions().count(); i++) {
-            if (state.sessions().at(i).participant() == account.participant()) {
-                withdrawals.sweep(state.sessions().at(i), EndReason.KILL_SWITCH, ofSwitchedOff);
-            }
-        }
+        withdrawals.sweepAccount(account.key());
         final int cancelled = withdrawals.tell();
         publisher.changed(command, account, cancelled, withdrawals.untold());
-    }
-
-    private boolean isOfSwitchedOff(final int order) {
-        return slab.account(order) == switchedOff;
     }
 
     /** Sets a session's account, self-trade mode, disconnect policy and throttle, all at once. */

@@ -3,8 +3,6 @@ package io.everbook.engine.admin;
 import io.everbook.engine.book.Instrument;
 import io.everbook.engine.book.InstrumentRules;
 import io.everbook.engine.book.InstrumentTerms;
-import io.everbook.engine.book.OrderSlab;
-import io.everbook.engine.book.SpecialTerms;
 import io.everbook.engine.command.IncomingCommand;
 import io.everbook.engine.event.AccessPublisher;
 import io.everbook.engine.event.DefinitionPublisher;
@@ -28,8 +26,6 @@ import io.everbook.protocol.Side;
  */
 public final class InstrumentCommands {
     private final EngineState state;
-    private final OrderSlab slab;
-    private final SpecialTerms specials;
     private final AssetUnits units;
     private final Calls calls;
     private final Withdrawals withdrawals;
@@ -40,7 +36,6 @@ public final class InstrumentCommands {
     private final ChangeInstrumentDecoder filters = new ChangeInstrumentDecoder();
     private final ChangeInstrumentRulesDecoder rules = new ChangeInstrumentRulesDecoder();
     private final ChangeInstrumentTermsDecoder terms = new ChangeInstrumentTermsDecoder();
-    private final Withdrawals.Choice misfits = this::isMisfit;
 
     /** Tells of filters through the definitions, of rules and removals through the events. */
     public InstrumentCommands(
@@ -51,8 +46,6 @@ public final class InstrumentCommands {
         final MarketPublisher events,
         final AccessPublisher answers) {
         this.state = state;
-        this.slab = state.slab();
-        this.specials = state.orders().specials();
         this.units = new AssetUnits(state);
         this.calls = calls;
         this.withdrawals = withdrawals;
@@ -90,7 +83,7 @@ public final class InstrumentCommands {
         }
         instrument.filters(changed);
         definitions.instrumentDefined(command, instrument);
-        withdrawals.sweep(instrument, EndReason.INSTRUMENT_CHANGED, misfits);
+        withdrawals.sweep(instrument, EndReason.INSTRUMENT_CHANGED);
         withdrawals.tell();
         return Reason.NONE;
     }
@@ -142,7 +135,7 @@ public final class InstrumentCommands {
         if (reason == Reason.NONE) {
             units.change(instrument, changed);
             events.termsChanged(command, instrument);
-            withdrawals.sweep(instrument, EndReason.INSTRUMENT_CHANGED, misfits);
+            withdrawals.sweep(instrument, EndReason.INSTRUMENT_CHANGED);
             withdrawals.tell();
         }
         return reason;
@@ -166,25 +159,10 @@ public final class InstrumentCommands {
             return Reason.OPEN_POSITIONS;
         }
         calls.enter(instrument, InstrumentState.CLOSED);
-        withdrawals.sweep(instrument, EndReason.INSTRUMENT_REMOVED, Withdrawals.ALL);
+        withdrawals.sweep(instrument, EndReason.INSTRUMENT_REMOVED);
         units.remove(instrument);
         events.removed(command, instrument, withdrawals.untold());
         withdrawals.tell();
         return Reason.NONE;
-    }
-
-    private boolean isMisfit(final int order) {
-        final Instrument instrument = state.instruments().at(slab.instrument(order));
-        final boolean special = slab.isAnyOf(order, OrderSlab.SPECIAL);
-        return isMisfit(instrument, slab.price(order))
-            || instrument.lotFault(slab.leaves(order)) != Reason.NONE
-            || special && isMisfit(instrument, specials.get(order, SpecialTerms.STOP_PRICE))
-            || special && specials.get(order, SpecialTerms.DISPLAY) > 0
-            && instrument.lotFault(specials.get(order, SpecialTerms.DISPLAY)) != Reason.NONE;
-    }
-
-    private static boolean isMisfit(final Instrument instrument, final long price) {
-        return price != InstrumentRules.NO_PRICE
-            && (instrument.tickFault(price) != Reason.NONE || instrument.priceFault(price) != Reason.NONE);
     }
 }

@@ -7,8 +7,12 @@ import io.everbook.engine.event.MarketPublisher;
 import io.everbook.engine.partition.EngineState;
 import io.everbook.engine.policy.PolicyFaults;
 import io.everbook.engine.policy.RegisteredPolicies;
+import io.everbook.engine.state.Budget;
 import io.everbook.engine.trade.Calls;
 import io.everbook.engine.trade.Reserves;
+import io.everbook.engine.trade.Scheduler;
+import io.everbook.engine.work.Frame;
+import io.everbook.engine.work.Step;
 import io.everbook.protocol.ChangePolicyDecoder;
 import io.everbook.protocol.InstrumentState;
 import io.everbook.protocol.PolicyKind;
@@ -21,22 +25,35 @@ import io.everbook.protocol.StateReason;
  */
 public final class PolicyDesk {
     private static final PolicyKind[] KINDS = {PolicyKind.RISK, PolicyKind.FEES, PolicyKind.ALLOCATION};
+    /** The variable of the job that updates reserves. */
+    private static final int NEXT_ORDER = 0;
 
     private final EngineState state;
     private final PolicyFaults faults;
     private final Calls calls;
     private final MarketPublisher events;
     private final Reserves reserves;
+    private final Scheduler scheduler;
     private final ChangePolicyDecoder change = new ChangePolicyDecoder();
 
     /** Halts instruments through the calls; under another risk policy all is reserved anew. */
     public PolicyDesk(
-        final EngineState state, final Calls calls, final Reserves reserves, final MarketPublisher events) {
+        final EngineState state,
+        final Scheduler scheduler,
+        final Calls calls,
+        final Reserves reserves,
+        final MarketPublisher events) {
+        this.scheduler = scheduler;
         this.reserves = reserves;
         this.state = state;
         this.faults = state.policyFaults();
         this.calls = calls;
         this.events = events;
+        scheduler.on(Step.UPDATE_RESERVES, (none, job) -> updateNextReserve(job));
+        scheduler.on(Step.HALT_FOR_POLICY, (instrument, frame) -> {
+            state.work().task().pop();
+            halt(instrument);
+        });
     }
 
     /** Has another policy decide; of several sites once all have told that they register it. */
@@ -52,10 +69,22 @@ public final class PolicyDesk {
             return Reason.INVALID_FIELD;
         }
         if (kind == PolicyKind.RISK) {
-            reserves.updateAll();
+            state.work().addJob(Step.UPDATE_RESERVES);
+            scheduler.runJobs();
         }
         events.policyChanged(command, kind, name);
         return Reason.NONE;
+    }
+
+    private void updateNextReserve(final Frame job) {
+        final int order = job.getInt(NEXT_ORDER);
+        job.set(NEXT_ORDER, order + 1);
+        if (order == state.slab().used()) {
+            state.work().endJob();
+        } else if (state.slab().isLive(order)) {
+            state.budget().spend(Budget.EVENT);
+            reserves.update(order);
+        }
     }
 
     private Reason askSites(final PolicyKind kind, final String name) {
@@ -85,7 +114,9 @@ public final class PolicyDesk {
     }
 
     private void halt(final Instrument instrument) {
-        if (instrument != null && !instrument.isRemoved()
+        if (instrument != null && instrument.isFrozen()) {
+            state.work().taskOf(instrument).append(Step.HALT_FOR_POLICY);
+        } else if (instrument != null && !instrument.isRemoved()
             && InstrumentStates.isMove(instrument.state(), InstrumentState.HALTED)) {
             calls.enter(instrument, InstrumentState.HALTED);
             events.stateChanged(instrument, StateReason.POLICY, null);

@@ -1,10 +1,14 @@
 package io.everbook.engine.book;
 
+import io.everbook.engine.state.Words;
+
 import java.util.Arrays;
+import java.util.function.LongConsumer;
+import java.util.function.LongSupplier;
 
 /**
  * An instrument's pegged orders that move with the market, by entry, and the market that they last went by (PEG-2).
- * Made from the orders and no part of the state.
+ * It is derived from the orders, except that a snapshot holds that market while the instrument has pending work.
  */
 public final class Followers {
     /** So many an instrument may have, which bounds what one command moves. */
@@ -14,6 +18,7 @@ public final class Followers {
     private int[] orders = new int[0];
     private int count;
     private boolean isSettled;
+    private boolean isQueued;
     private long bid;
     private long offer;
 
@@ -63,6 +68,7 @@ public final class Followers {
             at++;
         }
         System.arraycopy(orders, at + 1, orders, at, --count - at);
+        isSettled &= count > 0;
     }
 
     /**
@@ -82,7 +88,7 @@ public final class Followers {
      * @param bestOffer NONE where there is none.
      */
     public void settle(final long bestBid, final long bestOffer) {
-        isSettled = true;
+        isSettled = count > 0;
         bid = bestBid;
         offer = bestOffer;
     }
@@ -90,5 +96,58 @@ public final class Followers {
     /** Has them follow the next market, whichever it is. */
     public void unsettle() {
         isSettled = false;
+    }
+
+    /** {@return the best bid that they go by} */
+    public long bid() {
+        return bid;
+    }
+
+    /** {@return the best offer that they go by} */
+    public long offer() {
+        return offer;
+    }
+
+    /** {@return whether they are queued to look at the market} */
+    public boolean isQueued() {
+        return isQueued;
+    }
+
+    /** {@return whether there are any, and they are not queued yet} */
+    public boolean needsQueueing() {
+        return count > 0 && !isQueued;
+    }
+
+    /**
+     * Sets whether they are queued.
+     *
+     * @param queued whether they are.
+     */
+    public void queued(final boolean queued) {
+        isQueued = queued;
+    }
+
+    /**
+     * Writes the market that they go by.
+     *
+     * @param out takes the words.
+     */
+    public void write(final LongConsumer out) {
+        out.accept(isSettled ? 1 : 0);
+        if (isSettled) {
+            out.accept(bid);
+            out.accept(offer);
+        }
+    }
+
+    /**
+     * Reads what {@link #write} wrote, after the orders were added.
+     *
+     * @param in gives the words.
+     */
+    public void read(final LongSupplier in) {
+        if (Words.within("whether pegs are settled", in, 0, 1) == 1) {
+            settle(in.getAsLong(), in.getAsLong());
+        }
     }
 }

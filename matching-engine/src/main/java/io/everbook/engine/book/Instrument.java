@@ -26,6 +26,7 @@ public final class Instrument {
     private InstrumentState state;
     private boolean collecting;
     private boolean removed;
+    private boolean frozen;
     private long lastTradeId;
     private long lastPreventedId;
     private long lastPrice = NO_PRICE;
@@ -151,6 +152,20 @@ public final class Instrument {
     /** {@return its pegged orders that move with the market} */
     public Followers followers() {
         return followers;
+    }
+
+    /** {@return whether it has a paused task, so that nothing else may change it or its book (WRK-2)} */
+    public boolean isFrozen() {
+        return frozen;
+    }
+
+    /**
+     * Sets whether it has a paused task.
+     *
+     * @param isFrozen whether it has.
+     */
+    public void frozen(final boolean isFrozen) {
+        frozen = isFrozen;
     }
 
     /**

@@ -86,7 +86,7 @@ public final class AbsentSessions {
     private void leave(final Session session, final boolean afterColdStart) {
         final DisconnectPolicy policy = session.disconnectPolicy();
         if (policy == DisconnectPolicy.CANCEL && !afterColdStart) {
-            withdrawals.sweep(session, EndReason.DISCONNECTED, Withdrawals.ALL);
+            withdrawals.sweep(session, EndReason.DISCONNECTED);
         } else if (policy != DisconnectPolicy.KEEP) {
             final long graceNs = Math.max(session.graceNs(), afterColdStart ? COLD_START_GRACE_NS : 0);
             wait(session, DueTimes.after(state.timeNs(), graceNs));
@@ -119,7 +119,7 @@ public final class AbsentSessions {
     /** The session hasn't come back in time: its orders end (COD-1). */
     public void graceEnded(final Session session) {
         wait(session, 0);
-        withdrawals.sweep(session, EndReason.DISCONNECTED, Withdrawals.ALL);
+        withdrawals.sweep(session, EndReason.DISCONNECTED);
         withdrawals.tell();
     }
 
@@ -144,7 +144,7 @@ public final class AbsentSessions {
     /** The switch wasn't set again in time: the session's orders end (DMS-1). */
     public void countdownEnded(final Session session) {
         countDown(session, 0);
-        withdrawals.sweep(session, EndReason.DEAD_MANS_SWITCH, Withdrawals.ALL);
+        withdrawals.sweep(session, EndReason.DEAD_MANS_SWITCH);
         withdrawals.tell();
     }
 }

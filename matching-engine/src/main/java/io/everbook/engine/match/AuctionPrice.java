@@ -5,6 +5,8 @@ import io.everbook.engine.book.BookSide;
 import io.everbook.engine.book.Instrument;
 import io.everbook.engine.book.InstrumentRules;
 import io.everbook.engine.book.OrderSlab;
+import io.everbook.engine.state.Budget;
+import io.everbook.engine.state.LongTable;
 import io.everbook.protocol.CallPrices;
 import io.everbook.protocol.CallTies;
 import io.everbook.protocol.Reason;
@@ -14,6 +16,8 @@ import io.everbook.protocol.Side;
  * The one price at which a call trades (AUC-1): the largest executable volume; the least surplus; the highest if all
  * surplus is to buy, the lowest if all is to sell; closest to the reference; the lowest. Whole open quantities count;
  * sums beyond 63 bits count as the largest that fits. Changes nothing.
+ *
+ * <p>The search reads one level at a time and can stop between any two.
  */
 public final class AuctionPrice {
     private static final long NO_PRICE = InstrumentRules.NO_PRICE;
@@ -21,7 +25,16 @@ public final class AuctionPrice {
     private static final int SELL = Side.SELL.value();
 
     private final Pairing pairing;
-    private long[] demand = new long[64];
+    /** Entry i is what market orders and the best i bid levels buy together. */
+    private final LongTable demand = new LongTable();
+    private Stage stage = Stage.IDLE;
+    private long progress;
+    private int bid;
+    private int ask;
+    private int bidLevels;
+    private long bought;
+    private long supply;
+    private long nextTick;
     private long price;
     private long quantity;
     private long imbalance;
@@ -42,34 +55,152 @@ public final class AuctionPrice {
     }
 
     /**
-     * Finds the price for what an instrument has collected.
+     * Starts or continues a search. The book must not change until the search is finished.
      *
-     * @param instrument in a call.
-     * @param isExact    whether the most must trade even where volumes beyond 63 bits look alike.
+     * @param instrument whose orders are to trade.
+     * @param isExact    whether a volume beyond 63 bits is maximised exactly.
+     * @param budget     pays for each level.
+     * @return whether the search is finished.
      */
-    public void find(final Instrument instrument, final boolean isExact) {
+    public boolean find(final Instrument instrument, final boolean isExact, final Budget budget) {
+        do {
+            advance(instrument, isExact);
+            budget.spend(1);
+        } while (stage != Stage.IDLE && !budget.isSpent());
+        return stage == Stage.IDLE;
+    }
+
+    /** {@return how many steps an unfinished search has made, or 0} */
+    public long progress() {
+        return progress;
+    }
+
+    /**
+     * Repeats that many steps on a restored book, so that a snapshot needs nothing else of the search.
+     *
+     * @param instrument the instrument.
+     * @param steps      what {@link #progress()} returned.
+     */
+    public void restore(final Instrument instrument, final long steps) {
+        for (long step = 0; step < steps && progress == step; step++) {
+            advance(instrument, true);
+        }
+    }
+
+    private void advance(final Instrument instrument, final boolean isExact) {
         final Book book = instrument.book();
-        final BookSide bids = book.side(BUY);
-        final BookSide asks = book.side(SELL);
-        final long marketSells = book.market(SELL).quantity();
-        price = NO_PRICE;
+        stage = switch (stage) {
+            case IDLE -> start(instrument, book);
+            case SUM_DEMAND -> sumDemand(book.side(BUY), book.side(SELL));
+            case TRY_PRICES -> hasCandidate()
+                ? tryNext(instrument, book.side(BUY), book.side(SELL)) : choose(instrument, isExact);
+            case PAIR -> pair(book);
+            case MEASURE -> measure(book.side(BUY), book.side(SELL));
+        };
+        progress = stage == Stage.IDLE ? 0 : progress + 1;
+    }
+
+    private Stage start(final Instrument instrument, final Book book) {
         quantity = 0;
         imbalance = 0;
         bestVolume = 0;
-        sumDemand(bids, book.market(BUY).quantity());
-        if (bids.depth() + asks.depth() == 0) {
-            quantity = Math.min(demand[0], marketSells);
-            price = quantity > 0 ? instrument.reference() : NO_PRICE;
-        } else {
-            tryAll(instrument, bids, asks, marketSells);
-            price = bestVolume > 0 ? chosen(instrument) : NO_PRICE;
-            price = isExact && bestVolume == Long.MAX_VALUE ? pairing.nearest(book, price) : price;
+        bidLevels = 0;
+        rewind(book);
+        demand.set(0, bought);
+        nextTick = referenceTick(instrument) == NO_PRICE ? Long.MAX_VALUE : referenceTick(instrument);
+        if (bid != BookSide.NONE || ask != BookSide.NONE) {
+            return Stage.SUM_DEMAND;
         }
-        if (price == NO_PRICE) {
-            quantity = 0;
-        } else {
-            measure(bids, asks, marketSells);
+        price = Math.min(bought, supply) > 0 ? instrument.reference() : NO_PRICE;
+        return price == NO_PRICE ? Stage.IDLE : Stage.MEASURE;
+    }
+
+    private void rewind(final Book book) {
+        bid = book.side(BUY).best();
+        ask = book.side(SELL).best();
+        bought = book.market(BUY).quantity();
+        supply = book.market(SELL).quantity();
+    }
+
+    /** Goes down the bids for as long as anybody sells at their price. */
+    private Stage sumDemand(final BookSide bids, final BookSide asks) {
+        if (bid != BookSide.NONE && (supply > 0 || asks.isReachedBy(asks.key(bids.price(bid))))) {
+            bought = sum(bought, bids.quantity(bid));
+            demand.set(++bidLevels, bought);
+            bid = bids.worseThan(bid);
+            return Stage.SUM_DEMAND;
         }
+        bid = bid == BookSide.NONE ? bids.worst() : bids.betterThan(bid);
+        return Stage.TRY_PRICES;
+    }
+
+    /** Demand falls as the price rises, so no higher price can do better once it is below the best volume. */
+    private boolean hasCandidate() {
+        return (bid != BookSide.NONE || ask != BookSide.NONE) && demand.get(bidLevels) >= Math.max(1, bestVolume);
+    }
+
+    /** Tries the next limit, the lowest first, and the ticks below it where those count (AUC-4). */
+    private Stage tryNext(final Instrument instrument, final BookSide bids, final BookSide asks) {
+        final long candidate = bid != BookSide.NONE && (ask == BookSide.NONE || bids.price(bid) <= asks.price(ask))
+            ? bids.price(bid) : asks.price(ask);
+        if (countsTicks(instrument) && nextTick < candidate) {
+            considerTicks(instrument.ceiling(nextTick), instrument.floor(candidate - 1), demand.get(bidLevels), supply);
+        }
+        nextTick = candidate + 1;
+        if (ask != BookSide.NONE && asks.price(ask) == candidate) {
+            addSupply(asks);
+        }
+        consider(candidate, demand.get(bidLevels), supply);
+        if (bid != BookSide.NONE && bids.price(bid) == candidate) {
+            bid = bids.betterThan(bid);
+            bidLevels--;
+        }
+        return Stage.TRY_PRICES;
+    }
+
+    private void addSupply(final BookSide asks) {
+        supply = sum(supply, asks.quantity(ask));
+        ask = asks.worseThan(ask);
+    }
+
+    private static boolean countsTicks(final Instrument instrument) {
+        return instrument.terms().callPrices() == CallPrices.TICKS;
+    }
+
+    private Stage choose(final Instrument instrument, final boolean isExact) {
+        final long reference = referenceTick(instrument);
+        if (countsTicks(instrument) && reference > nextTick - 1) {
+            considerTicks(instrument.ceiling(nextTick), reference, demand.get(0), supply);
+        }
+        price = bestVolume > 0 ? chosen(instrument) : NO_PRICE;
+        rewind(instrument.book());
+        if (isExact && bestVolume == Long.MAX_VALUE) {
+            pairing.begin(instrument.book());
+            return Stage.PAIR;
+        }
+        return price == NO_PRICE ? Stage.IDLE : Stage.MEASURE;
+    }
+
+    private Stage pair(final Book book) {
+        if (!pairing.hasNext()) {
+            return Stage.MEASURE;
+        }
+        price = pairing.next(book, price);
+        return Stage.PAIR;
+    }
+
+    private Stage measure(final BookSide bids, final BookSide asks) {
+        if (bid != BookSide.NONE && bids.price(bid) >= price) {
+            bought = sum(bought, bids.quantity(bid));
+            bid = bids.worseThan(bid);
+        } else if (ask != BookSide.NONE && asks.price(ask) <= price) {
+            addSupply(asks);
+        } else {
+            quantity = Math.min(bought, supply);
+            imbalance = bought - supply;
+            return Stage.IDLE;
+        }
+        return Stage.MEASURE;
     }
 
     /**
@@ -97,51 +228,6 @@ public final class AuctionPrice {
      */
     public long imbalance() {
         return imbalance;
-    }
-
-    /** demand[i] is what is bought at the price of bid level i - 1, demand[0] by market orders alone. */
-    private void sumDemand(final BookSide bids, final long marketBuys) {
-        if (bids.depth() >= demand.length) {
-            demand = new long[Math.max(bids.depth() + 1, demand.length * 2)];
-        }
-        demand[0] = marketBuys;
-        int count = 0;
-        for (int level = bids.best(); level != BookSide.NONE; level = bids.worseThan(level)) {
-            demand[count + 1] = sum(demand[count], bids.quantity(level));
-            count++;
-        }
-    }
-
-    /** Goes through all limits, the lowest first, and where ticks count through those around them (AUC-4). */
-    private void tryAll(final Instrument instrument, final BookSide bids, final BookSide asks, final long marketSells) {
-        final boolean ticks = instrument.terms().callPrices() == CallPrices.TICKS;
-        final long reference = referenceTick(instrument);
-        long next = reference == NO_PRICE ? Long.MAX_VALUE : reference;
-        int bid = bids.worst();
-        int ask = asks.best();
-        int count = bids.depth();
-        long supply = marketSells;
-        while (bid != BookSide.NONE || ask != BookSide.NONE) {
-            final long candidate = bid != BookSide.NONE && (ask == BookSide.NONE || bids.price(bid) <= asks.price(ask))
-                ? bids.price(bid)
-                : asks.price(ask);
-            if (ticks && next < candidate) {
-                considerTicks(instrument.ceiling(next), instrument.floor(candidate - 1), demand[count], supply);
-            }
-            next = candidate + 1;
-            if (ask != BookSide.NONE && asks.price(ask) == candidate) {
-                supply = sum(supply, asks.quantity(ask));
-                ask = asks.worseThan(ask);
-            }
-            consider(candidate, demand[count], supply);
-            if (bid != BookSide.NONE && bids.price(bid) == candidate) {
-                bid = bids.betterThan(bid);
-                count--;
-            }
-        }
-        if (ticks && reference > next - 1) {
-            considerTicks(instrument.ceiling(next), reference, demand[0], supply);
-        }
     }
 
     /** Market orders trade beyond the limits too, as far as a reference that the instrument takes for a price. */
@@ -193,20 +279,9 @@ public final class AuctionPrice {
         return reference == NO_PRICE ? lowest : instrument.floor(Math.max(lowest, Math.min(reference, highest)));
     }
 
-    private void measure(final BookSide bids, final BookSide asks, final long marketSells) {
-        int count = 0;
-        for (int bid = bids.best(); bid != BookSide.NONE && bids.price(bid) >= price; bid = bids.worseThan(bid)) {
-            count++;
-        }
-        long supply = marketSells;
-        for (int ask = asks.best(); ask != BookSide.NONE && asks.price(ask) <= price; ask = asks.worseThan(ask)) {
-            supply = sum(supply, asks.quantity(ask));
-        }
-        quantity = Math.min(demand[count], supply);
-        imbalance = demand[count] - supply;
-    }
-
     private static long sum(final long a, final long b) {
         return a + b < 0 ? Long.MAX_VALUE : a + b;
     }
+
+    private enum Stage { IDLE, SUM_DEMAND, TRY_PRICES, PAIR, MEASURE }
 }

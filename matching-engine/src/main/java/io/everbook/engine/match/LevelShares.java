@@ -5,6 +5,7 @@ import io.everbook.engine.book.BookSide;
 import io.everbook.engine.book.Instrument;
 import io.everbook.engine.book.OrderSlab;
 import io.everbook.engine.book.Orders;
+import io.everbook.engine.state.Budget;
 import io.everbook.protocol.Allocation;
 
 import java.util.Arrays;
@@ -14,7 +15,11 @@ import java.util.Arrays;
  * pass over them, in which orders may leave.
  */
 final class LevelShares {
+    /** One pass is not interrupted, so only this many orders share a price where records are limited (WRK-3). */
+    private static final int MAX_ORDERS = 1_000;
+
     private final Orders orders;
+    private final Budget budget;
     private final OrderSlab slab;
     private final AllocationPolicy proRata;
     private final AllocationPolicy topProRata = new ProRata(true);
@@ -26,7 +31,8 @@ final class LevelShares {
     private int count;
     private long total;
 
-    LevelShares(final Orders orders, final AllocationPolicy proRata) {
+    LevelShares(final Orders orders, final AllocationPolicy proRata, final Budget budget) {
+        this.budget = budget;
         this.orders = orders;
         this.slab = orders.slab();
         this.proRata = proRata;
@@ -37,7 +43,7 @@ final class LevelShares {
         count = 0;
         total = 0;
         int order = side.bestOrder();
-        while (order != OrderSlab.NONE && !slab.isAnyOf(order, OrderSlab.HIDDEN)) {
+        while (shares(order, count)) {
             if (count == makers.length) {
                 grow();
             }
@@ -48,6 +54,13 @@ final class LevelShares {
             count++;
             order = side.orderAfter(order);
         }
+    }
+
+    /** Whether the order at a place of the best price takes part. */
+    boolean shares(final int order, final int place) {
+        budget.spend(1);
+        return order != OrderSlab.NONE && !slab.isAnyOf(order, OrderSlab.HIDDEN)
+            && (place < MAX_ORDERS || !budget.isLimited());
     }
 
     /** Whether an aggressor leaves something of what shows. */

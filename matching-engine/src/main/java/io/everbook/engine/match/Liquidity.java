@@ -5,6 +5,7 @@ import io.everbook.engine.book.Breaker;
 import io.everbook.engine.book.Instrument;
 import io.everbook.engine.book.OrderSlab;
 import io.everbook.engine.book.Orders;
+import io.everbook.engine.state.Budget;
 import io.everbook.protocol.Allocation;
 
 /**
@@ -25,7 +26,11 @@ public final class Liquidity {
         END
     }
 
+    /** A walk cannot be interrupted, so it reads at most this many levels and orders (WRK-3). */
+    private static final int MAX_READS = 1 << 16;
+
     private final Orders orders;
+    private final Budget budget;
     private final OrderSlab slab;
     private final Owners owners;
     private Instrument instrument;
@@ -40,6 +45,7 @@ public final class Liquidity {
     private int level;
     private int next;
     private boolean ended;
+    private long readsLeft;
     private long price;
     private long quantity;
 
@@ -50,6 +56,18 @@ public final class Liquidity {
      * @param owners which belong together.
      */
     public Liquidity(final Orders orders, final Owners owners) {
+        this(orders, owners, Budget.unlimited());
+    }
+
+    /**
+     * Creates it with a budget that pays for each walk.
+     *
+     * @param orders the live orders.
+     * @param owners tells which orders belong together.
+     * @param budget the record's budget.
+     */
+    public Liquidity(final Orders orders, final Owners owners, final Budget budget) {
+        this.budget = budget;
         this.orders = orders;
         this.slab = orders.slab();
         this.owners = owners;
@@ -80,6 +98,7 @@ public final class Liquidity {
         this.own = own;
         next = this.side.best();
         ended = false;
+        readsLeft = budget.isLimited() ? MAX_READS : Long.MAX_VALUE;
         judged = false;
         if (hasBreaker()) {
             lowest = instrument.breaker().lowest(instrument.rules(), timeNs);
@@ -106,14 +125,39 @@ public final class Liquidity {
      * @return whether there is one that the aggressor may trade at.
      */
     public boolean next() {
-        if (ended || next == BookSide.NONE || side.key(side.price(next)) < limitKey) {
+        return next(Long.MAX_VALUE);
+    }
+
+    /** {@return the price that the walk reaches next, or 0 if there is none} */
+    public long nextPrice() {
+        return next == BookSide.NONE ? 0 : side.price(next);
+    }
+
+    /** {@return whether the walk has ended at its limit, so that its result must not be used} */
+    public boolean isCutShort() {
+        return readsLeft < 0;
+    }
+
+    private boolean mayRead() {
+        budget.spend(1);
+        return --readsLeft >= 0;
+    }
+
+    /**
+     * Goes to the next price, where the count may stop as soon as it exceeds the quantity that is needed.
+     *
+     * @param needed the quantity that the taker still wants.
+     * @return whether there is one at which the taker may trade.
+     */
+    public boolean next(final long needed) {
+        if (ended || next == BookSide.NONE || side.key(side.price(next)) < limitKey || !mayRead()) {
             return false;
         }
         level = next;
         next = side.worseThan(level);
         price = side.price(level);
         final boolean all = !judged && (own == Own.COUNT || own == Own.DECREMENT);
-        quantity = all ? side.quantity(level) : quantityOneByOne();
+        quantity = all ? side.quantity(level) : quantityOneByOne(needed);
         if (hasBreaker() && quantity > 0 && (own != Own.DECREMENT || hasOthers())) {
             if (Breaker.isBreach(instrument.rules(), lowest, highest, price)) {
                 return false;
@@ -150,10 +194,10 @@ public final class Liquidity {
      */
     public boolean holds(final long wanted) {
         long missing = wanted;
-        while (missing > 0 && next()) {
+        while (missing > 0 && next(missing)) {
             missing -= Math.min(missing, quantity);
         }
-        return missing == 0;
+        return missing == 0 && !isCutShort();
     }
 
     private boolean hasBreaker() {
@@ -162,21 +206,25 @@ public final class Liquidity {
 
     private boolean hasOthers() {
         int order = side.firstOrder(level);
-        while (order != OrderSlab.NONE && owners.ownerOf(order) == owner) {
+        while (order != OrderSlab.NONE && owners.ownerOf(order) == owner && mayRead()) {
             order = side.orderAfter(order);
         }
         return order != OrderSlab.NONE;
     }
 
     /** In the order in which they would trade: tips, then reserves, then what is hidden. */
-    private long quantityOneByOne() {
+    private long quantityOneByOne(final long needed) {
+        final boolean isFifo = instrument.rules().allocation() == Allocation.FIFO;
         long tips = 0;
         long reserves = 0;
         int order = side.firstOrder(level);
         while (order != OrderSlab.NONE && !slab.isAnyOf(order, OrderSlab.HIDDEN)) {
+            if (isFifo && isEnough(tips, needed)) {
+                return tips;
+            }
             if (isEnd(order)) {
                 ended = true;
-                return instrument.rules().allocation() == Allocation.FIFO ? tips : 0;
+                return isFifo ? tips : 0;
             }
             if (counts(order)) {
                 final long tip = orders.tip(order);
@@ -185,13 +233,17 @@ public final class Liquidity {
             }
             order = side.orderAfter(order);
         }
-        return quantityOfHidden(order, sum(tips, reserves));
+        return quantityOfHidden(order, sum(tips, reserves), needed);
     }
 
-    private long quantityOfHidden(final int first, final long shown) {
+    private boolean isEnough(final long counted, final long needed) {
+        return counted > needed && (!judged || wanted == 0);
+    }
+
+    private long quantityOfHidden(final int first, final long shown, final long needed) {
         long total = shown;
         for (int order = first; order != OrderSlab.NONE && !ended; order = side.orderAfter(order)) {
-            ended = isEnd(order);
+            ended = isEnough(total, needed) || isEnd(order);
             if (!ended && counts(order)) {
                 total = sum(total, slab.leaves(order));
             }
@@ -204,6 +256,9 @@ public final class Liquidity {
     }
 
     private boolean isEnd(final int order) {
+        if (!mayRead()) {
+            return true;
+        }
         if (own != Own.COUNT && owners.ownerOf(order) == owner) {
             return own == Own.END;
         }

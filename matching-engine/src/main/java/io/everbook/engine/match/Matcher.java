@@ -7,6 +7,7 @@ import io.everbook.engine.book.Instrument;
 import io.everbook.engine.book.InstrumentRules;
 import io.everbook.engine.book.OrderSlab;
 import io.everbook.engine.book.Orders;
+import io.everbook.engine.state.Budget;
 import io.everbook.protocol.Allocation;
 
 /**
@@ -22,9 +23,13 @@ public final class Matcher {
     private final Executions executions;
     private final Guard guard;
     private final LevelShares shares;
+    private final Budget budget;
+    /** The last price that the taker has reached in a pro rata book, and whether that price is shared. */
+    private long reached;
+    private boolean shared;
 
     /**
-     * Creates a matcher.
+     * Creates a matcher that runs every order to its end.
      *
      * @param orders     live orders.
      * @param executions told of every trade.
@@ -33,11 +38,30 @@ public final class Matcher {
      */
     public Matcher(
         final Orders orders, final Executions executions, final Guard guard, final AllocationPolicy proRata) {
+        this(orders, executions, guard, proRata, Budget.unlimited());
+    }
+
+    /**
+     * Creates a matcher that stops between two matches when a budget is spent.
+     *
+     * @param orders     the live orders.
+     * @param executions receives every trade.
+     * @param guard      judges the matches of a guarded taker.
+     * @param proRata    shares a price among its orders, or null for proportional shares.
+     * @param budget     the record's budget.
+     */
+    public Matcher(
+        final Orders orders,
+        final Executions executions,
+        final Guard guard,
+        final AllocationPolicy proRata,
+        final Budget budget) {
+        this.budget = budget;
         this.orders = orders;
         this.slab = orders.slab();
         this.executions = executions;
         this.guard = guard;
-        shares = new LevelShares(orders, proRata == null ? new ProRata(false) : proRata);
+        shares = new LevelShares(orders, proRata == null ? new ProRata(false) : proRata, budget);
     }
 
     /**
@@ -54,7 +78,7 @@ public final class Matcher {
     }
 
     /**
-     * Trades an order as far as its limit and its open quantity go. What is left of it is the caller's to deal with.
+     * Trades an order as far as its limit, its open quantity and the budget go. The caller deals with the rest.
      *
      * @param instrument of the order.
      * @param aggressor  its slot; it doesn't rest.
@@ -64,12 +88,45 @@ public final class Matcher {
      */
     public boolean match(
         final Instrument instrument, final int aggressor, final long limitKey, final boolean guarded) {
+        return resume(instrument, aggressor, limitKey, guarded, InstrumentRules.NO_PRICE, false);
+    }
+
+    /** {@return the last price that the last taker reached in a pro rata book} */
+    public long reached() {
+        return reached;
+    }
+
+    /** {@return whether that price is shared} */
+    public boolean isShared() {
+        return shared;
+    }
+
+    /**
+     * Continues a match, given what {@link #reached()} and {@link #isShared()} returned when it stopped.
+     *
+     * @param instrument    the instrument.
+     * @param aggressor     the taker's slot.
+     * @param limitKey      how far it may go, as a key of the opposite side.
+     * @param guarded       whether each match is judged.
+     * @param reachedPrice  the last price that it reached.
+     * @param isPriceShared whether that price is shared.
+     * @return false if the taker has ended without filling.
+     */
+    public boolean resume(
+        final Instrument instrument,
+        final int aggressor,
+        final long limitKey,
+        final boolean guarded,
+        final long reachedPrice,
+        final boolean isPriceShared) {
+        reached = reachedPrice;
+        shared = isPriceShared;
         final Book book = instrument.book();
         final BookSide opposite = book.opposite(slab.side(aggressor));
         if (instrument.rules().allocation() != Allocation.FIFO) {
             return matchShared(instrument, aggressor, limitKey, guarded);
         }
-        while (slab.leaves(aggressor) > 0 && opposite.isReachedBy(limitKey)) {
+        while (slab.leaves(aggressor) > 0 && opposite.isReachedBy(limitKey) && !budget.isSpent()) {
             final int maker = opposite.bestOrder();
             final Guard.Verdict verdict = guarded ? guard.judge(instrument, aggressor, maker) : Guard.Verdict.TRADE;
             if (verdict == Guard.Verdict.TRADE) {
@@ -91,9 +148,7 @@ public final class Matcher {
         final Instrument instrument, final int aggressor, final long limitKey, final boolean guarded) {
         final Book book = instrument.book();
         final BookSide opposite = book.opposite(slab.side(aggressor));
-        long reached = InstrumentRules.NO_PRICE;
-        boolean shared = false;
-        while (slab.leaves(aggressor) > 0 && opposite.isReachedBy(limitKey)) {
+        while (slab.leaves(aggressor) > 0 && opposite.isReachedBy(limitKey) && !budget.isSpent()) {
             if (opposite.bestPrice() != reached) {
                 reached = opposite.bestPrice();
                 shared = isShared(opposite, aggressor);
@@ -118,7 +173,7 @@ public final class Matcher {
     /** The aggressor's own order that has shown at the best price for longest; NONE if there is none. */
     private int firstOwn(final BookSide opposite, final int aggressor) {
         int order = opposite.bestOrder();
-        while (order != OrderSlab.NONE && !slab.isAnyOf(order, OrderSlab.HIDDEN)) {
+        for (int place = 0; shares.shares(order, place); place++) {
             if (guard.isPrevented(aggressor, order)) {
                 return order;
             }

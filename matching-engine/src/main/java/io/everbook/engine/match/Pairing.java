@@ -18,17 +18,21 @@ final class Pairing {
         this.slab = slab;
     }
 
-    /** The price next to a given one that every pair takes. */
-    long nearest(final Book book, final long price) {
-        long nearest = price;
+    void begin(final Book book) {
         buyers.begin(book);
         sellers.begin(book);
-        while (buyers.left > 0 && sellers.left > 0 && buyers.limit >= sellers.limit) {
-            nearest = Math.max(sellers.limit, Math.min(price, buyers.limit));
-            final long quantity = Math.min(buyers.left, sellers.left);
-            buyers.take(book, quantity);
-            sellers.take(book, quantity);
-        }
+    }
+
+    boolean hasNext() {
+        return buyers.left > 0 && sellers.left > 0 && buyers.limit >= sellers.limit;
+    }
+
+    /** Makes the next pair, and returns the price nearest to the given one that this pair and all before it accept. */
+    long next(final Book book, final long price) {
+        final long nearest = Math.max(sellers.limit, Math.min(price, buyers.limit));
+        final long quantity = Math.min(buyers.left, sellers.left);
+        buyers.take(book, quantity);
+        sellers.take(book, quantity);
         return nearest;
     }
 

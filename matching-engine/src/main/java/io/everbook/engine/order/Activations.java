@@ -7,12 +7,18 @@ import io.everbook.engine.book.Stops;
 import io.everbook.engine.command.OrderTerms;
 import io.everbook.engine.event.SpecialPublisher;
 import io.everbook.engine.partition.EngineState;
+import io.everbook.engine.state.Budget;
 import io.everbook.engine.trade.Calls;
-import io.everbook.engine.trade.Elections;
 import io.everbook.engine.trade.OrderEnding;
 import io.everbook.engine.trade.OrderLists;
 import io.everbook.engine.trade.OrderRun;
 import io.everbook.engine.trade.Reductions;
+import io.everbook.engine.trade.Scheduler;
+import io.everbook.engine.work.Elections;
+import io.everbook.engine.work.Frame;
+import io.everbook.engine.work.PendingWork;
+import io.everbook.engine.work.Step;
+import io.everbook.engine.work.Task;
 import io.everbook.protocol.EndReason;
 import io.everbook.protocol.InstrumentState;
 import io.everbook.protocol.Side;
@@ -25,11 +31,15 @@ import io.everbook.protocol.StateReason;
 public final class Activations {
     private static final long NONE = SpecialTerms.NONE;
     private static final int BUY = Side.BUY.value();
+    /** The variables of the step. */
+    private static final int ACTIVATED = 0;
+    private static final int IS_CASCADE = 1;
 
     private final EngineState state;
     private final OrderSlab slab;
     private final SpecialTerms specials;
-    private final Elections elections;
+    private final PendingWork work;
+    private final Scheduler scheduler;
     private final OrderRun run;
     private final OrderEnding ending;
     private final SpecialPublisher events;
@@ -40,7 +50,7 @@ public final class Activations {
     /** Has what was elected run like any other order. */
     public Activations(
         final EngineState state,
-        final Elections elections,
+        final Scheduler scheduler,
         final OrderRun run,
         final OrderEnding ending,
         final SpecialPublisher events,
@@ -50,43 +60,80 @@ public final class Activations {
         this.state = state;
         this.slab = state.slab();
         this.specials = state.orders().specials();
-        this.elections = elections;
+        this.work = state.work();
+        this.scheduler = scheduler;
         this.run = run;
         this.ending = ending;
         this.events = events;
         this.calls = calls;
         this.cover = cover;
         this.reductions = reductions;
+        scheduler.on(Step.ACTIVATE, this::advance);
     }
 
-    /** Ends a run: orders that reduce keep to what it left of positions, and what it elected and released goes live. */
+    /**
+     * Ends a command's run: reduce-only orders are cut to their positions, and what the run elected and released goes
+     * live. The instrument may be frozen afterwards.
+     */
     public void finish(final Instrument instrument) {
-        reductions.trim();
-        if (elections.isQuiet()) {
+        final Task task = work.task();
+        work.moved(instrument);
+        if (!task.isDone() || task.elections().hasUntested() || task.elections().hasNext()
+            || reductions.hasPositions()) {
+            task.append(Step.ACTIVATE);
+            scheduler.run(instrument);
+        }
+    }
+
+    private void advance(final Instrument instrument, final Frame frame) {
+        final Elections elections = work.task().elections();
+        if (reductions.trimNext(instrument)) {
             return;
         }
-        elections.collect(instrument);
-        int left = instrument.rules().electionCap();
-        boolean full = false;
-        while (elections.hasNext()) {
-            final long price = elections.nextPrice();
-            final int order = state.findOrder(elections.next());
-            if (order != OrderSlab.NONE && !slab.isAnyOf(order, OrderSlab.WITHDRAWN)) {
-                if (left == 0 && instrument.isMatching()) {
-                    full = true;
-                    calls.open(instrument, StateReason.STOP_CASCADE);
-                }
-                if (full && price != NONE) {
-                    instrument.stops().add(order);
-                } else {
-                    left = Math.max(0, left - 1);
-                    activate(instrument, order, price);
-                    reductions.trim();
-                }
-            }
-            elections.collect(instrument);
+        if (elections.hasUntested()) {
+            testTrade(instrument.stops(), elections);
+        } else if (elections.hasNext()) {
+            activateNext(instrument, frame, elections);
+        } else {
+            elections.reset();
+            work.task().pop();
         }
-        elections.clear();
+    }
+
+    /** Starts one trailing stop, or elects one stop, or finds that the oldest untested trade does neither. */
+    private void testTrade(final Stops stops, final Elections elections) {
+        final long price = elections.untestedPrice();
+        state.budget().spend(Budget.EVENT);
+        if (stops.startTrail(price)) {
+            return;
+        }
+        stops.follow(price);
+        final int fixed = stops.takeFixed(price);
+        final int order = fixed == OrderSlab.NONE ? stops.takeTrailing(price, state.hasVenueRules()) : fixed;
+        if (order == OrderSlab.NONE) {
+            elections.endTest();
+        } else {
+            elections.elect(state.orderId(order), trigger(order, price), specials.get(order, SpecialTerms.ENTRY));
+        }
+    }
+
+    private void activateNext(final Instrument instrument, final Frame frame, final Elections elections) {
+        final long price = elections.nextPrice();
+        final int order = state.findOrder(elections.next());
+        state.budget().spend(Budget.EVENT);
+        if (order == OrderSlab.NONE || slab.isAnyOf(order, OrderSlab.WITHDRAWN)) {
+            return;
+        }
+        if (frame.get(ACTIVATED) >= instrument.rules().electionCap() && instrument.isMatching()) {
+            frame.set(IS_CASCADE, true);
+            calls.open(instrument, StateReason.STOP_CASCADE);
+        }
+        if (frame.is(IS_CASCADE) && price != NONE) {
+            instrument.stops().add(order);
+        } else {
+            frame.set(ACTIVATED, frame.get(ACTIVATED) + 1);
+            activate(instrument, order, price);
+        }
     }
 
     private void activate(final Instrument instrument, final int order, final long price) {
@@ -159,7 +206,7 @@ public final class Activations {
         if (!instrument.isCollecting() && isRefused(instrument, order)) {
             ending.cancel(order, EndReason.WRONG_STATE);
         } else if (!cover.admits(instrument, order, trigger)) {
-            ending.cancel(order, EndReason.INSUFFICIENT_BALANCE);
+            ending.cancel(order, cover.refusal());
         } else if (instrument.isCollecting()) {
             run.rest(instrument, order);
         } else {

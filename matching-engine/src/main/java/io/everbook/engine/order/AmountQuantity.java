@@ -43,9 +43,13 @@ public final class AmountQuantity {
             Long.MAX_VALUE);
         long total = 0;
         long amount = spendable(instrument, terms);
-        while (liquidity.next() && liquidity.price() > 0) {
-            final long taken =
-                Math.min(affordable(instrument, amount, Long.MAX_VALUE - total), liquidity.quantity());
+        while (true) {
+            final long price = liquidity.nextPrice();
+            final long affordable = price > 0 ? affordable(instrument, price, amount, Long.MAX_VALUE - total) : 0;
+            if (!liquidity.next(affordable) || price <= 0) {
+                break;
+            }
+            final long taken = Math.min(affordable, liquidity.quantity());
             total += taken;
             amount -= instrument.terms().quote().unitsUp(liquidity.price(), taken);
             if (taken < liquidity.quantity()) {
@@ -53,6 +57,11 @@ public final class AmountQuantity {
             }
         }
         return total;
+    }
+
+    /** Whether the book was too deep to find the last quantity (WRK-3). */
+    boolean isCutShort() {
+        return liquidity.isCutShort();
     }
 
     /** The largest notional that the amount pays for, together with its fee where that is included (SIZ-5). */
@@ -72,18 +81,18 @@ public final class AmountQuantity {
         return notional;
     }
 
-    /** Whole lots at the present price, up to a quantity; with a scale found bit by bit, the highest first. */
-    private long affordable(final Instrument instrument, final long amount, final long most) {
+    /** Whole lots at a price, up to a quantity; with a scale found bit by bit, the highest first. */
+    private static long affordable(final Instrument instrument, final long price, final long amount, final long most) {
         final long lot = instrument.filters().lotSize();
         final Ratio quote = instrument.terms().quote();
         if (quote.isOne()) {
-            return amount / liquidity.price() / lot * lot;
+            return amount / price / lot * lot;
         }
         final long countable = Math.min(amount, Long.MAX_VALUE - 1);
         long lots = 0;
         for (long bit = Long.highestOneBit(most / lot); bit > 0; bit >>= 1) {
             final long more = lots | bit;
-            lots = more <= most / lot && quote.unitsUp(liquidity.price(), more * lot) <= countable ? more : lots;
+            lots = more <= most / lot && quote.unitsUp(price, more * lot) <= countable ? more : lots;
         }
         return lots * lot;
     }

@@ -16,6 +16,7 @@ import io.everbook.engine.session.Session;
 import io.everbook.engine.trade.MatchGuard;
 import io.everbook.engine.trade.OrderRun;
 import io.everbook.engine.trade.Reserves;
+import io.everbook.protocol.EndReason;
 import io.everbook.protocol.Reason;
 import io.everbook.protocol.Side;
 
@@ -37,6 +38,8 @@ public final class Cover {
     private final AmountQuantity amounts;
     private final Exposure exposure;
     private final PolicyFaults faults;
+    /** Whether the book was too deep to price the order that was judged last (WRK-3). */
+    private boolean isUnpriced;
 
     /** The liquidity is the run's own, from which it reads what an order would cost. */
     public Cover(
@@ -68,8 +71,9 @@ public final class Cover {
     /** Judges a new order; what waits for another, and a quote, is held against what is available only later. */
     Reason entryFault(final Session session, final Instrument instrument, final OrderTerms terms) {
         final int raised = faults.raised();
+        isUnpriced = false;
         final Reason reason = judgeEntry(session, instrument, terms);
-        return faults.raised() == raised ? reason : Reason.RISK_REFUSED;
+        return isUnpriced ? Reason.WORK_LIMIT : faults.raised() == raised ? reason : Reason.RISK_REFUSED;
     }
 
     private Reason judgeEntry(final Session session, final Instrument instrument, final OrderTerms terms) {
@@ -143,6 +147,7 @@ public final class Cover {
         }
         final int raised = faults.raised();
         final boolean waits = reserves.waits(order);
+        isUnpriced = false;
         reserves.price(order);
         expose(instrument, order, slab.leaves(order)).waits(waits)
             .at(state.ledger().funds().get(order, OrderFunds.PRICE), rates(order));
@@ -150,13 +155,29 @@ public final class Cover {
             exposure.costing(cost(instrument, order, protectedPrice(order, trigger), guard.ownerOf(order),
                 guard.mode(order)), rates(order));
         }
-        final boolean admitted =
-            policy.judge(exposure) == Reason.NONE && availableFault(reserves.held(order), 0) == Reason.NONE
-                && faults.raised() == raised;
+        final boolean admitted = !isUnpriced && policy.judge(exposure) == Reason.NONE
+            && availableFault(reserves.held(order), 0) == Reason.NONE && faults.raised() == raised;
         if (admitted) {
             reserves.update(order);
         }
         return admitted;
+    }
+
+    /** Why the last order was not admitted. */
+    EndReason refusal() {
+        return isUnpriced ? EndReason.WORK_LIMIT : EndReason.INSUFFICIENT_BALANCE;
+    }
+
+    /** Reserves what the rest of an interrupted market order will cost. Its next trade releases that again. */
+    public void holdCost(final Instrument instrument, final int order, final long limitKey, final int mode) {
+        if (policy == null || state.ledger().funds().get(order, OrderFunds.PRICE) != NONE) {
+            return;
+        }
+        expose(instrument, order, slab.leaves(order)).waits(false).at(NONE, rates(order));
+        exposure.costing(costUpTo(instrument, order, limitKey, guard.ownerOf(order), mode), rates(order));
+        final long available = state.ledger().balances().available(exposure.account(), policy.reservedAsset(exposure));
+        final long missing = isUnpriced ? available : policy.reserve(exposure) - reserves.held(order);
+        reserves.add(order, Math.max(0, Math.min(missing, available)));
     }
 
     private long protectedPrice(final int order, final long trigger) {
@@ -192,12 +213,17 @@ public final class Cover {
         final int side = exposure.side().value();
         final BookSide opposite = instrument.book().opposite(side);
         final long ownKey = worst == NONE ? BookSide.ANY_PRICE : opposite.key(worst);
-        liquidity.begin(instrument, side, Math.max(ownKey, OrderRun.bandKey(instrument, side)), owner,
-            AmountQuantity.own(mode), state.timeNs());
+        return costUpTo(instrument, order, Math.max(ownKey, OrderRun.bandKey(instrument, side)), owner, mode);
+    }
+
+    private long costUpTo(
+        final Instrument instrument, final int order, final long limitKey, final long owner, final int mode) {
+        final int side = exposure.side().value();
+        liquidity.begin(instrument, side, limitKey, owner, AmountQuantity.own(mode), state.taskTimeNs());
         long left = exposure.quantity();
         guard.judged(liquidity, instrument, exposure.account(), side, order, left);
         long total = 0;
-        while (left > 0 && liquidity.next()) {
+        while (left > 0 && liquidity.next(left)) {
             final long taken = Math.min(left, liquidity.quantity());
             final long cost = instrument.terms().quote().unitsUp(liquidity.price(), taken);
             if (state.isBounded()) {
@@ -207,6 +233,7 @@ public final class Cover {
             }
             left -= taken;
         }
+        isUnpriced = liquidity.isCutShort();
         return total;
     }
 }

@@ -63,6 +63,9 @@ public final class EntryCheck {
 
     Reason fault(final Session session, final Instrument instrument, final OrderTerms terms) {
         terms.waits = false;
+        if (state.work().blocks(instrument)) {
+            return Reason.BUSY;
+        }
         if (!InstrumentStates.takes(instrument.state(), terms)) {
             return Reason.WRONG_STATE;
         }
@@ -98,7 +101,12 @@ public final class EntryCheck {
         if (reason == Reason.NONE && session.isThrottled()) {
             reason = throttleFault(session, terms);
         }
-        return reason == Reason.NONE && judged ? cover.entryFault(session, instrument, terms) : reason;
+        return reason == Reason.NONE && judged ? riskFault(session, instrument, terms) : reason;
+    }
+
+    private Reason riskFault(final Session session, final Instrument instrument, final OrderTerms terms) {
+        return reductions.isCrowded(instrument, terms)
+            ? Reason.TOO_MANY_OPEN_ORDERS : cover.entryFault(session, instrument, terms);
     }
 
     /** Finds the account: the one named, or else the session's own. */

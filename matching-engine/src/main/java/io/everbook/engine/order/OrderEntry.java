@@ -29,7 +29,6 @@ public final class OrderEntry {
     private final OrderRun run;
     private final Activations activations;
     private final Reserves reserves;
-    private final Pegs pegs;
     private final EventPublisher publisher;
     private final SpecialPublisher specialEvents;
     private final NewSpecialOrderDecoder special = new NewSpecialOrderDecoder();
@@ -45,8 +44,7 @@ public final class OrderEntry {
         final Activations activations,
         final Reserves reserves,
         final EventPublisher publisher,
-        final SpecialPublisher specialEvents,
-        final Pegs pegs) {
+        final SpecialPublisher specialEvents) {
         this.state = state;
         this.orders = state.orders();
         this.slab = orders.slab();
@@ -56,7 +54,6 @@ public final class OrderEntry {
         this.run = run;
         this.activations = activations;
         this.reserves = reserves;
-        this.pegs = pegs;
         this.publisher = publisher;
         this.specialEvents = specialEvents;
     }
@@ -153,7 +150,7 @@ public final class OrderEntry {
             specials.set(order, SpecialTerms.PEG_PRICE, entered.pegPrice);
             specials.set(order, SpecialTerms.PEG_OFFSET, entered.pegOffset);
             specials.set(order, SpecialTerms.PEG_LIMIT, entered.pegLimit);
-            pegs.add(instrument, order);
+            instrument.followers().add(order);
         }
         if (entered.isTrailing() && state.hasVenueRules()) {
             instrument.stops().beginTrail(order, instrument.lastPrice(), instrument.reference());

@@ -4,6 +4,8 @@ import io.everbook.engine.book.OrderSlab;
 import io.everbook.engine.command.IncomingCommand;
 import io.everbook.engine.partition.EngineState;
 import io.everbook.engine.session.Session;
+import io.everbook.engine.trade.OrderLists;
+import io.everbook.protocol.CancelOrderDecoder;
 import io.everbook.protocol.Reason;
 
 /**
@@ -12,10 +14,12 @@ import io.everbook.protocol.Reason;
  */
 public final class OrderFinder {
     private final EngineState state;
+    private final OrderLists lists;
 
     /** Finds among the live orders of that state. */
     public OrderFinder(final EngineState state) {
         this.state = state;
+        lists = new OrderLists(state.orders());
     }
 
     int find(final IncomingCommand command) {
@@ -40,6 +44,16 @@ public final class OrderFinder {
                 ? Reason.UNKNOWN_INSTRUMENT
                 : Reason.UNKNOWN_ORDER;
         }
-        return state.ownerOf(order) == command.session() ? Reason.NONE : Reason.NOT_OWNER;
+        if (state.ownerOf(order) != command.session()) {
+            return Reason.NOT_OWNER;
+        }
+        return state.work().blocks(state.instrumentOf(order)) && !mayPass(command, order) ? Reason.BUSY : Reason.NONE;
+    }
+
+    /** A cancel passes pending work, unless it could end an order on which that work depends (WRK-2). */
+    private boolean mayPass(final IncomingCommand command, final int order) {
+        final boolean isInList = state.slab().isAnyOf(order, OrderSlab.SPECIAL) && lists.isInList(order);
+        return command.templateId() == CancelOrderDecoder.TEMPLATE_ID && !state.work().isFrozen(order)
+            && !(isInList && state.work().isBehind());
     }
 }

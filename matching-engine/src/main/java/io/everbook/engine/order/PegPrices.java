@@ -35,10 +35,17 @@ final class PegPrices {
         offer = best(at.book().opposite(BUY), forFollowers);
     }
 
+    /** Takes the prices with which the followers' current round began. */
+    void recall(final Instrument at) {
+        instrument = at;
+        bid = at.followers().bid();
+        offer = at.followers().offer();
+    }
+
     private long best(final BookSide side, final boolean forFollowers) {
-        int level = side.best();
+        int level = forFollowers ? side.bestShown() : side.best();
         while (level != BookSide.NONE && forFollowers && !leads(side, level)) {
-            level = side.worseThan(level);
+            level = side.nextShown(level);
         }
         return level == BookSide.NONE ? NONE : side.price(level);
     }

@@ -3,19 +3,19 @@ package io.everbook.engine.order;
 import io.everbook.engine.book.Followers;
 import io.everbook.engine.book.Instrument;
 import io.everbook.engine.book.OrderSlab;
-import io.everbook.engine.book.SpecialTerms;
-import io.everbook.engine.command.IncomingCommand;
 import io.everbook.engine.command.OrderTerms;
 import io.everbook.engine.event.SpecialPublisher;
 import io.everbook.engine.partition.EngineState;
 import io.everbook.engine.trade.OrderEnding;
 import io.everbook.engine.trade.OrderRun;
+import io.everbook.engine.trade.Scheduler;
+import io.everbook.engine.work.Frame;
+import io.everbook.engine.work.LongQueue;
+import io.everbook.engine.work.PendingWork;
+import io.everbook.engine.work.Step;
 import io.everbook.protocol.EndReason;
 import io.everbook.protocol.InstrumentState;
 import io.everbook.protocol.Side;
-
-import java.util.ArrayList;
-import java.util.List;
 
 /**
  * Moves the pegged orders that follow, once a command has moved their market (PEG-2). In a round those that step back
@@ -25,6 +25,9 @@ import java.util.List;
 public final class Pegs {
     private static final int ROUNDS = 8;
     private static final long NONE = OrderTerms.NONE;
+    /** The variables of the step. */
+    private static final int ROUND = 0;
+    private static final int HAS_MET = 1;
 
     private final EngineState state;
     private final OrderSlab slab;
@@ -32,19 +35,17 @@ public final class Pegs {
     private final OrderRun run;
     private final OrderEnding ending;
     private final Cover cover;
-    private final Activations activations;
+    private final PendingWork work;
+    private final Scheduler scheduler;
     private final SpecialPublisher events;
-    /** Instruments that have had such orders, by id. */
-    private final List<Instrument> followed = new ArrayList<>();
-    private final long[] ids = new long[Followers.MOST];
 
-    /** Finds those of a snapshot, all of which have followed their market. */
+    /** The pegs of a restored state have followed their market, unless their instrument has pending work. */
     public Pegs(
         final EngineState state,
         final OrderRun run,
         final OrderEnding ending,
         final Cover cover,
-        final Activations activations,
+        final Scheduler scheduler,
         final SpecialPublisher events) {
         this.state = state;
         this.slab = state.slab();
@@ -52,87 +53,78 @@ public final class Pegs {
         this.run = run;
         this.ending = ending;
         this.cover = cover;
-        this.activations = activations;
+        this.work = state.work();
+        this.scheduler = scheduler;
         this.events = events;
-        for (int order = 0; order < slab.used(); order++) {
-            if (state.orders().specials().has(order, SpecialTerms.FOLLOWS)) {
-                add(state.instrumentOf(order), order);
+        scheduler.on(Step.MOVE_PEGS, this::advance);
+        for (int slot = 0; slot < state.instruments().count(); slot++) {
+            final Instrument instrument = state.instruments().at(slot);
+            if (!instrument.isFrozen() && !instrument.followers().isQueued()) {
+                settle(instrument);
             }
         }
-        followed.forEach(this::settle);
     }
 
-    void add(final Instrument instrument, final int order) {
-        instrument.followers().add(order);
-        if (!followed.contains(instrument)) {
-            int at = 0;
-            while (at < followed.size() && followed.get(at).id() < instrument.id()) {
-                at++;
+    /** Follows the markets that have moved, by instrument id. Returns false if some are left, or a job is pending. */
+    public boolean follow() {
+        while (work.hasMoved() && work.job() == null && !state.budget().isSpent()) {
+            final Instrument instrument = work.takeMoved();
+            if (!instrument.isFrozen()) {
+                work.task().push(Step.MOVE_PEGS);
+                scheduler.run(instrument);
             }
-            followed.add(at, instrument);
         }
+        return !work.hasMoved() && work.job() == null;
     }
 
-    /** Whether there may be any. */
-    public boolean areThere() {
-        return !followed.isEmpty();
-    }
-
-    /** Follows what a command did; one about a single order or list reaches no other instrument. */
-    public void follow(final IncomingCommand command) {
-        if (!command.namesClientId()) {
-            followAll();
+    private void advance(final Instrument instrument, final Frame frame) {
+        final LongQueue round = work.task().pegs();
+        state.budget().spend(1);
+        if (frame.is(HAS_MET) && (!instrument.isMatching() || hasMoved(instrument))) {
+            round.clear();
+        }
+        frame.set(HAS_MET, false);
+        if (round.isEmpty()) {
+            startRound(instrument, frame, round);
             return;
         }
-        final Instrument named = state.instruments().find(command.instrument());
-        if (named != null && named.followers().count() > 0) {
-            follow(named);
+        final long id = round.take();
+        prices.recall(instrument);
+        if (id < 0) {
+            stepBack(instrument, state.findOrder(-id));
+        } else {
+            frame.set(HAS_MET, stepForward(instrument, state.findOrder(id), frame.get(ROUND) < ROUNDS));
         }
     }
 
-    /** Follows every market. */
-    public void followAll() {
-        for (int i = 0; i < followed.size(); i++) {
-            follow(followed.get(i));
-        }
-    }
-
-    private void follow(final Instrument instrument) {
-        for (int round = 1; round <= ROUNDS && instrument.isMatching() && hasMoved(instrument); round++) {
-            settle(instrument);
-            moveAll(instrument, round < ROUNDS);
+    /** Queues each peg twice, by id because one that moves may end others. The id is negated for the step back. */
+    private void startRound(final Instrument instrument, final Frame frame, final LongQueue round) {
+        final Followers pegs = instrument.followers();
+        if (frame.get(ROUND) < ROUNDS && instrument.isMatching() && hasMoved(instrument)) {
+            frame.set(ROUND, frame.get(ROUND) + 1);
+            for (int sign = -1; sign <= 1; sign += 2) {
+                for (int i = 0; i < pegs.count(); i++) {
+                    round.add(sign * state.orderId(pegs.at(i)));
+                }
+            }
+        } else {
+            work.task().pop();
         }
         settle(instrument);
     }
 
     private boolean hasMoved(final Instrument instrument) {
         prices.look(instrument, true);
+        state.budget().spend(instrument.followers().count());
         return !instrument.followers().areAt(prices.bid(), prices.offer());
     }
 
     private void settle(final Instrument instrument) {
-        if (instrument.isMatching()) {
+        if (instrument.isMatching() && instrument.followers().count() > 0) {
             prices.look(instrument, true);
             instrument.followers().settle(prices.bid(), prices.offer());
         } else {
             instrument.followers().unsettle();
-        }
-    }
-
-    /** Goes by ids, since one that moves may end others. */
-    private void moveAll(final Instrument instrument, final boolean mayTrade) {
-        final int count = instrument.followers().count();
-        for (int i = 0; i < count; i++) {
-            ids[i] = state.orderId(instrument.followers().at(i));
-        }
-        for (int i = 0; i < count; i++) {
-            stepBack(instrument, state.findOrder(ids[i]));
-        }
-        for (int i = 0; i < count; i++) {
-            final boolean hasMet = stepForward(instrument, state.findOrder(ids[i]), mayTrade);
-            if (hasMet && (!instrument.isMatching() || hasMoved(instrument))) {
-                return;
-            }
         }
     }
 
@@ -176,8 +168,8 @@ public final class Pegs {
         slab.terms(order, price, slab.quantity(order), slab.leaves(order));
         events.restated(order, false);
         if (cover.admits(instrument, order, NONE)) {
+            work.task().push(Step.ACTIVATE);
             run.run(instrument, order, NONE);
-            activations.finish(instrument);
         } else {
             ending.cancel(order, EndReason.INSUFFICIENT_BALANCE);
         }

@@ -115,6 +115,9 @@ public final class QuoteEntry {
 
     /** No state and no protection keeps a quote from being taken away. */
     private Reason stateFault(final Session session, final Instrument instrument) {
+        if (state.work().blocks(instrument)) {
+            return Reason.BUSY;
+        }
         if (!takeBid() && !takeOffer()) {
             return Reason.NONE;
         }
@@ -208,7 +211,9 @@ public final class QuoteEntry {
     }
 
     private void run(final Instrument instrument, final int order) {
-        if (cover.admits(instrument, order, OrderTerms.NONE)) {
+        if (instrument.isFrozen()) {
+            ending.cancel(order, EndReason.WORK_LIMIT);
+        } else if (cover.admits(instrument, order, OrderTerms.NONE)) {
             entry.begin(instrument, order);
             activations.finish(instrument);
         } else {

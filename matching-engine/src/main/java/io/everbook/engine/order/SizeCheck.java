@@ -63,6 +63,9 @@ final class SizeCheck {
             return Reason.NOTIONAL_BELOW_MINIMUM;
         }
         final long quantity = amounts.quantity(session, instrument, terms);
+        if (amounts.isCutShort()) {
+            return Reason.WORK_LIMIT;
+        }
         final Reason reason = quantityFault(instrument, quantity, !hasMinimums || quantity == 0);
         return reason == Reason.NONE && positions != null
             ? roomFault(instrument, terms.accountKey, terms.side, NONE, quantity) : reason;

@@ -22,7 +22,9 @@ import io.everbook.engine.session.Session;
 import io.everbook.engine.session.Sessions;
 import io.everbook.engine.session.SitePolicies;
 import io.everbook.engine.session.SiteVersions;
+import io.everbook.engine.state.Budget;
 import io.everbook.engine.state.DueTimes;
+import io.everbook.engine.work.PendingWork;
 import io.everbook.protocol.CancelReplaceDecoder;
 import io.everbook.protocol.RaiseLimitsDecoder;
 
@@ -66,6 +68,9 @@ public class EngineState {
     private final Succession succession = new Succession();
     private final DueTimes expiries = new DueTimes();
     private final DueTimes timers = new DueTimes();
+    private final DueTimes indicatives = new DueTimes();
+    private final PendingWork work;
+    private final Budget budget;
     private final WithdrawnOrders withdrawn = new WithdrawnOrders();
     private Limits limits;
     private boolean areLimitsRaised;
@@ -87,6 +92,12 @@ public class EngineState {
 
     /** The binary's newest logic version is no part of the state: it only bounds where the log may lead. */
     public EngineState(final Bounds bounds, final int maxGeneration, final int maxLogicVersion) {
+        this(bounds, maxGeneration, maxLogicVersion, Budget.EVENTS_PER_RECORD);
+    }
+
+    /** Tests use a smaller budget, so that work is interrupted often. */
+    public EngineState(final Bounds bounds, final int maxGeneration, final int maxLogicVersion, final int events) {
+        budget = new Budget(() -> nextExecutionId, events);
         this.bounds = bounds;
         this.partition = bounds.partition();
         this.maxLogicVersion = maxLogicVersion;
@@ -96,6 +107,7 @@ public class EngineState {
         connections = new Connections(bounds.maxConnections());
         orders = new Orders(bounds.maxOrders(), maxGeneration);
         instruments = new Instruments(bounds.maxInstruments(), orders);
+        work = new PendingWork(orders.slab(), instruments);
         accounts = new Accounts(bounds.maxAccounts());
         policies = new Policies(bounds.policies());
         ledger = new Ledger(policies.risk());
@@ -263,6 +275,26 @@ public class EngineState {
         return timers;
     }
 
+    /** The same for indicative prices, which may be late. */
+    public DueTimes indicatives() {
+        return indicatives;
+    }
+
+    /** {@return the work that is running or left to later records} */
+    public PendingWork work() {
+        return work;
+    }
+
+    /** {@return what the current record may still do} */
+    public Budget budget() {
+        return budget;
+    }
+
+    /** {@return the time that circuit breakers go by: engine time, or the time at which a resumed task started} */
+    public long taskTimeNs() {
+        return work.taskTimeNs(timeNs);
+    }
+
     /** Orders that have ended and whose owners are still to be told. */
     public WithdrawnOrders withdrawn() {
         return withdrawn;
@@ -371,6 +403,7 @@ public class EngineState {
     /** Has the rules of that version decide from now on. */
     public final void logicVersion(final int version) {
         logicVersion = version;
+        budget.limit(version >= BOUNDED);
         policies.faults().logicVersion(version);
         ledger.checkAmounts(isBounded());
         if (open != null) {

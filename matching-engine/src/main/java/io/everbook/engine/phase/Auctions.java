@@ -6,49 +6,58 @@ import io.everbook.engine.book.Instrument;
 import io.everbook.engine.book.InstrumentRules;
 import io.everbook.engine.book.OrderSlab;
 import io.everbook.engine.book.SpecialTerms;
-import io.everbook.engine.book.Stops;
 import io.everbook.engine.event.MarketPublisher;
 import io.everbook.engine.match.AuctionPrice;
 import io.everbook.engine.order.Activations;
 import io.everbook.engine.order.EntryCheck;
 import io.everbook.engine.partition.EngineState;
+import io.everbook.engine.state.Budget;
 import io.everbook.engine.trade.Clearing;
 import io.everbook.engine.trade.OrderEnding;
+import io.everbook.engine.trade.Scheduler;
 import io.everbook.engine.trade.TradeDesk;
 import io.everbook.engine.trade.Withdrawals;
+import io.everbook.engine.work.Frame;
+import io.everbook.engine.work.LongQueue;
+import io.everbook.engine.work.PendingWork;
+import io.everbook.engine.work.RowHeap;
+import io.everbook.engine.work.Step;
 import io.everbook.protocol.EndReason;
-import io.everbook.protocol.Reason;
 import io.everbook.protocol.Side;
-import io.everbook.protocol.TimeInForce;
-
-import java.util.Arrays;
 
 /**
  * Call auctions (AUC-1 to AUC-3): stops join that the price elects, then both sides trade at one price, market orders
  * first, then by price and time.
  */
-public final class Auctions implements Stops.Elected {
+public final class Auctions {
+    /** The first variable that {@link #prepare} leaves to its caller. */
+    static final int FIRST_FREE_VARIABLE = 2;
+
     private static final long NO_PRICE = InstrumentRules.NO_PRICE;
     private static final int BUY = Side.BUY.value();
     private static final int SELL = Side.SELL.value();
+    /** The variables that the end of an auction uses, also in the frame that {@link #prepare} is given. */
+    private static final int PRICE = 0;
+    private static final int IS_ELECTING = 1;
+    /** The columns of the joining stops. */
+    private static final int ENTRY = 0;
+    private static final int ORDER_ID = 1;
 
     private final EngineState state;
     private final OrderSlab slab;
     private final SpecialTerms specials;
-    private final AuctionPrice price;
+    private final PendingWork work;
     private final TradeDesk desk;
     private final OrderEnding ending;
     private final Activations activations;
     private final Withdrawals withdrawals;
     private final Clearing clearing;
     private final MarketPublisher events;
-    private final Withdrawals.Choice leftovers = this::isLeftOver;
-    private int[] elected = new int[16];
-    private int electedCount;
 
     /** Clears its trades like all others; both sides pay as takers. */
     public Auctions(
         final EngineState state,
+        final Scheduler scheduler,
         final TradeDesk desk,
         final OrderEnding ending,
         final Activations activations,
@@ -57,7 +66,7 @@ public final class Auctions implements Stops.Elected {
         final MarketPublisher events) {
         this.state = state;
         this.slab = state.slab();
-        this.price = new AuctionPrice(slab);
+        this.work = state.work();
         this.specials = state.orders().specials();
         this.desk = desk;
         this.ending = ending;
@@ -65,94 +74,103 @@ public final class Auctions implements Stops.Elected {
         this.withdrawals = withdrawals;
         this.clearing = clearing;
         this.events = events;
+        scheduler.on(Step.UNCROSS, this::advanceUncross);
     }
 
-    /** Finds the price, with the stops that it elects; tells whether the band allows it. */
-    boolean prepare(final Instrument instrument) {
-        do {
-            price.find(instrument, state.areCallsExact());
-            electedCount = 0;
-            if (price.price() != NO_PRICE) {
-                instrument.stops().electFixed(price.price(), this);
-            }
-            for (int i = 0; i < electedCount; i++) {
-                activations.join(instrument, elected[i], price.price());
-            }
-        } while (electedCount > 0);
-        return EntryCheck.bandFault(instrument, price.price()) == Reason.NONE;
-    }
-
-    @Override
-    public void elected(final int order) {
-        if (electedCount == elected.length) {
-            elected = Arrays.copyOf(elected, electedCount * 2);
+    /**
+     * Advances the search for the price, and lets the stops join that a price elects. Returns true once a price elects
+     * no more. The caller must then use {@link #price} at once, because a snapshot does not hold it.
+     */
+    boolean prepare(final Instrument instrument, final Frame frame) {
+        final RowHeap joining = work.task().joiningStops();
+        if (frame.is(IS_ELECTING)) {
+            electOne(instrument, frame);
+        } else if (!joining.isEmpty()) {
+            join(instrument, state.findOrder(joining.take(ORDER_ID)), frame.get(PRICE));
+        } else if (find(instrument)) {
+            frame.set(PRICE, price().price());
+            return frame.get(PRICE) == NO_PRICE || !electOne(instrument, frame);
         }
-        int at = electedCount++;
-        while (at > 0 && entry(elected[at - 1]) > entry(order)) {
-            elected[at] = elected[at - 1];
-            at--;
-        }
-        elected[at] = order;
+        return false;
     }
 
-    /** Trades at the price that was prepared; what was for this auction alone expires. */
-    void uncross(final Instrument instrument) {
-        events.uncrossed(instrument, price);
-        instrument.breaker().clear();
-        if (price.price() != NO_PRICE) {
-            desk.note(instrument, price.price());
-            int buy = head(instrument.book(), BUY);
-            int sell = head(instrument.book(), SELL);
-            desk.protection().hold();
-            while (buy != OrderSlab.NONE && sell != OrderSlab.NONE) {
-                trade(instrument, buy, sell);
-                buy = head(instrument.book(), BUY);
-                sell = head(instrument.book(), SELL);
-            }
-            desk.protection().release();
+    private boolean electOne(final Instrument instrument, final Frame frame) {
+        final int order = instrument.stops().takeFixed(frame.get(PRICE));
+        frame.set(IS_ELECTING, order != OrderSlab.NONE);
+        if (order != OrderSlab.NONE) {
+            state.budget().spend(Budget.EVENT);
+            work.task().joiningStops()
+                .with(ENTRY, specials.get(order, SpecialTerms.ENTRY)).with(ORDER_ID, state.orderId(order)).add();
         }
-        withdrawals.sweep(instrument, EndReason.AUCTION_REMAINDER, leftovers);
-        withdrawals.tell();
+        return order != OrderSlab.NONE;
     }
 
-    /** Whether the call would trade within so many basis points of the last price, or not at all. */
+    private void join(final Instrument instrument, final int order, final long price) {
+        state.budget().spend(Budget.EVENT);
+        if (order != OrderSlab.NONE) {
+            activations.join(instrument, order, price);
+        }
+    }
+
+    /** Advances the search for the price without stops, and returns whether it is finished. */
+    boolean find(final Instrument instrument) {
+        return price().find(instrument, state.areCallsExact(), state.budget());
+    }
+
+    /** The result of the search that has just finished. */
+    AuctionPrice price() {
+        return work.task().price();
+    }
+
+    /** Whether that price is within so many basis points of the reference, or nothing would trade. */
     boolean isWithin(final Instrument instrument, final int band) {
-        price.find(instrument, state.areCallsExact());
-        return EntryCheck.isWithin(instrument, price.price(), band);
+        return EntryCheck.isWithin(instrument, price().price(), band);
     }
 
-    void tellIndicative(final Instrument instrument) {
-        price.find(instrument, state.areCallsExact());
-        events.indicative(instrument, price);
+    /** Publishes that price, and pushes the steps that trade at it and end the orders that may not stay. */
+    void pushUncross(final Instrument instrument) {
+        final long price = price().price();
+        events.uncrossed(instrument, price());
+        instrument.breaker().clear();
+        work.task().push(Step.NOTIFY);
+        withdrawals.pushSweep(EndReason.AUCTION_REMAINDER);
+        if (price != NO_PRICE) {
+            desk.note(instrument, price);
+            work.task().push(Step.UNCROSS).set(PRICE, price);
+        }
     }
 
-    /** Orders that may not stay once an auction is over. */
-    Withdrawals.Choice leftovers() {
-        return leftovers;
-    }
-
-    /** A parked stop without a limit may stay. */
-    private boolean isLeftOver(final int order) {
-        final int timeInForce = slab.timeInForce(order);
-        return slab.isAnyOf(order, OrderSlab.RESTING) && slab.isMarket(order)
-            || timeInForce == TimeInForce.AT_OPEN.value()
-            || timeInForce == TimeInForce.AT_CLOSE.value();
+    private void advanceUncross(final Instrument instrument, final Frame frame) {
+        final int buy = head(instrument.book(), BUY, frame.get(PRICE));
+        final int sell = head(instrument.book(), SELL, frame.get(PRICE));
+        final LongQueue triggered = work.task().protectedSessions();
+        if (buy != OrderSlab.NONE && sell != OrderSlab.NONE) {
+            desk.protection().hold(true);
+            trade(instrument, buy, sell, frame.get(PRICE));
+            desk.protection().hold(false);
+        } else if (triggered.isEmpty()) {
+            work.task().pop();
+        } else {
+            state.budget().spend(1);
+            desk.protection().cancel(
+                state.quotes().find((int) triggered.take(), instrument.slot()), EndReason.MARKET_MAKER_PROTECTION);
+        }
     }
 
     /** The order of a side that trades next, if it takes the price. */
-    private int head(final Book book, final int side) {
+    private int head(final Book book, final int side, final long price) {
         if (book.market(side).count() > 0) {
             return book.market(side).first();
         }
         final BookSide levels = book.side(side);
-        return levels.isReachedBy(levels.key(price.price())) ? levels.bestOrder() : OrderSlab.NONE;
+        return levels.isReachedBy(levels.key(price)) ? levels.bestOrder() : OrderSlab.NONE;
     }
 
-    private void trade(final Instrument instrument, final int buy, final int sell) {
+    private void trade(final Instrument instrument, final int buy, final int sell, final long price) {
         final long quantity = Math.min(slab.leaves(buy), slab.leaves(sell));
         instrument.book().fill(buy, quantity);
         instrument.book().fill(sell, quantity);
-        clearing.auctioned(instrument, instrument.nextTradeId(), buy, sell, price.price(), quantity);
+        clearing.auctioned(instrument, instrument.nextTradeId(), buy, sell, price, quantity);
         settle(buy);
         settle(sell);
         desk.follow(instrument, buy, sell, quantity);
@@ -174,9 +192,5 @@ public final class Auctions implements Stops.Elected {
         if (slab.leaves(order) == 0) {
             ending.free(order);
         }
-    }
-
-    private long entry(final int order) {
-        return specials.get(order, SpecialTerms.ENTRY);
     }
 }

@@ -1,84 +1,119 @@
 package io.everbook.engine.phase;
 
-import io.everbook.engine.book.Instrument;
-import io.everbook.engine.book.OrderSlab;
 import io.everbook.engine.gate.AbsentSessions;
 import io.everbook.engine.order.Pegs;
 import io.everbook.engine.partition.EngineState;
 import io.everbook.engine.partition.Timer;
+import io.everbook.engine.state.Budget;
 import io.everbook.engine.state.DueTimes;
-import io.everbook.engine.trade.Calls;
+import io.everbook.engine.trade.Scheduler;
 import io.everbook.engine.trade.Withdrawals;
+import io.everbook.engine.work.PendingWork;
 import io.everbook.protocol.EndReason;
 
 /**
- * What is due by engine time, done at the start of every command (SEQ-1): expiries first, so that no order trades past
- * its time however late the command is, then timers by their time.
+ * Does what is due at the start of every record (SEQ-1): jobs, then expiries, so that no order trades past its time,
+ * then timers, and at last paused tasks. It may use half of the record's budget, and leaves the rest to the command.
  */
 public final class DueWork {
     private final EngineState state;
+    private final PendingWork work;
+    private final Budget budget;
     private final DueTimes expiries;
     private final DueTimes timers;
+    private final DueTimes indicatives;
+    private final Scheduler scheduler;
     private final Withdrawals withdrawals;
     private final Phases phases;
     private final ReopeningSteps steps;
-    private final Calls calls;
-    private final Auctions auctions;
     private final AbsentSessions absent;
     private final Pegs pegs;
 
-    /** Hands each timer to who set it. */
+    /** Passes each timer to the component that set it. */
     public DueWork(
         final EngineState state,
+        final Scheduler scheduler,
         final Withdrawals withdrawals,
         final Phases phases,
         final ReopeningSteps steps,
-        final Calls calls,
-        final Auctions auctions,
         final AbsentSessions absent,
         final Pegs pegs) {
         this.state = state;
+        this.work = state.work();
+        this.budget = state.budget();
         this.expiries = state.expiries();
         this.timers = state.timers();
+        this.indicatives = state.indicatives();
+        this.scheduler = scheduler;
         this.withdrawals = withdrawals;
         this.phases = phases;
         this.steps = steps;
-        this.calls = calls;
-        this.auctions = auctions;
         this.absent = absent;
         this.pegs = pegs;
     }
 
     /** When there is something to do next, {@link DueTimes#NEVER} if nothing waits. */
     public long nextNs() {
-        if (state.withdrawn().count() > 0) {
+        if (state.withdrawn().count() > 0 || work.isPending()) {
             return state.timeNs();
         }
         final long expiry = expiries.firstNs();
-        return Math.min(expiry == DueTimes.NEVER ? expiry : expiry + 1, timers.firstNs());
+        return Math.min(expiry == DueTimes.NEVER ? expiry : expiry + 1, nextTimerNs());
     }
 
-    /** Does what is due by now, which mostly is nothing. */
+    private long nextTimerNs() {
+        return Math.min(timers.firstNs(), indicatives.firstNs());
+    }
+
+    /** Starts a record, and does what is due by now, which is usually nothing. */
     public void run() {
+        budget.renew();
+        work.behind(false);
         if (state.timeNs() >= nextNs()) {
-            expire();
-            withdrawals.tell();
-            while (timers.firstNs() <= state.timeNs()) {
-                act(timers.firstKey());
-            }
-            pegs.followAll();
+            budget.spend(budget.size() / 2);
+            catchUp(work.isResumeDue(state.timeNs()));
+            budget.refund(budget.size() / 2);
         }
     }
 
-    private void expire() {
-        while (expiries.firstNs() < state.timeNs()) {
-            final long orderId = expiries.firstKey();
-            final int order = state.findOrder(orderId);
-            expiries.remove(orderId);
-            if (order != OrderSlab.NONE && !state.slab().isAnyOf(order, OrderSlab.WITHDRAWN)) {
-                withdrawals.add(order, EndReason.GOOD_TILL_DATE);
-            }
+    /** Uses the rest of the budget, in a record that has no other purpose. */
+    public void onTimeAdvanced() {
+        if (budget.isLimited()) {
+            catchUp(true);
         }
+    }
+
+    private void catchUp(final boolean resumes) {
+        work.behind(!clearBacklog());
+        while (resumes && work.hasPaused() && !budget.isSpent()) {
+            scheduler.resumeNext();
+            work.behind(!clearBacklog());
+        }
+    }
+
+    /** Returns false only if the budget is spent. A late indicative price holds nothing up. */
+    private boolean clearBacklog() {
+        if (!scheduler.runJobs() || !expire()) {
+            return false;
+        }
+        withdrawals.tell();
+        while (nextTimerNs() <= state.timeNs() && !budget.isSpent()) {
+            act(isIndicativeNext() ? indicatives.firstKey() : timers.firstKey());
+            budget.spend(Budget.EVENT);
+        }
+        return timers.firstNs() > state.timeNs() && pegs.follow();
+    }
+
+    private boolean isIndicativeNext() {
+        return indicatives.firstNs() == timers.firstNs()
+            ? indicatives.firstKey() < timers.firstKey() : indicatives.firstNs() < timers.firstNs();
+    }
+
+    private boolean expire() {
+        while (expiries.firstNs() < state.timeNs() && !budget.isSpent()) {
+            withdrawals.add(state.findOrder(expiries.firstKey()), EndReason.GOOD_TILL_DATE);
+        }
+        return expiries.firstNs() >= state.timeNs();
     }
 
     private void act(final long key) {
@@ -87,15 +122,10 @@ public final class DueWork {
             case GRACE -> absent.graceEnded(state.sessions().find(id));
             case DEAD_MANS_SWITCH -> absent.countdownEnded(state.sessions().find(id));
             case SCHEDULE -> phases.moveScheduled(state.instruments().find(id));
-            case INDICATIVE -> tellIndicative(state.instruments().find(id));
+            case INDICATIVE -> phases.indicate(state.instruments().find(id));
             case KEY -> absent.keyEnded(id);
             case REOPENING -> steps.onDue(state.instruments().ofId(id));
             default -> throw new IllegalStateException("no such timer: " + key);
         }
-    }
-
-    private void tellIndicative(final Instrument instrument) {
-        auctions.tellIndicative(instrument);
-        calls.planIndicative(instrument);
     }
 }

@@ -1,55 +1,65 @@
 package io.everbook.engine.phase;
 
 import io.everbook.engine.book.Instrument;
-import io.everbook.engine.book.OrderSlab;
 import io.everbook.engine.command.IncomingCommand;
 import io.everbook.engine.command.InstrumentStates;
+import io.everbook.engine.event.AccessPublisher;
 import io.everbook.engine.event.MarketPublisher;
-import io.everbook.engine.order.Activations;
 import io.everbook.engine.partition.EngineState;
 import io.everbook.engine.trade.Calls;
+import io.everbook.engine.trade.Scheduler;
 import io.everbook.engine.trade.Withdrawals;
+import io.everbook.engine.work.Frame;
+import io.everbook.engine.work.Step;
+import io.everbook.engine.work.Task;
 import io.everbook.protocol.ChangeInstrumentStateDecoder;
 import io.everbook.protocol.EndReason;
 import io.everbook.protocol.InstrumentState;
 import io.everbook.protocol.Reason;
 import io.everbook.protocol.ScheduleInstrumentStateDecoder;
 import io.everbook.protocol.StateReason;
-import io.everbook.protocol.TimeInForce;
 
 /**
  * Moves instruments between states, by command or by schedule, through an uncross where a call ends (STA-2).
  */
 public final class Phases {
+    /** The variables of a change of state. */
+    private static final int NEXT_STATE = Auctions.FIRST_FREE_VARIABLE;
+    private static final int REASON = NEXT_STATE + 1;
+
     private final EngineState state;
     private final Calls calls;
     private final Auctions auctions;
-    private final Activations activations;
+    private final Scheduler scheduler;
     private final Withdrawals withdrawals;
     private final MarketPublisher events;
-    private final Withdrawals.Choice endOfDay;
+    private final AccessPublisher answers;
     private final ChangeInstrumentStateDecoder change = new ChangeInstrumentStateDecoder();
     private final ScheduleInstrumentStateDecoder schedule = new ScheduleInstrumentStateDecoder();
+    /** The command of this record that still waits for its InstrumentStateChanged, or null. */
+    private IncomingCommand unanswered;
 
     /** Withdraws day orders, and what was for an auction alone, where an instrument closes. */
     public Phases(
         final EngineState state,
         final Calls calls,
         final Auctions auctions,
-        final Activations activations,
+        final Scheduler scheduler,
         final Withdrawals withdrawals,
-        final MarketPublisher events) {
+        final MarketPublisher events,
+        final AccessPublisher answers) {
         this.state = state;
-        final OrderSlab slab = state.slab();
-        endOfDay = order -> slab.timeInForce(order) == TimeInForce.DAY.value();
         this.calls = calls;
         this.auctions = auctions;
-        this.activations = activations;
+        this.scheduler = scheduler;
         this.withdrawals = withdrawals;
         this.events = events;
+        this.answers = answers;
+        scheduler.on(Step.CHANGE_STATE, this::advanceMove);
+        scheduler.on(Step.INDICATE, (instrument, frame) -> advanceIndication(instrument));
     }
 
-    /** Moves an instrument at once. */
+    /** Moves an instrument. If the auction price takes several records, the answer is CommandAccepted. */
     public Reason change(final IncomingCommand command) {
         change.wrap(command.buffer(), command.bodyOffset(), ChangeInstrumentStateDecoder.BLOCK_LENGTH,
             command.version());
@@ -60,7 +70,11 @@ public final class Phases {
         if (!InstrumentStates.isMove(instrument.state(), change.state())) {
             return Reason.ILLEGAL_TRANSITION;
         }
-        move(instrument, change.state(), StateReason.OPERATOR, command);
+        unanswered = command;
+        move(instrument, change.state(), StateReason.OPERATOR);
+        if (takeUnanswered() != null) {
+            answers.accepted(command);
+        }
         return Reason.NONE;
     }
 
@@ -86,30 +100,58 @@ public final class Phases {
         final InstrumentState next = instrument.scheduled();
         calls.schedule(instrument, 0, InstrumentState.NULL_VAL);
         if (!instrument.isRemoved() && InstrumentStates.isMove(instrument.state(), next)) {
-            move(instrument, next, StateReason.SCHEDULED, null);
+            move(instrument, next, StateReason.SCHEDULED);
         }
     }
 
-    private void move(
-        final Instrument instrument,
-        final InstrumentState next,
-        final StateReason reason,
-        final IncomingCommand command) {
+    private void move(final Instrument instrument, final InstrumentState next, final StateReason reason) {
+        state.work().task().push(Step.CHANGE_STATE).set(NEXT_STATE, next.value()).set(REASON, reason.value());
+        scheduler.run(instrument);
+    }
+
+    /** The steps run in the reverse order of their pushes. */
+    private void advanceMove(final Instrument instrument, final Frame frame) {
+        final InstrumentState next = InstrumentState.get((short) frame.get(NEXT_STATE));
         final boolean uncross = InstrumentStates.isUncross(instrument.state(), next);
-        if (uncross && !auctions.prepare(instrument)) {
-            calls.extend(instrument, next, command);
+        if (uncross && !auctions.prepare(instrument, frame)) {
+            return;
+        }
+        final Task task = state.work().task();
+        task.pop();
+        if (uncross && !auctions.isWithin(instrument, instrument.rules().entryBand())) {
+            calls.extend(instrument, next, takeUnanswered());
             return;
         }
         calls.enter(instrument, next);
-        events.stateChanged(instrument, reason, command);
-        if (uncross) {
-            auctions.uncross(instrument);
-        }
+        events.stateChanged(instrument, StateReason.get((short) frame.get(REASON)), takeUnanswered());
+        task.push(Step.ACTIVATE);
         if (next == InstrumentState.CLOSED) {
-            withdrawals.sweep(instrument, EndReason.AUCTION_REMAINDER, auctions.leftovers());
-            withdrawals.sweep(instrument, EndReason.DAY_END, endOfDay);
-            withdrawals.tell();
+            task.push(Step.NOTIFY);
+            withdrawals.pushSweep(EndReason.DAY_END);
+            withdrawals.pushSweep(EndReason.AUCTION_REMAINDER);
         }
-        activations.finish(instrument);
+        if (uncross) {
+            auctions.pushUncross(instrument);
+        }
+    }
+
+    private IncomingCommand takeUnanswered() {
+        final IncomingCommand command = unanswered;
+        unanswered = null;
+        return command;
+    }
+
+    /** Publishes an auction's indicative price and plans the next one. */
+    void indicate(final Instrument instrument) {
+        state.work().task().push(Step.INDICATE);
+        scheduler.run(instrument);
+    }
+
+    private void advanceIndication(final Instrument instrument) {
+        if (auctions.find(instrument)) {
+            state.work().task().pop();
+            events.indicative(instrument, auctions.price());
+            calls.planIndicative(instrument);
+        }
     }
 }

@@ -1,7 +1,6 @@
 package io.everbook.engine.phase;
 
 import io.everbook.api.Reopen;
-import io.everbook.engine.book.Instrument;
 import io.everbook.engine.command.FieldCheck;
 import io.everbook.engine.command.IncomingCommand;
 import io.everbook.engine.event.AccessPublisher;
@@ -9,16 +8,14 @@ import io.everbook.engine.gate.AbsentSessions;
 import io.everbook.engine.order.Pegs;
 import io.everbook.engine.partition.EngineState;
 import io.everbook.engine.partition.Reopening;
+import io.everbook.engine.phase.InstrumentSteering.Action;
 import io.everbook.protocol.InstrumentState;
 import io.everbook.protocol.Reason;
 import io.everbook.protocol.ReopenDecoder;
 import io.everbook.protocol.SteerReopeningDecoder;
 
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
-import java.util.function.Consumer;
-import java.util.function.Predicate;
 
 /**
  * Says which instruments an outage, a plan or an operator's hand concerns (REO-1 to REO-3).
@@ -27,20 +24,20 @@ public final class ReopeningCommands {
     private final ReopenDecoder reopen = new ReopenDecoder();
     private final SteerReopeningDecoder steer = new SteerReopeningDecoder();
     private final EngineState state;
-    private final ReopeningSteps steps;
+    private final InstrumentSteering steering;
     private final AbsentSessions absent;
     private final Pegs pegs;
     private final AccessPublisher events;
 
-    /** Leaves each instrument to the steps. */
+    /** Leaves the pass over the instruments to a job. */
     public ReopeningCommands(
         final EngineState state,
-        final ReopeningSteps steps,
+        final InstrumentSteering steering,
         final AbsentSessions absent,
         final Pegs pegs,
         final AccessPublisher events) {
         this.state = state;
-        this.steps = steps;
+        this.steering = steering;
         this.absent = absent;
         this.pegs = pegs;
         this.events = events;
@@ -48,7 +45,7 @@ public final class ReopeningCommands {
 
     /** Halts all that trades. */
     void outage() {
-        range(0, 0).forEach(steps::outage);
+        steering.start(Action.OUTAGE, 0, 0);
     }
 
     /** Begins a plan, once the orders have left that nobody answers for. */
@@ -58,24 +55,23 @@ public final class ReopeningCommands {
         if (plan.isEmpty() || !Reopening.isPlan(plan)) {
             return Reason.INVALID_FIELD;
         }
-        final List<Instrument> range = range(command.instrument(), reopen.lastInstrument());
-        final boolean isNamed = command.instrument() != 0
-            && (reopen.lastInstrument() == 0 || reopen.lastInstrument() == command.instrument());
-        final List<Instrument> chosen = isNamed ? range : awaitingAPlan(range);
-        if (!chosen.isEmpty()) {
+        final int last = reopen.lastInstrument();
+        final Action action = planning(command.instrument(), last);
+        final Reason reason = fault(action, command.instrument(), last);
+        if (reason == Reason.NONE) {
             absent.reopened();
+            new Reopening(plan, Reopening.OUTAGE, Reopening.HELD).write(state.work().plan()::add);
+            start(command, action, last);
         }
-        return each(command, range, chosen, instrument -> {
-            state.reopening(instrument, new Reopening(plan, Reopening.OUTAGE, Reopening.HELD));
-            steps.next(instrument);
-        });
+        return reason;
     }
 
-    /** After an outage those that it halted, and else those whose day has yet to begin. No other halt is lifted. */
-    private List<Instrument> awaitingAPlan(final List<Instrument> range) {
-        final List<Instrument> halted = those(range, each -> state.reopening(each) != null);
-        return !halted.isEmpty() ? halted
-            : those(range, each -> each.state() == InstrumentState.CLOSED || each.state() == InstrumentState.PRE_OPEN);
+    /** A range means those that an outage has halted, or else those whose day has yet to begin. */
+    private Action planning(final int first, final int last) {
+        if (InstrumentSteering.isSingle(first, last)) {
+            return Action.PLAN;
+        }
+        return steering.concernsAny(Action.PLAN_HALTED, first, last) ? Action.PLAN_HALTED : Action.PLAN_CLOSED;
     }
 
     /** Empty if it can't be read. */
@@ -94,43 +90,30 @@ public final class ReopeningCommands {
     /** Holds plans, takes them back or on, or begins an outage. */
     public Reason steer(final IncomingCommand command) {
         steer.wrap(command.buffer(), command.bodyOffset(), SteerReopeningDecoder.BLOCK_LENGTH, command.version());
-        final List<Instrument> range = range(command.instrument(), steer.lastInstrument());
-        final List<Instrument> planned =
-            those(range, each -> state.reopening(each) != null && !state.reopening(each).plan().isEmpty());
-        return switch (steer.steering()) {
-            case HOLD -> each(command, range, planned,
-                instrument -> state.reopening(instrument, state.reopening(instrument).until(Reopening.HELD)));
-            case RESUME -> each(command, range, planned, steps::resume);
-            case BACK -> each(command, range, planned, steps::back);
-            case NEXT -> each(command, range, planned, steps::next);
-            default -> each(command, range, range, steps::outage);
+        final Action action = switch (steer.steering()) {
+            case HOLD -> Action.HOLD;
+            case RESUME -> Action.RESUME;
+            case BACK -> Action.BACK;
+            case NEXT -> Action.NEXT;
+            default -> Action.OUTAGE;
         };
-    }
-
-    private Reason each(
-        final IncomingCommand command,
-        final List<Instrument> range,
-        final List<Instrument> chosen,
-        final Consumer<Instrument> move) {
-        if (chosen.isEmpty()) {
-            return range.isEmpty() ? Reason.UNKNOWN_INSTRUMENT : Reason.ILLEGAL_TRANSITION;
+        final Reason reason = fault(action, command.instrument(), steer.lastInstrument());
+        if (reason == Reason.NONE) {
+            start(command, action, steer.lastInstrument());
         }
-        chosen.forEach(move);
-        pegs.followAll();
+        return reason;
+    }
+
+    private Reason fault(final Action action, final int first, final int last) {
+        if (steering.concernsAny(action, first, last)) {
+            return Reason.NONE;
+        }
+        return steering.concernsAny(Action.OUTAGE, first, last) ? Reason.ILLEGAL_TRANSITION : Reason.UNKNOWN_INSTRUMENT;
+    }
+
+    private void start(final IncomingCommand command, final Action action, final int last) {
+        steering.start(action, command.instrument(), last);
+        pegs.follow();
         events.accepted(command);
-        return Reason.NONE;
-    }
-
-    private List<Instrument> range(final int first, final int last) {
-        final int end = last != 0 ? last : first != 0 ? first : Integer.MAX_VALUE;
-        final Instrument[] all = new Instrument[state.instruments().count()];
-        Arrays.setAll(all, state.instruments()::at);
-        return those(List.of(all), each -> !each.isRemoved() && each.id() >= first && each.id() <= end);
-    }
-
-    private static List<Instrument> those(final List<Instrument> among, final Predicate<Instrument> isMeant) {
-        final List<Instrument> meant = new ArrayList<>(among);
-        meant.removeIf(isMeant.negate());
-        return meant;
     }
 }

@@ -3,15 +3,14 @@ package io.everbook.engine.phase;
 import io.everbook.engine.book.Book;
 import io.everbook.engine.book.Instrument;
 import io.everbook.engine.event.MarketPublisher;
-import io.everbook.engine.order.Activations;
 import io.everbook.engine.partition.EngineState;
 import io.everbook.engine.partition.Reopening;
-import io.everbook.engine.session.Role;
-import io.everbook.engine.session.Session;
 import io.everbook.engine.state.DueTimes;
-import io.everbook.engine.state.IdIndex;
 import io.everbook.engine.trade.Calls;
+import io.everbook.engine.trade.Scheduler;
 import io.everbook.engine.trade.Withdrawals;
+import io.everbook.engine.work.Frame;
+import io.everbook.engine.work.Step;
 import io.everbook.protocol.EndReason;
 import io.everbook.protocol.InstrumentState;
 import io.everbook.protocol.Side;
@@ -20,7 +19,8 @@ import io.everbook.protocol.StateReason;
 import java.util.List;
 
 /**
- * Takes one instrument into an outage, and through the steps of a plan (REO-1, REO-2).
+ * Takes one instrument into an outage, and through the steps of a plan (REO-1, REO-2). A move may push work onto the
+ * current task, which the caller runs.
  */
 public final class ReopeningSteps {
     private static final long RETRY_NS = 1_000_000_000L;
@@ -30,7 +30,7 @@ public final class ReopeningSteps {
     private final EngineState state;
     private final Calls calls;
     private final Auctions auctions;
-    private final Activations activations;
+    private final Scheduler scheduler;
     private final Withdrawals withdrawals;
     private final MarketPublisher events;
     private long countedAt;
@@ -41,21 +41,29 @@ public final class ReopeningSteps {
         final EngineState state,
         final Calls calls,
         final Auctions auctions,
-        final Activations activations,
+        final Scheduler scheduler,
         final Withdrawals withdrawals,
         final MarketPublisher events) {
         this.state = state;
         this.calls = calls;
         this.auctions = auctions;
-        this.activations = activations;
+        this.scheduler = scheduler;
         this.withdrawals = withdrawals;
         this.events = events;
+        scheduler.on(Step.CHECK_REOPENING, (instrument, frame) -> advanceCheck(instrument));
+        scheduler.on(Step.REOPEN, this::advanceUncross);
+        scheduler.on(Step.HALT_FOR_OUTAGE, (instrument, frame) -> {
+            state.work().task().pop();
+            outage(instrument);
+        });
     }
 
     /** What is closed or halted stays so. What was on its way out of trading is halted, and left to the operator. */
     void outage(final Instrument instrument) {
         final InstrumentState now = instrument.state();
-        if (state.reopening(instrument) != null) {
+        if (instrument.isFrozen()) {
+            state.work().taskOf(instrument).append(Step.HALT_FOR_OUTAGE);
+        } else if (state.reopening(instrument) != null) {
             enter(instrument, InstrumentState.HALTED, Reopening.WAITING);
         } else if (now == InstrumentState.CLOSING_AUCTION) {
             calls.enter(instrument, InstrumentState.HALTED);
@@ -67,6 +75,15 @@ public final class ReopeningSteps {
 
     /** A step's time is over. */
     void onDue(final Instrument instrument) {
+        state.work().task().push(Step.CHECK_REOPENING);
+        scheduler.run(instrument);
+    }
+
+    private void advanceCheck(final Instrument instrument) {
+        if (!auctions.find(instrument)) {
+            return;
+        }
+        state.work().task().pop();
         final Reopening now = state.reopening(instrument);
         final Reopening.Step step = now.plan().get(now.step());
         if (participants() >= step.participants() && auctions.isWithin(instrument, step.band())) {
@@ -82,7 +99,7 @@ public final class ReopeningSteps {
         final Reopening next = timed(now.plan(), now.step() + 1);
         final Reopening.Step step = now.plan().get(next.step());
         if (step.matches() && (now.isInCall() || holdsACall(instrument) && !next.hasCallAhead())) {
-            uncross(instrument, now, next);
+            uncross(instrument, now);
         } else {
             move(instrument, next);
         }
@@ -111,14 +128,24 @@ public final class ReopeningSteps {
         return new Reopening(plan, step, durationNs == 0 ? Reopening.HELD : later(durationNs));
     }
 
-    private void uncross(final Instrument instrument, final Reopening now, final Reopening next) {
+    private void uncross(final Instrument instrument, final Reopening now) {
         if (instrument.state() != InstrumentState.OPENING_AUCTION) {
             enter(instrument, InstrumentState.OPENING_AUCTION, now);
         }
-        if (auctions.prepare(instrument)) {
+        state.work().task().push(Step.REOPEN);
+    }
+
+    private void advanceUncross(final Instrument instrument, final Frame frame) {
+        if (!auctions.prepare(instrument, frame)) {
+            return;
+        }
+        state.work().task().pop();
+        final Reopening now = state.reopening(instrument);
+        if (auctions.isWithin(instrument, instrument.rules().entryBand())) {
+            final Reopening next = timed(now.plan(), now.step() + 1);
             enter(instrument, next.plan().get(next.step()).state(), next);
-            auctions.uncross(instrument);
-            activations.finish(instrument);
+            state.work().task().push(Step.ACTIVATE);
+            auctions.pushUncross(instrument);
         } else {
             retry(instrument, now);
             events.stateChanged(instrument, StateReason.BAND, null);
@@ -139,8 +166,8 @@ public final class ReopeningSteps {
             enter(instrument, InstrumentState.HALTED, to);
         } else {
             enter(instrument, wanted, to);
-            withdrawals.sweep(instrument, EndReason.AUCTION_REMAINDER, auctions.leftovers());
-            withdrawals.tell();
+            state.work().task().push(Step.NOTIFY);
+            withdrawals.pushSweep(EndReason.AUCTION_REMAINDER);
         }
     }
 
@@ -169,15 +196,7 @@ public final class ReopeningSteps {
     private int participants() {
         if (countedAt != state.sequence()) {
             countedAt = state.sequence();
-            loggedOn = 0;
-            final IdIndex counted = new IdIndex();
-            for (int slot = 0; slot < state.sessions().count(); slot++) {
-                final Session session = state.sessions().at(slot);
-                if (session.connection() != 0 && session.hasAnyOf(Role.TRADER)
-                    && counted.find(session.participant()) == IdIndex.MISSING) {
-                    counted.put(session.participant(), loggedOn++);
-                }
-            }
+            loggedOn = state.sessions().loggedOnTraders();
         }
         return loggedOn;
     }

@@ -32,6 +32,7 @@ final class Extras {
     private static final int CLIENT_IDS = 5;
     private static final int REOPENING = 6;
     private static final int SUCCESSION = 7;
+    private static final int WORK = 8;
     private static final int ASSET = 9;
     private static final int ORDER_LIMITS = 10;
     private static final int ANY_FLAG = -1;
@@ -115,6 +116,10 @@ final class Extras {
             out.accept(SUCCESSION);
             state.succession().write(out);
         }
+        if (state.work().isPending()) {
+            out.accept(WORK);
+            state.work().write(out);
+        }
     }
 
     private static LongConsumer begin(final int kind, final int slot, final LongConsumer out) {
@@ -133,6 +138,7 @@ final class Extras {
                 case CREDIT -> funds.set(order(in), OrderFunds.CREDIT, in.getAsLong());
                 case REOPENING -> state.reopening(instrument(in), Reopening.read(in));
                 case SUCCESSION -> state.succession().read(in, state.sessions().count());
+                case WORK -> state.work().read(in, state.expiries());
                 case ASSET -> state.ledger().assets().read(in);
                 case ORDER_LIMITS ->
                     state.orderLimits().set(instrument(in), Words.within("order limits", in, 1, OrderLimits.ALL));
@@ -163,6 +169,9 @@ final class Extras {
         Invariant.that(slab.isAnyOf(order, OrderSlab.SPECIAL), "an order with flags isn't special", order);
         for (int word = SpecialTerms.WORDS; word < SpecialTerms.ROW; word++) {
             specials.set(order, word, in.getAsLong());
+        }
+        if (specials.has(order, SpecialTerms.FOLLOWS)) {
+            state.instrumentOf(order).followers().add(order);
         }
     }
 

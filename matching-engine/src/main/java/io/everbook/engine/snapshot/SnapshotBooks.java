@@ -119,7 +119,7 @@ final class SnapshotBooks {
         added.schedule(instrument.scheduledNs(), instrument.scheduled());
         added.indicativeNs(instrument.indicativeNs());
         state.timers().set(Timer.SCHEDULE.of(added.id()), planned ? added.scheduledNs() : DueTimes.NEVER);
-        state.timers().set(
+        state.indicatives().set(
             Timer.INDICATIVE.of(added.id()), added.indicativeNs() == 0 ? DueTimes.NEVER : added.indicativeNs());
     }
 
@@ -153,7 +153,8 @@ final class SnapshotBooks {
                 && (place == OrderSlab.PARKED || slab.isMarket(slot) == (place != OrderSlab.RESTING))
                 && !slab.isAnyOf(slot, OrderSlab.WITHDRAWN), "it stands in the wrong place");
             if (place == OrderSlab.PARKED) {
-                cursor.check(slab.isAnyOf(slot, OrderSlab.SPECIAL), "a plain order is parked");
+                final boolean mayBeTaker = state.isBounded() && i == count - 1 && !slab.isAnyOf(slot, OrderSlab.ARMED);
+                cursor.check(mayBeTaker || slab.isAnyOf(slot, OrderSlab.SPECIAL), "a plain order is parked");
                 owner.book().park(slot);
                 if (slab.isAnyOf(slot, OrderSlab.ARMED)) {
                     owner.stops().add(slot);

@@ -44,6 +44,7 @@ public final class Calls {
     /** What was scheduled is no more, nor a re-opening; a call begins to tell its indicative price. */
     public void enter(final Instrument instrument, final InstrumentState next) {
         instrument.state(next);
+        state.work().moved(instrument);
         state.reopening(instrument, null);
         schedule(instrument, 0, InstrumentState.NULL_VAL);
         planIndicative(instrument);
@@ -62,7 +63,8 @@ public final class Calls {
         final boolean tells = intervalNs > 0
             && instrument.isCollecting() && instrument.state() != InstrumentState.PRE_OPEN;
         instrument.indicativeNs(tells ? later(intervalNs) : 0);
-        state.timers().set(Timer.INDICATIVE.of(instrument.id()), tells ? instrument.indicativeNs() : DueTimes.NEVER);
+        state.indicatives()
+            .set(Timer.INDICATIVE.of(instrument.id()), tells ? instrument.indicativeNs() : DueTimes.NEVER);
     }
 
     private long later(final long ns) {

@@ -40,6 +40,7 @@ public final class MatchGuard implements Guard, Owners {
     /** A trade that the policy is asked about. */
     private final Exposure trade;
     private long askedFrom;
+    private int takerMode;
 
     /** Ends orders and opens calls itself where it lets no match be. */
     public MatchGuard(
@@ -62,17 +63,29 @@ public final class MatchGuard implements Guard, Owners {
     }
 
     /** Whether an aggressor's matches must be judged one by one. */
-    boolean isNeeded(final Instrument instrument, final int aggressor) {
-        return instrument.rules().breakerBand() > 0 || mode(aggressor) != NONE || judgesTrades();
+    boolean isNeeded(final Instrument instrument) {
+        return instrument.rules().breakerBand() > 0 || takerMode != NONE || judgesTrades();
     }
 
     private boolean judgesTrades() {
         return policy != null && policy.judgesTrades();
     }
 
-    /** What an aggressor must fill at once was judged before: the policy is asked about what goes beyond that. */
-    void begin(final int aggressor, final long judgedBefore) {
-        askedFrom = slab.leaves(aggressor) - judgedBefore;
+    /**
+     * Starts or resumes a run. What the taker must fill at once was judged before, so the policy is asked only from
+     * that open quantity on. The self-trade mode stays the same for the whole run.
+     */
+    void begin(final long mustFillTo, final int mode) {
+        askedFrom = mustFillTo;
+        takerMode = mode;
+    }
+
+    long mustFillTo() {
+        return askedFrom;
+    }
+
+    int takerMode() {
+        return takerMode;
     }
 
     /** Has what an aggressor would meet judged as well; the order is NONE while it isn't entered. */
@@ -134,7 +147,7 @@ public final class MatchGuard implements Guard, Owners {
     }
 
     private boolean isSelfTrade(final int aggressor, final int maker) {
-        return mode(aggressor) != NONE && ownerOf(aggressor) == ownerOf(maker);
+        return takerMode != NONE && ownerOf(aggressor) == ownerOf(maker);
     }
 
     private boolean isRefused(final int aggressor, final int maker) {
@@ -162,7 +175,7 @@ public final class MatchGuard implements Guard, Owners {
     @Override
     public Verdict judge(final Instrument instrument, final int aggressor, final int maker) {
         if (isSelfTrade(aggressor, maker)) {
-            return prevent(instrument, aggressor, maker, mode(aggressor));
+            return prevent(instrument, aggressor, maker, takerMode);
         }
         if (isRefused(aggressor, maker)) {
             ending.cancel(aggressor, EndReason.INSUFFICIENT_BALANCE);
@@ -179,7 +192,7 @@ public final class MatchGuard implements Guard, Owners {
     private boolean isBreach(final Instrument instrument, final InstrumentRules rules, final long price) {
         final Breaker window = instrument.breaker();
         return Breaker.isBreach(
-            rules, window.lowest(rules, state.timeNs()), window.highest(rules, state.timeNs()), price);
+            rules, window.lowest(rules, state.taskTimeNs()), window.highest(rules, state.taskTimeNs()), price);
     }
 
     private Verdict prevent(final Instrument instrument, final int aggressor, final int maker, final int mode) {

@@ -7,6 +7,7 @@ import io.everbook.engine.book.SpecialTerms;
 import io.everbook.engine.command.IncomingCommand;
 import io.everbook.engine.event.EventPublisher;
 import io.everbook.engine.partition.EngineState;
+import io.everbook.engine.work.PendingWork;
 import io.everbook.protocol.EndReason;
 
 /**
@@ -20,7 +21,7 @@ public final class OrderEnding {
     private final IncomingCommand command;
     private final EventPublisher publisher;
     private final OrderLists lists;
-    private final Elections elections;
+    private final PendingWork work;
     private final Reserves reserves;
     private final ClientIds clientIds;
 
@@ -29,7 +30,6 @@ public final class OrderEnding {
         final EngineState state,
         final IncomingCommand command,
         final EventPublisher publisher,
-        final Elections elections,
         final Reserves reserves,
         final ClientIds clientIds) {
         this.state = state;
@@ -38,7 +38,7 @@ public final class OrderEnding {
         this.command = command;
         this.publisher = publisher;
         this.lists = new OrderLists(orders);
-        this.elections = elections;
+        this.work = state.work();
         this.reserves = reserves;
         this.clientIds = clientIds;
     }
@@ -108,10 +108,16 @@ public final class OrderEnding {
         final Instrument instrument = state.instruments().at(slab.instrument(order));
         if (slab.isAnyOf(order, OrderSlab.RESTING)) {
             instrument.book().remove(order);
+            work.moved(instrument);
         } else if (slab.isAnyOf(order, OrderSlab.PARKED)) {
             instrument.stops().remove(order);
             instrument.book().unpark(order);
         }
+    }
+
+    /** Whether the end of an order may end others. */
+    public boolean hasDependants(final int order) {
+        return slab.isAnyOf(order, OrderSlab.SPECIAL) && lists.isInList(order);
     }
 
     private void leaveList(final int order) {
@@ -138,7 +144,7 @@ public final class OrderEnding {
 
     /** What a trade of an order in a list brings about: its partner ends, or what waited for it goes live. */
     void traded(final int order) {
-        if (slab.isAnyOf(order, OrderSlab.SPECIAL) && lists.isInList(order)) {
+        if (hasDependants(order)) {
             final int role = lists.role(order);
             if (role == OrderLists.OCO) {
                 endPartner(order);
@@ -158,7 +164,7 @@ public final class OrderEnding {
     private void release(final int first) {
         int order = first;
         do {
-            elections.release(state.orderId(order));
+            work.task().elections().release(state.orderId(order));
             order = lists.after(order);
         } while (order != first && order != OrderSlab.NONE);
     }

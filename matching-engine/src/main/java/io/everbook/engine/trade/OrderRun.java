@@ -12,6 +12,9 @@ import io.everbook.engine.match.Liquidity;
 import io.everbook.engine.match.Matcher;
 import io.everbook.engine.partition.EngineState;
 import io.everbook.engine.policy.PolicyFaults;
+import io.everbook.engine.work.Frame;
+import io.everbook.engine.work.Step;
+import io.everbook.engine.work.Task;
 import io.everbook.protocol.Allocation;
 import io.everbook.protocol.EndReason;
 import io.everbook.protocol.Side;
@@ -26,6 +29,12 @@ public final class OrderRun {
     private static final int BUY = Side.BUY.value();
     private static final int IOC = TimeInForce.IOC.value();
     private static final int FOK = TimeInForce.FOK.value();
+    /** The variables of an interrupted run, after those that {@link Task} names. */
+    private static final int OWN_KEY = 2;
+    private static final int LIMIT_KEY = 3;
+    private static final int SELF_TRADE_MODE = 4;
+    private static final int REACHED = 5;
+    private static final int IS_SHARED = 6;
 
     private final EngineState state;
     private final OrderSlab slab;
@@ -39,6 +48,7 @@ public final class OrderRun {
     private final Reserves reserves;
     private final Reductions reductions;
     private final PolicyFaults faults;
+    private CostHolder costs;
 
     /** Makes the matcher, which asks the guard before trades and tells the desk of them. */
     public OrderRun(
@@ -60,8 +70,14 @@ public final class OrderRun {
         this.reserves = reserves;
         this.reductions = reductions;
         faults = state.policyFaults();
-        matcher = new Matcher(orders, desk, guard, state.policies().allocation());
-        liquidity = new Liquidity(orders, guard);
+        matcher = new Matcher(orders, desk, guard, state.policies().allocation(), state.budget());
+        liquidity = new Liquidity(orders, guard, state.budget());
+    }
+
+    /** Registers interrupted runs with the scheduler, and sets who keeps their funds safe in between. */
+    public void register(final Scheduler scheduler, final CostHolder holder) {
+        costs = holder;
+        scheduler.on(Step.MATCH, this::resume);
     }
 
     /** {@return what trades orders, for checks whether one would} */
@@ -74,7 +90,10 @@ public final class OrderRun {
         return liquidity;
     }
 
-    /** Runs an order that stands nowhere; the trigger is what its protection is measured from, else NONE. */
+    /**
+     * Runs an order that stands nowhere; the trigger is what its protection is measured from, else NONE. If the budget
+     * is spent first, the rest of the run is pushed onto the current task.
+     */
     public void run(final Instrument instrument, final int order, final long trigger) {
         final BookSide opposite = instrument.book().opposite(slab.side(order));
         final long ownKey = ownKey(opposite, order, trigger);
@@ -90,11 +109,41 @@ public final class OrderRun {
         faults.matching(instrument.id());
         final long atOnce = atOnce(order);
         final EndReason kill = killReason(instrument, order, limitKey, atOnce);
-        guard.begin(order, atOnce);
+        guard.begin(slab.leaves(order) - atOnce, guard.mode(order));
         if (kill != null) {
             ending.expire(order, kill);
-        } else if (matcher.match(instrument, order, limitKey, guard.isNeeded(instrument, order))) {
-            settle(instrument, order, opposite, ownKey);
+        } else if (matcher.match(instrument, order, limitKey, guard.isNeeded(instrument))) {
+            settle(instrument, order, opposite, ownKey, limitKey);
+        }
+    }
+
+    /** The taker is parked until it continues, which is where a snapshot or a cancel finds it. */
+    private void interrupt(final Instrument instrument, final int order, final long ownKey, final long limitKey) {
+        state.work().task().push(Step.MATCH)
+            .set(Task.TAKER, state.orderId(order)).set(Task.MUST_FILL_TO, guard.mustFillTo())
+            .set(OWN_KEY, ownKey).set(LIMIT_KEY, limitKey).set(SELF_TRADE_MODE, guard.takerMode())
+            .set(REACHED, matcher.reached()).set(IS_SHARED, matcher.isShared());
+        costs.hold(instrument, order, limitKey, guard.takerMode());
+        instrument.book().park(order);
+    }
+
+    private void resume(final Instrument instrument, final Frame frame) {
+        final int order = state.findOrder(frame.get(Task.TAKER));
+        state.work().task().pop();
+        if (order == OrderSlab.NONE || slab.isAnyOf(order, OrderSlab.WITHDRAWN)) {
+            return;
+        }
+        final long limitKey = frame.get(LIMIT_KEY);
+        instrument.book().unpark(order);
+        faults.matching(instrument.id());
+        guard.begin(frame.get(Task.MUST_FILL_TO), frame.getInt(SELF_TRADE_MODE));
+        final boolean isGuarded = guard.isNeeded(instrument);
+        if (matcher.resume(instrument, order, limitKey, isGuarded, frame.get(REACHED), frame.is(IS_SHARED))) {
+            settle(instrument, order, instrument.book().opposite(slab.side(order)), frame.get(OWN_KEY), limitKey);
+        }
+        if (slab.isAnyOf(order, OrderSlab.RESTING) && !slab.isAnyOf(order, OrderSlab.SPECIAL)) {
+            // Readers infer that a plain order rests only within the record that accepted it.
+            events.displayed(order, state.orderId(order));
         }
     }
 
@@ -171,21 +220,27 @@ public final class OrderRun {
         if (atOnce == 0 || holds(instrument, order, limitKey, atOnce)) {
             return null;
         }
+        if (liquidity.isCutShort()) {
+            return EndReason.WORK_LIMIT;
+        }
         return fillsOrDies ? EndReason.FILL_OR_KILL : EndReason.MINIMUM_QUANTITY;
     }
 
     private boolean holds(final Instrument instrument, final int order, final long limitKey, final long quantity) {
         liquidity.begin(instrument, slab.side(order), limitKey, guard.ownerOf(order),
-            MatchGuard.own(guard.mode(order)), state.timeNs());
+            MatchGuard.own(guard.mode(order)), state.taskTimeNs());
         return guard.judged(liquidity, instrument, state.accounts().idOf(slab.account(order)), slab.side(order), order,
             quantity).holds(quantity);
     }
 
-    private void settle(final Instrument instrument, final int order, final BookSide opposite, final long ownKey) {
+    private void settle(
+        final Instrument instrument, final int order, final BookSide opposite, final long ownKey, final long limitKey) {
         if (slab.leaves(order) == 0) {
             ending.free(order);
         } else if (instrument.isCollecting()) {
             settleAtBreaker(instrument, order, slab.timeInForce(order));
+        } else if (opposite.isReachedBy(limitKey)) {
+            interrupt(instrument, order, ownKey, limitKey);
         } else if (opposite.isReachedBy(ownKey)) {
             ending.expire(order, EndReason.EXECUTION_BAND);
         } else {
@@ -244,5 +299,12 @@ public final class OrderRun {
             reserves.reprice(order);
         }
         rest(instrument, order);
+    }
+
+    /** Keeps an account from spending elsewhere what its interrupted taker still has to pay. */
+    @FunctionalInterface
+    public interface CostHolder {
+        /** Reserves the cost of the rest of a run, given its limit and its self-trade mode. */
+        void hold(Instrument instrument, int order, long limitKey, int mode);
     }
 }

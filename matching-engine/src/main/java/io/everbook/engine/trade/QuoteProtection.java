@@ -11,8 +11,6 @@ import io.everbook.protocol.EndReason;
 import io.everbook.protocol.Reason;
 import io.everbook.protocol.SetMarketMakerProtectionDecoder;
 
-import java.util.Arrays;
-
 /**
  * Takes a market maker's quotes of an instrument away once they have traded too much in too short a time (MMP-1).
  */
@@ -21,8 +19,6 @@ public final class QuoteProtection {
     private final OrderSlab slab;
     private final OrderEnding ending;
     private final QuotePublisher publisher;
-    private Quote[] held = new Quote[4];
-    private int heldCount;
     private boolean holding;
     private final SetMarketMakerProtectionDecoder decoder = new SetMarketMakerProtectionDecoder();
 
@@ -59,7 +55,7 @@ public final class QuoteProtection {
             if (quote.traded(state.timeNs(), quantity)) {
                 publisher.triggered(session, instrument, quote.quantity(state.timeNs()));
                 if (holding) {
-                    hold(quote);
+                    state.work().task().protectedSessions().add(session.slot());
                 } else {
                     cancel(quote, EndReason.MARKET_MAKER_PROTECTION);
                 }
@@ -67,25 +63,9 @@ public final class QuoteProtection {
         }
     }
 
-    /** The trades of a call belong together: whom one of them triggers is protected once all are made. */
-    public void hold() {
-        holding = true;
-    }
-
-    /** Takes the quotes away whose protections the trades of a call have triggered. */
-    public void release() {
-        holding = false;
-        for (int i = 0; i < heldCount; i++) {
-            cancel(held[i], EndReason.MARKET_MAKER_PROTECTION);
-        }
-        heldCount = 0;
-    }
-
-    private void hold(final Quote quote) {
-        if (heldCount == held.length) {
-            held = Arrays.copyOf(held, heldCount * 2);
-        }
-        held[heldCount++] = quote;
+    /** While set, a triggered protection is only noted in the task: an uncross cancels quotes after its last trade. */
+    public void hold(final boolean isHolding) {
+        holding = isHolding;
     }
 
     /** Cancels what is open of a quote, the bid first. */

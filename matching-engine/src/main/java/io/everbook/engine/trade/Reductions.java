@@ -8,10 +8,16 @@ import io.everbook.engine.event.SpecialPublisher;
 import io.everbook.engine.partition.EngineState;
 import io.everbook.engine.risk.Position;
 import io.everbook.engine.risk.Positions;
+import io.everbook.engine.state.Budget;
+import io.everbook.engine.work.RowHeap;
+import io.everbook.engine.work.Step;
+import io.everbook.engine.work.Task;
 import io.everbook.protocol.EndReason;
 import io.everbook.protocol.Reason;
 import io.everbook.protocol.Side;
 import io.everbook.protocol.TimeInForce;
+
+import java.util.Arrays;
 
 /**
  * Keeps orders that may only reduce within their positions (RED-1). Before anybody can trade with one, it is cut to
@@ -21,6 +27,8 @@ import io.everbook.protocol.TimeInForce;
 public final class Reductions {
     /** So many such orders an account may have in an instrument. */
     private static final int MOST = 100;
+    /** Such an account may have this many orders of all kinds there, because a cut reads them all (WRK-3). */
+    private static final int MOST_OF_ALL_KINDS = 10_000;
     private static final int BUY = Side.BUY.value();
 
     private final EngineState state;
@@ -33,6 +41,8 @@ public final class Reductions {
     private final SpecialPublisher events;
     /** The legs of a list are judged before any of them counts. */
     private final int[] sorted = new int[MOST + 2];
+    /** For each sorted order, the quantity of the ordinary orders between it and the one before. */
+    private final long[] between = new long[sorted.length + 1];
 
     /** Tells owners of cuts through the events, and cancels through the ending. */
     public Reductions(
@@ -66,27 +76,87 @@ public final class Reductions {
             ? Reason.NONE : Reason.WOULD_NOT_REDUCE;
     }
 
+    /** Whether a new order would give an account too many orders beside those that may only reduce. */
+    public boolean isCrowded(final Instrument instrument, final OrderTerms terms) {
+        final Position position = positions == null || !state.isBounded()
+            ? null : positions.find(state.accounts().idOf(terms.accountKey), instrument.id());
+        return position != null && position.count() >= MOST_OF_ALL_KINDS
+            && (position.reducing() > 0 || terms.isReduceOnly());
+    }
+
     /** Cuts an order that is about to run, if it is one of these; tells whether it is still there. */
     boolean admit(final int order) {
         return !specials.has(order, SpecialTerms.REDUCES)
             || cut(order, held(reserves.position(order), slab.side(order))) > 0;
     }
 
-    /** Cuts what rests, wherever a position or its orders have changed. */
+    /** Cuts the resting orders of all changed positions, after a step that has changed only a few. */
     public void trim() {
-        if (positions != null) {
-            for (Position next = positions.takeChanged(); next != null; next = positions.takeChanged()) {
-                trim(next, BUY);
-                trim(next, Side.SELL.value());
+        for (Position next = takeChanged(); next != null; next = takeChanged()) {
+            trim(next);
+        }
+    }
+
+    /** Cuts the resting orders of the changed position with the lowest account. Returns false if there is none. */
+    public boolean trimNext(final Instrument instrument) {
+        if (positions == null) {
+            return false;
+        }
+        final RowHeap saved = state.work().task().changedAccounts();
+        if (saved.isEmpty()) {
+            return trim(positions.takeChanged());
+        }
+        save(instrument);
+        state.budget().spend(Budget.EVENT);
+        trim(positions.find((int) saved.take(0), instrument.id()));
+        return true;
+    }
+
+    /** Whether the engine keeps positions at all. */
+    public boolean hasPositions() {
+        return positions != null;
+    }
+
+    /** Moves the changed positions into the current task, if it will cut them. Those of others need no cut. */
+    void save(final Instrument instrument) {
+        final Task task = state.work().task();
+        for (Position next = takeChanged(); next != null; next = takeChanged()) {
+            if (next.instrument() == instrument.id() && task.has(Step.ACTIVATE)) {
+                task.changedAccounts().with(0, next.account()).add();
             }
         }
     }
 
+    /** Ends a record. Positions that are still noted have only lost orders, and a snapshot does not hold the note. */
+    public void forgetChanged() {
+        Position next = state.isBounded() ? takeChanged() : null;
+        while (next != null) {
+            next = takeChanged();
+        }
+    }
+
+    private Position takeChanged() {
+        return positions == null ? null : positions.takeChanged();
+    }
+
+    private boolean trim(final Position position) {
+        if (position != null && !state.instruments().ofId(position.instrument()).isFrozen()) {
+            state.budget().spend(position.count());
+            trim(position, BUY);
+            trim(position, Side.SELL.value());
+        }
+        return position != null;
+    }
+
     private void trim(final Position position, final int side) {
         final int count = sort(position, side);
+        if (count > 0) {
+            sumOthers(position, side, count);
+        }
         long left = held(position, side);
         for (int i = 0; i < count; i++) {
-            left -= cut(sorted[i], lessOthers(left, position, sorted[i]));
+            left -= Math.min(left, between[i]);
+            left -= cut(sorted[i], left);
         }
     }
 
@@ -111,16 +181,29 @@ public final class Reductions {
     }
 
     /** Ordinary orders of the same price count as sooner, as shares and icebergs can make them. */
-    private long lessOthers(final long held, final Position position, final int order) {
-        long left = held;
+    private void sumOthers(final Position position, final int side, final int count) {
+        Arrays.fill(between, 0, count + 1, 0);
         for (int place = 0; place < position.count(); place++) {
             final int other = position.at(place);
-            if (rests(other, slab.side(order)) && !specials.has(other, SpecialTerms.REDUCES)
-                && rank(other) >= rank(order)) {
-                left -= Math.min(left, slab.leaves(other));
+            if (rests(other, side) && !specials.has(other, SpecialTerms.REDUCES)) {
+                final int at = firstBehind(rank(other), count);
+                between[at] = OrderTerms.sum(between[at], slab.leaves(other));
             }
         }
-        return left;
+    }
+
+    private int firstBehind(final long rank, final int count) {
+        int low = 0;
+        int high = count;
+        while (low < high) {
+            final int middle = low + high >>> 1;
+            if (rank(sorted[middle]) > rank) {
+                low = middle + 1;
+            } else {
+                high = middle;
+            }
+        }
+        return low;
     }
 
     private boolean rests(final int order, final int side) {

@@ -144,13 +144,10 @@ public final class Reserves {
         }
     }
 
-    /** Another policy decides from now on. */
-    public void updateAll() {
-        for (int order = 0; order < slab.used(); order++) {
-            if (slab.isLive(order)) {
-                update(order);
-            }
-        }
+    /** Reserves more for an order, until its next update. */
+    public void add(final int order, final long amount) {
+        exposure(order);
+        hold(order, funds.get(order, OrderFunds.RESERVED) + amount);
     }
 
     void release(final int order) {

@@ -21,7 +21,6 @@ public final class TradeDesk implements Executions {
     private final SpecialTerms specials;
     private final Clearing clearing;
     private final SpecialPublisher specialEvents;
-    private final Elections elections;
     private final OrderEnding ending;
     private final QuoteProtection protection;
 
@@ -30,7 +29,6 @@ public final class TradeDesk implements Executions {
         final EngineState state,
         final Clearing clearing,
         final SpecialPublisher specialEvents,
-        final Elections elections,
         final OrderEnding ending,
         final QuoteProtection protection) {
         this.state = state;
@@ -39,7 +37,6 @@ public final class TradeDesk implements Executions {
         this.specials = orders.specials();
         this.clearing = clearing;
         this.specialEvents = specialEvents;
-        this.elections = elections;
         this.ending = ending;
         this.protection = protection;
     }
@@ -59,12 +56,12 @@ public final class TradeDesk implements Executions {
     /** Notes a price at which there was a trade. */
     public void note(final Instrument instrument, final long price) {
         if (!instrument.stops().isEmpty()) {
-            elections.traded(instrument.reference(), price);
+            state.work().task().elections().traded(instrument.reference(), price);
         }
         instrument.lastPrice(price);
         final InstrumentRules rules = instrument.rules();
         if (rules.breakerBand() > 0) {
-            instrument.breaker().traded(rules, state.timeNs(), price);
+            instrument.breaker().traded(rules, state.taskTimeNs(), price);
         }
     }
 

@@ -1,6 +1,7 @@
 package io.everbook.engine.match;
 
 import io.everbook.engine.book.BookSide;
+import io.everbook.engine.state.Budget;
 import io.everbook.protocol.Side;
 import org.junit.jupiter.api.Test;
 
@@ -10,7 +11,7 @@ class LevelSharesTest {
     private static final int MANY = 50;
 
     private final TestBook book = new TestBook();
-    private final LevelShares shares = new LevelShares(book.orders, new ProRata(false));
+    private final LevelShares shares = new LevelShares(book.orders, new ProRata(false), Budget.unlimited());
     private final BookSide offers = book.instrument.book().side(Side.SELL.value());
 
     @Test

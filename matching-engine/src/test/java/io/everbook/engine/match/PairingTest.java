@@ -22,6 +22,12 @@ class PairingTest {
     private long nearestOfOnePair(final long price) {
         book.bid(110, 5);
         book.offer(1, 100, 5);
-        return new Pairing(book.slab).nearest(book.instrument.book(), price);
+        final Pairing pairing = new Pairing(book.slab);
+        pairing.begin(book.instrument.book());
+        long nearest = price;
+        while (pairing.hasNext()) {
+            nearest = pairing.next(book.instrument.book(), nearest);
+        }
+        return nearest;
     }
 }

@@ -18,6 +18,8 @@ import java.util.concurrent.atomic.AtomicReference;
  */
 public final class EngineVerification {
     private static final int WORLD = 20_000;
+    /** The first quarter of each world is played again with small budgets. */
+    private static final int SLICED_SHARE = 4;
     private static final int PROGRESS_MS = 500;
     /** So many commands meet everything a thousand times, each legal way to enter an order a hundred times. */
     private static final long WHOLE_RUN = 20_000_000;
@@ -78,14 +80,14 @@ public final class EngineVerification {
 
     private void work() {
         final Campaign campaign = new Campaign(ReferenceEngine::new);
-        final Tally ofHostile = new Tally();
+        final Tally others = new Tally();
         try {
             for (long world = worlds.getAndIncrement(); world * WORLD < commands && failure.get() == null;
                 world = worlds.getAndIncrement()) {
                 final int size = (int) Math.min(WORLD, commands - world * WORLD);
                 final long worldSeed = new SplittableRandom(seed + world).nextLong() >>> 1;
-                final Object found =
-                    hostile ? HostileRun.failure(worldSeed, size, ofHostile) : campaign.run(worldSeed, size);
+                final Object found = hostile
+                    ? HostileRun.failure(worldSeed, size, others) : play(campaign, worldSeed, size, others);
                 if (found != null) {
                     failure.compareAndSet(null, found);
                 }
@@ -96,14 +98,20 @@ public final class EngineVerification {
         }
         synchronized (tally) {
             tally.addAll(campaign.tally());
-            tally.addAll(ofHostile);
+            tally.addAll(others);
         }
+    }
+
+    private static Object play(final Campaign campaign, final long seed, final int size, final Tally others) {
+        final Object failure = campaign.run(seed, size);
+        return failure != null ? failure : SlicedRun.failure(seed, size / SLICED_SHARE, others);
     }
 
     private long toldRare() {
         final List<String> expected = new ArrayList<>(
             hostile ? List.of("event PolicyFailed", "event OrderExecuted") : Coverage.expected(Family.ALL));
         if (!hostile) {
+            expected.addAll(SlicedRun.EXPECTED);
             DifferentialRun.everyCheck().forEach(check -> expected.add("check " + check));
         }
         return expected.stream().filter(what -> tally.of(what) < least(what))

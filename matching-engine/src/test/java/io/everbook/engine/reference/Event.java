@@ -1,6 +1,7 @@
 package io.everbook.engine.reference;
 
 import java.util.Objects;
+import java.util.Set;
 
 /**
  * One event with every field by name, header and padding included, whichever engine it came from. Two are equal when
@@ -101,6 +102,21 @@ public final class Event {
 
     String text(final String field) {
         return (String) others[place(field)];
+    }
+
+    boolean has(final String field) {
+        return find(field) >= 0;
+    }
+
+    /** Its text without some fields. */
+    String without(final Set<String> omitted) {
+        final Event rest = new Event(name);
+        for (int i = 0; i < count; i++) {
+            if (!omitted.contains(fields[i])) {
+                rest.with(fields[i], numbers[i], others[i]);
+            }
+        }
+        return rest.toString();
     }
 
     boolean numbered() {

@@ -3,6 +3,7 @@ package io.everbook.engine.reference;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 
 /**
  * Counts what a run did, each thing by its kind and its name: {@code command NewOrder}, {@code check I13}.
@@ -12,6 +13,14 @@ final class Tally {
 
     void count(final String kind, final String name) {
         add(kind, name, 1);
+    }
+
+    /** Counts a check, and throws an AssertionError with the details if it fails. */
+    void require(final String check, final boolean holds, final Supplier<String> details) {
+        count("check", check);
+        if (!holds) {
+            throw new AssertionError(check + ": " + details.get());
+        }
     }
 
     private void add(final String kind, final String name, final long times) {

@@ -1,0 +1,118 @@
+package io.everbook.engine;
+
+import io.everbook.engine.command.IncomingCommand;
+import io.everbook.engine.event.AccessPublisher;
+import io.everbook.engine.event.AccountPublisher;
+import io.everbook.engine.event.DefinitionPublisher;
+import io.everbook.engine.event.EventFrame;
+import io.everbook.engine.event.EventPublisher;
+import io.everbook.engine.event.LedgerPublisher;
+import io.everbook.engine.event.MarketPublisher;
+import io.everbook.engine.event.QuotePublisher;
+import io.everbook.engine.event.SpecialPublisher;
+import io.everbook.engine.event.WorkPublisher;
+import io.everbook.engine.order.Activations;
+import io.everbook.engine.order.AmountQuantity;
+import io.everbook.engine.order.Cover;
+import io.everbook.engine.order.EntryCheck;
+import io.everbook.engine.order.ListEntry;
+import io.everbook.engine.order.MassCancelling;
+import io.everbook.engine.order.OrderAmend;
+import io.everbook.engine.order.OrderCancel;
+import io.everbook.engine.order.OrderEntry;
+import io.everbook.engine.order.OrderFinder;
+import io.everbook.engine.order.OrderReplace;
+import io.everbook.engine.order.Pegs;
+import io.everbook.engine.order.QuoteEntry;
+import io.everbook.engine.partition.EngineState;
+import io.everbook.engine.trade.Calls;
+import io.everbook.engine.trade.Clearing;
+import io.everbook.engine.trade.ClientIds;
+import io.everbook.engine.trade.MatchGuard;
+import io.everbook.engine.trade.OrderEnding;
+import io.everbook.engine.trade.OrderRun;
+import io.everbook.engine.trade.QuoteProtection;
+import io.everbook.engine.trade.Reductions;
+import io.everbook.engine.trade.Reserves;
+import io.everbook.engine.trade.Scheduler;
+import io.everbook.engine.trade.TradeDesk;
+import io.everbook.engine.trade.Withdrawals;
+
+/** Creates the components on the path of an order: its checks, its run against the book, and its events. */
+abstract class TradingAssembly {
+    final IncomingCommand command;
+    final EventFrame frame;
+    final EventPublisher orderEvents;
+    final QuoteProtection protection;
+    final ClientIds clientIds;
+    final OrderEntry orderEntry;
+    final ListEntry listEntry;
+    final QuoteEntry quoteEntry;
+    final OrderCancel orderCancel;
+    final OrderAmend orderAmend;
+    final OrderReplace orderReplace;
+    final Pegs pegs;
+    final Reductions reductions;
+    final MassCancelling massCancelling;
+    final MarketPublisher marketEvents;
+    final LedgerPublisher ledgerEvents;
+    final AccountPublisher accountEvents;
+    final DefinitionPublisher definitionEvents;
+    final AccessPublisher accessEvents;
+    final Reserves reserves;
+    final OrderEnding ending;
+    final Clearing clearing;
+    final TradeDesk desk;
+    final Calls calls;
+    final Scheduler scheduler;
+    final Withdrawals withdrawals;
+    final Activations activations;
+
+    TradingAssembly(final EngineState state) {
+        // command: what is read.
+        command = new IncomingCommand();
+
+        // event: what is told.
+        frame = new EventFrame(state);
+        orderEvents = new EventPublisher(state, frame);
+        final SpecialPublisher specialEvents = new SpecialPublisher(state, frame, orderEvents);
+        marketEvents = new MarketPublisher(state, frame);
+        ledgerEvents = new LedgerPublisher(state, frame);
+        final QuotePublisher quoteEvents = new QuotePublisher(frame);
+        accountEvents = new AccountPublisher(frame);
+        definitionEvents = new DefinitionPublisher(frame);
+        accessEvents = new AccessPublisher(frame);
+
+        // trade: how orders run against the book, what their trades bring about, and how they end.
+        reserves = new Reserves(state);
+        clientIds = new ClientIds(state, specialEvents, accessEvents);
+        ending = new OrderEnding(state, command, orderEvents, reserves, clientIds);
+        clearing = new Clearing(state, reserves, orderEvents, ledgerEvents);
+        protection = new QuoteProtection(state, ending, quoteEvents);
+        desk = new TradeDesk(state, clearing, specialEvents, ending, protection);
+        calls = new Calls(state, marketEvents);
+        final MatchGuard guard = new MatchGuard(state, specialEvents, ending, desk, calls, reserves);
+        reductions = new Reductions(state, reserves, desk, ending, specialEvents);
+        scheduler = new Scheduler(state, new WorkPublisher(state, frame), reductions);
+        withdrawals = new Withdrawals(state, scheduler, ending, reserves);
+        final OrderRun run = new OrderRun(state, guard, desk, ending, specialEvents, reserves, reductions);
+
+        // order: what commands do to orders, once these have passed their checks.
+        final AmountQuantity amounts = new AmountQuantity(state, guard, run.liquidity());
+        final Cover cover = new Cover(state, reserves, guard, run.liquidity(), amounts);
+        run.register(scheduler, cover::holdCost);
+        activations = new Activations(state, scheduler, run, ending, specialEvents, calls, cover, reductions);
+        pegs = new Pegs(state, run, ending, cover, scheduler, specialEvents);
+        final EntryCheck check = new EntryCheck(state, run.matcher(), cover, reductions, clientIds);
+        orderEntry = new OrderEntry(state, check, amounts, run, activations, reserves, orderEvents, specialEvents);
+        listEntry = new ListEntry(
+            state, check, orderEntry, ending.lists(), activations, reserves, orderEvents, specialEvents);
+        quoteEntry = new QuoteEntry(
+            state, check, orderEntry, protection, cover, ending, activations, orderEvents, quoteEvents);
+        final OrderFinder finder = new OrderFinder(state);
+        orderCancel = new OrderCancel(finder, ending);
+        orderAmend = new OrderAmend(state, finder, cover, ending, run, desk, activations, orderEvents, specialEvents);
+        orderReplace = new OrderReplace(state, finder, check, orderEntry, ending, specialEvents);
+        massCancelling = new MassCancelling(state, ending, definitionEvents);
+    }
+}

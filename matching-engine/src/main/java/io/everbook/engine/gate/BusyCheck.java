@@ -1,0 +1,60 @@
+package io.everbook.engine.gate;
+
+import io.everbook.engine.book.Instrument;
+import io.everbook.engine.command.IncomingCommand;
+import io.everbook.engine.partition.EngineState;
+import io.everbook.engine.work.PendingWork;
+import io.everbook.protocol.AdjustBalanceDecoder;
+import io.everbook.protocol.ChangePolicyDecoder;
+import io.everbook.protocol.MassCancelDecoder;
+import io.everbook.protocol.ReopenDecoder;
+import io.everbook.protocol.SteerReopeningDecoder;
+
+/**
+ * Decides which commands must wait for pending work (WRK-2). Commands about single orders and quotes make this check
+ * themselves, because a retry must first be recognised as one.
+ */
+public final class BusyCheck {
+    private final EngineState state;
+    private final PendingWork work;
+
+    /** Reads the pending work of a state. */
+    public BusyCheck(final EngineState state) {
+        this.state = state;
+        this.work = state.work();
+    }
+
+    /** Whether a command is rejected as BUSY before it is decided. */
+    public boolean rejects(final IncomingCommand command) {
+        return switch (command.templateId()) {
+            case ChangePolicyDecoder.TEMPLATE_ID, ReopenDecoder.TEMPLATE_ID, SteerReopeningDecoder.TEMPLATE_ID ->
+                work.isBehind() || work.hasPaused();
+            case AdjustBalanceDecoder.TEMPLATE_ID -> work.isBehind();
+            case MassCancelDecoder.TEMPLATE_ID ->
+                work.isBehind() || (command.instrument() == 0 ? work.hasPaused() : isBlocked(command.instrument()));
+            default -> !command.namesClientId() && isBlocked(command.instrument());
+        };
+    }
+
+    private boolean isBlocked(final int id) {
+        final Instrument instrument = state.instruments().ofId(id);
+        return instrument != null && work.blocks(instrument);
+    }
+
+    /** Whether a command at that time could meet work that is unfinished, including work that falls due by then. */
+    public boolean mayMeetWork(final long timeNs, final int template, final int instrumentId) {
+        if (!state.isBounded()) {
+            return false;
+        }
+        if (work.job() != null || work.hasMoved() || state.expiries().firstNs() < timeNs
+            || Math.min(state.timers().firstNs(), state.indicatives().firstNs()) <= timeNs) {
+            return true;
+        }
+        if (!work.hasPaused()) {
+            return false;
+        }
+        final Instrument instrument = state.instruments().ofId(instrumentId);
+        return instrument == null || instrument.isFrozen() || work.isResumeDue(timeNs)
+            || template == ReopenDecoder.TEMPLATE_ID || template == SteerReopeningDecoder.TEMPLATE_ID;
+    }
+}

@@ -1,0 +1,39 @@
+package io.everbook.engine.work;
+
+/** The kinds of resumable work. Snapshots store the ordinal, so new kinds go at the end. */
+public enum Step {
+    /** A taker trades against the book. */
+    MATCH,
+    /** Elected stops and released legs go live. */
+    ACTIVATE,
+    /** Pegged orders follow the market. */
+    MOVE_PEGS,
+    /** An instrument changes its state, after the auction price is found if an auction ends. */
+    CHANGE_STATE,
+    /** The orders of an auction trade. */
+    UNCROSS,
+    /** An indicative price is computed and published. */
+    INDICATE,
+    /** The price band of a re-opening step is checked. */
+    CHECK_REOPENING,
+    /** The auction of a re-opening ends. */
+    REOPEN,
+    /** Some or all orders of a book are withdrawn. */
+    SWEEP_BOOK,
+    /** Orders that were to end while their instrument was frozen are withdrawn. */
+    SWEEP_DEFERRED,
+    /** The owners of withdrawn orders are notified. */
+    NOTIFY,
+    /** An outage that began while the instrument was frozen halts it. */
+    HALT_FOR_OUTAGE,
+    /** A policy that failed while the instrument was frozen halts it. */
+    HALT_FOR_POLICY,
+    /** A job: the orders of a session are withdrawn. */
+    SWEEP_SESSION,
+    /** A job: the orders of an account are withdrawn. */
+    SWEEP_ACCOUNT,
+    /** A job: all reserves are computed by a new risk policy. */
+    UPDATE_RESERVES,
+    /** A job: a range of instruments enters an outage or moves through a re-opening. */
+    STEER_INSTRUMENTS
+}

@@ -1,0 +1,156 @@
+package io.everbook.engine.work;
+
+import io.everbook.engine.book.Instrument;
+import io.everbook.engine.book.OrderSlab;
+import io.everbook.engine.match.AuctionPrice;
+import io.everbook.engine.state.Words;
+
+import java.util.Arrays;
+import java.util.function.LongConsumer;
+import java.util.function.LongSupplier;
+
+/** The work in one instrument: a stack of steps and the collections that they use. All are empty when it is done. */
+public final class Task {
+    /** The variable of a {@link Step#MATCH} that holds the taker's order id. */
+    public static final int TAKER = 0;
+    /** The variable of a {@link Step#MATCH} that holds the open quantity down to which the taker must fill. */
+    public static final int MUST_FILL_TO = 1;
+
+    /** A change of state pushes at most seven steps, and three more can be appended. */
+    private static final int MAX_DEPTH = 12;
+
+    private final Frame[] frames = new Frame[MAX_DEPTH];
+    private final Elections elections = new Elections();
+    private final RowHeap joiningStops = new RowHeap(2);
+    private final RowHeap changedAccounts = new RowHeap(1);
+    private final LongQueue pegs = new LongQueue();
+    private final LongQueue protectedSessions = new LongQueue();
+    private final LongQueue deferred = new LongQueue();
+    private final AuctionPrice price;
+    private int depth;
+
+    Task(final OrderSlab slab) {
+        Arrays.setAll(frames, place -> new Frame());
+        price = new AuctionPrice(slab);
+    }
+
+    /** {@return whether no step is left} */
+    public boolean isDone() {
+        return depth == 0;
+    }
+
+    /** {@return the step that runs next} */
+    public Frame top() {
+        return frames[depth - 1];
+    }
+
+    /**
+     * Adds a step that runs before all others.
+     *
+     * @param step the kind of work.
+     * @return its frame.
+     */
+    public Frame push(final Step step) {
+        return frames[depth++].start(step);
+    }
+
+    /** Ends the step that is running. Its frame must not be read after the next push. */
+    public void pop() {
+        depth--;
+    }
+
+    /**
+     * Adds a step that runs after all others, unless the task has it already.
+     *
+     * @param step the kind of work.
+     */
+    public void append(final Step step) {
+        if (!has(step)) {
+            final Frame last = push(step);
+            System.arraycopy(frames, 0, frames, 1, depth - 1);
+            frames[0] = last;
+        }
+    }
+
+    /**
+     * {@return whether a step is running or still to come}
+     *
+     * @param step the kind of work.
+     */
+    public boolean has(final Step step) {
+        for (int i = 0; i < depth; i++) {
+            if (frames[i].step() == step) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** {@return the id of the taker whose run is interrupted, or 0} */
+    public long taker() {
+        return top().step() == Step.MATCH ? top().get(TAKER) : 0;
+    }
+
+    /** {@return the orders that go live after a run} */
+    public Elections elections() {
+        return elections;
+    }
+
+    /** {@return the entry numbers and ids of the stops that an auction price has elected} */
+    public RowHeap joiningStops() {
+        return joiningStops;
+    }
+
+    /** {@return the accounts whose positions changed before a pause} */
+    public RowHeap changedAccounts() {
+        return changedAccounts;
+    }
+
+    /** {@return the pegged orders that are still to move in this round} */
+    public LongQueue pegs() {
+        return pegs;
+    }
+
+    /** {@return the slots of the sessions whose market maker protection an uncross has triggered} */
+    public LongQueue protectedSessions() {
+        return protectedSessions;
+    }
+
+    /** {@return the search for an auction price} */
+    public AuctionPrice price() {
+        return price;
+    }
+
+    /** The ids of the orders that end when the task is done. */
+    LongQueue deferred() {
+        return deferred;
+    }
+
+    void write(final LongConsumer out) {
+        out.accept(depth);
+        for (int i = 0; i < depth; i++) {
+            frames[i].write(out);
+        }
+        elections.write(out);
+        joiningStops.write(out);
+        changedAccounts.write(out);
+        pegs.write(out);
+        protectedSessions.write(out);
+        deferred.write(out);
+        out.accept(price.progress());
+    }
+
+    void read(final LongSupplier in, final Instrument instrument) {
+        depth = Words.within("the steps of a task", in, 1, MAX_DEPTH);
+        for (int i = 0; i < depth; i++) {
+            frames[i].read(in);
+        }
+        elections.read(in);
+        joiningStops.read(in);
+        changedAccounts.read(in);
+        pegs.read(in);
+        protectedSessions.read(in);
+        deferred.read(in);
+        price.restore(instrument, in.getAsLong());
+    }
+}
