@@ -6,8 +6,6 @@ import io.everbook.protocol.Side;
  * The price levels of one side: a chain from the best to the worst, and a map that finds them by price.
  *
  * <p>Limits are compared as keys of which the larger is the better: a bid's price itself, the complement of an offer's.
- * The map counts prices in ticks, so that neighbours lie side by side; where a tick size was changed, in the widest
- * steps that meet all prices it has seen.
  */
 public final class BookSide {
     /** Below every key: the limit of a market order. */
@@ -18,8 +16,9 @@ public final class BookSide {
     private final boolean bids;
     private final OrderSlab orders;
     private final LevelSlab levels;
-    private LevelMap map;
-    private Grid grid;
+    private final LevelMap map;
+    private final HiddenLevels hiddenLevels;
+    private int hiddenOrders;
     private int best = NONE;
     private int worst = NONE;
     private long bestKey;
@@ -29,10 +28,10 @@ public final class BookSide {
 
     BookSide(final Side side, final long tickSize, final OrderSlab orders, final LevelSlab levels) {
         this.bids = side == Side.BUY;
-        this.grid = new Grid(tickSize);
         this.orders = orders;
         this.levels = levels;
-        this.map = new LevelMap(levels);
+        this.map = new LevelMap(levels, tickSize);
+        this.hiddenLevels = new HiddenLevels(levels);
     }
 
     /**
@@ -181,7 +180,7 @@ public final class BookSide {
 
     /** {@return the best level at which anything shows, or {@link #NONE}} */
     public int bestShown() {
-        return shownFrom(best);
+        return hiddenLevels.shownFrom(best);
     }
 
     /**
@@ -190,15 +189,7 @@ public final class BookSide {
      * @param level a level of this side.
      */
     public int nextShown(final int level) {
-        return shownFrom(levels.worse(level));
-    }
-
-    private int shownFrom(final int start) {
-        int level = start;
-        while (level != NONE && orders.isAnyOf(levels.first(level), OrderSlab.HIDDEN)) {
-            level = levels.worse(level);
-        }
-        return level;
+        return hiddenLevels.shownFrom(levels.worse(level));
     }
 
     /** {@return the id of the order that last bettered this side and has kept its place, live or not; 0: none} */
@@ -217,19 +208,34 @@ public final class BookSide {
 
     void append(final int order) {
         final long price = orders.price(order);
-        if (!grid.holds(price)) {
-            refine(price);
+        final long rank = bids ? price : -price;
+        if (!map.isOnGrid(rank)) {
+            map.refine(rank, best, depth);
         }
-        final long place = place(price);
-        final int level = map.find(place);
-        levels.append(level == NONE ? open(price, place) : level, order);
+        final int found = map.find(rank);
+        final int level = found == NONE ? open(price, rank) : found;
+        levels.append(level, order);
+        if (orders.isAnyOf(order, OrderSlab.HIDDEN)) {
+            hiddenOrders++;
+        }
+        if (hiddenOrders > 0) {
+            hiddenLevels.changed(level);
+        }
     }
 
     void remove(final int order) {
         final int level = orders.level(order);
         levels.remove(level, order);
-        if (levels.count(level) == 0) {
+        final boolean empty = levels.count(level) == 0;
+        if (empty) {
             close(level);
+        }
+        if (hiddenOrders > 0) {
+            hiddenOrders -= orders.isAnyOf(order, OrderSlab.HIDDEN) ? 1 : 0;
+            hiddenLevels.changed(level);
+        }
+        if (empty) {
+            levels.free(level);
         }
     }
 
@@ -243,14 +249,9 @@ public final class BookSide {
         levels.decrease(orders.level(order), quantity);
     }
 
-    /** Where the map has a price: its number of ticks, the better the larger without a sign. */
-    private long place(final long price) {
-        return key(grid.number(price)) ^ Long.MIN_VALUE;
-    }
-
-    private int open(final long price, final long place) {
+    private int open(final long price, final long rank) {
         final int level = levels.allocate(price);
-        levels.place(level, place);
+        levels.rank(level, rank);
         final int worse = map.put(level);
         final int better = worse == NONE ? worst : levels.better(worse);
         levels.neighbours(level, better, worse);
@@ -268,7 +269,6 @@ public final class BookSide {
         map.remove(level);
         linkWorse(levels.better(level), levels.worse(level));
         linkBetter(levels.worse(level), levels.better(level));
-        levels.free(level);
         depth--;
         changes++;
     }
@@ -289,15 +289,6 @@ public final class BookSide {
             worst = better;
         } else {
             levels.better(level, better);
-        }
-    }
-
-    private void refine(final long price) {
-        grid = grid.with(price);
-        map = new LevelMap(levels);
-        for (int level = best; level != NONE; level = levels.worse(level)) {
-            levels.place(level, place(levels.price(level)));
-            map.put(level);
         }
     }
 }

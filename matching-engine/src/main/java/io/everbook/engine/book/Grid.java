@@ -40,6 +40,11 @@ final class Grid {
         return (multiple >> shift) * inverse;
     }
 
+    /** The number of the highest multiple that is at most a value. */
+    long floor(final long value) {
+        return Math.floorDiv(value, step);
+    }
+
     /** The widest grid that holds a value beside all that this one does. */
     Grid with(final long value) {
         long a = step;

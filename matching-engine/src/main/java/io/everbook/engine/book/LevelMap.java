@@ -1,11 +1,14 @@
 package io.everbook.engine.book;
 
 /**
- * Finds the levels of a side by their places, which are numbers without a sign, the better the larger. Those near the
- * best stand in a window, where most levels come and go; those above it and those below in a tree each.
+ * Finds the levels of a side by their ranks, of which the larger is the better. Those near the best stand in a window,
+ * where most levels come and go; those above it and those below in a tree each.
  *
- * <p>The window moves once enough levels have opened outside of it, so that no order of prices makes moving it dear.
- * Nothing of the state depends on what it covers.
+ * <p>A level's place is its rank in ticks, as an unsigned number, so that neighbours lie side by side. After a change
+ * of the tick size it counts in the widest steps that meet all prices seen.
+ *
+ * <p>The window moves once enough levels have opened outside it. Neither a move nor a finer grid touches the levels
+ * that stay below the window, so the window's size bounds their cost. Nothing of the state depends on what it covers.
  */
 final class LevelMap {
     private static final int NONE = LevelSlab.NONE;
@@ -13,52 +16,63 @@ final class LevelMap {
 
     private final LevelSlab levels;
     private final LevelWindow window = new LevelWindow();
-    private final LevelTree above = new LevelTree();
-    private final LevelTree below = new LevelTree();
+    private final LevelTree above;
+    private FarLevels below;
+    private Grid grid;
     private int missesLeft;
 
-    LevelMap(final LevelSlab levels) {
+    LevelMap(final LevelSlab levels, final long tickSize) {
         this.levels = levels;
+        grid = new Grid(tickSize);
+        above = levels.newTree();
+        below = new FarLevels(levels, grid, null);
     }
 
-    /** The level of a place, or NONE. */
-    int find(final long place) {
-        return window.covers(place) ? window.find(place) : tree(place).find(place);
+    /** Turns a signed number of steps into an unsigned one of the same order. */
+    static long place(final long steps) {
+        return steps ^ Long.MIN_VALUE;
+    }
+
+    boolean isOnGrid(final long rank) {
+        return grid.holds(rank);
+    }
+
+    /** The level of a rank on the grid, or NONE. */
+    int find(final long rank) {
+        final long place = place(grid.number(rank));
+        if (window.covers(place)) {
+            return window.find(place);
+        }
+        return isBelow(place) ? below.find(rank) : above.find(place);
     }
 
     /** Puts a level at its place, where none is; gives the next lower one, or NONE. */
     int put(final int level) {
-        final long place = levels.place(level);
+        final long place = placeOf(level);
         int lower;
         if (window.covers(place)) {
             window.put(place, level);
             lower = window.below(place);
         } else {
             missesLeft--;
-            lower = tree(place).put(place, level);
             if (isBelow(place)) {
-                return lower;
+                return below.put(levels.rank(level), level);
             }
+            lower = above.put(place, level);
             lower = lower == NONE ? window.highest() : lower;
         }
         return lower == NONE ? below.highest() : lower;
     }
 
     void remove(final int level) {
-        final long place = levels.place(level);
+        final long place = placeOf(level);
         if (window.covers(place)) {
             window.remove(place);
+        } else if (isBelow(place)) {
+            below.remove(levels.rank(level));
         } else {
-            tree(place).remove(place);
+            above.remove(place);
         }
-    }
-
-    private LevelTree tree(final long place) {
-        return isBelow(place) ? below : above;
-    }
-
-    private boolean isBelow(final long place) {
-        return Long.compareUnsigned(place, window.first()) < 0;
     }
 
     boolean isMissedTooOften() {
@@ -67,23 +81,51 @@ final class LevelMap {
 
     /** Moves the window to the best of so many levels, each linked with the next worse. */
     void moveWindow(final int best, final int depth) {
-        final long first = window.first();
-        window.move(levels.place(best), depth);
-        above.clear();
+        if (!window.suits(placeOf(best), depth)) {
+            clearAbove();
+            refill(best, depth);
+        }
         missesLeft = window.size() / PLACES_PER_MISS;
-        for (int level = best; level != NONE; level = levels.worse(level)) {
-            final long place = levels.place(level);
-            final boolean wasBelow = Long.compareUnsigned(place, first) < 0;
-            if (window.covers(place)) {
-                window.put(place, level);
-                if (wasBelow) {
-                    below.remove(place);
-                }
-            } else if (wasBelow) {
-                return;
+    }
+
+    /** Makes the grid fine enough for a rank. The best level is NONE if there is none. */
+    void refine(final long rank, final int best, final int depth) {
+        clearAbove();
+        grid = grid.with(rank);
+        below = new FarLevels(levels, grid, below);
+        if (best != NONE) {
+            refill(best, depth);
+        }
+    }
+
+    private void clearAbove() {
+        while (!above.isEmpty()) {
+            above.remove(placeOf(above.highest()));
+        }
+    }
+
+    private void refill(final int best, final int depth) {
+        final int firstBelow = below.highest();
+        window.move(placeOf(best), depth);
+        int level = best;
+        for (; level != firstBelow; level = levels.worse(level)) {
+            if (window.covers(placeOf(level))) {
+                window.put(placeOf(level), level);
             } else {
-                below.put(place, level);
+                below.put(levels.rank(level), level);
             }
         }
+        for (; level != NONE && window.covers(placeOf(level)); level = levels.worse(level)) {
+            window.put(placeOf(level), level);
+            below.remove(levels.rank(level));
+        }
+    }
+
+    private long placeOf(final int level) {
+        return place(grid.number(levels.rank(level)));
+    }
+
+    private boolean isBelow(final long place) {
+        return Long.compareUnsigned(place, window.first()) < 0;
     }
 }

@@ -3,10 +3,10 @@ package io.everbook.engine.book;
 /**
  * The price levels of all books, each in a slot that is a row in one cache line:
  * <pre>
- *   word 0  price                         word 3  has hidden ones, 1 bit | open quantity, what is above | count
+ *   word 0  price                         word 3   open quantity, what is above | count
  *   word 1  open quantity, lower 63 bits  word 4  next better level | next worse level
- *   word 2  first order | last order, or  word 5  its place on its side, as the map of levels has it
- *           the next free level
+ *   word 2  first order | last order, or  word 5  its rank: the price, negated for offers
+ *           the next free level           word 6  first hidden order
  * </pre>
  * The sum of open quantities may pass 63 bits, so that it is kept with a carry. No part of the state depends on which
  * slot a level has. Grows by pages; allocates nothing else.
@@ -20,14 +20,14 @@ final class LevelSlab extends Lines {
     private static final int ENDS = 16;
     private static final int COUNT = 24;
     private static final int NEIGHBOURS = 32;
-    private static final int PLACE = 40;
+    private static final int RANK = 40;
+    private static final int FIRST_HIDDEN = 48;
     private static final long CARRY = 1L << 32;
     private static final long CARRIES = Long.MAX_VALUE & -CARRY;
-    /** Set with the first hidden order, and kept: without it the last order need not be looked at. */
-    private static final long HIDDEN = Long.MIN_VALUE;
     private static final long LOW_32 = 0xFFFF_FFFFL;
 
     private final OrderSlab orders;
+    private final LevelTree.Nodes treeNodes = new LevelTree.Nodes();
     private int used;
     private int freeTop = NONE;
 
@@ -41,6 +41,7 @@ final class LevelSlab extends Lines {
         put(level, PRICE, price);
         put(level, ENDS, -1L);
         put(level, COUNT, 0);
+        putInt(level, FIRST_HIDDEN, OrderSlab.NONE);
         return level;
     }
 
@@ -53,12 +54,22 @@ final class LevelSlab extends Lines {
         return get(level, PRICE);
     }
 
-    long place(final int level) {
-        return get(level, PLACE);
+    long rank(final int level) {
+        return get(level, RANK);
     }
 
-    void place(final int level, final long place) {
-        put(level, PLACE, place);
+    void rank(final int level, final long rank) {
+        put(level, RANK, rank);
+    }
+
+    /** Creates an empty tree. All trees share their storage. */
+    LevelTree newTree() {
+        return new LevelTree(treeNodes);
+    }
+
+    /** Whether a level holds an order that is not hidden. */
+    boolean shows(final int level) {
+        return first(level) != getInt(level, FIRST_HIDDEN);
     }
 
     long quantity(final int level) {
@@ -98,35 +109,39 @@ final class LevelSlab extends Lines {
         neighbours(level, better(level), worse);
     }
 
+    /** What shows ranks before all that is hidden (HID-1). */
     void append(final int level, final int order) {
-        final int last = last(level);
+        final int firstHidden = getInt(level, FIRST_HIDDEN);
         final boolean hidden = orders.isAnyOf(order, OrderSlab.HIDDEN);
         orders.level(order, level);
-        if (last == OrderSlab.NONE) {
-            orders.links(order, OrderSlab.NONE, OrderSlab.NONE);
-            ends(level, order, order);
-        } else if (hidden || get(level, COUNT) >= 0 || !orders.isAnyOf(last, OrderSlab.HIDDEN)) {
-            orders.links(order, OrderSlab.NONE, last);
-            orders.next(last, order);
-            ends(level, first(level), order);
+        if (hidden || firstHidden == OrderSlab.NONE) {
+            insertLast(level, order);
         } else {
-            insertBeforeHidden(level, order, last);
+            insertBefore(level, order, firstHidden);
         }
-        add(level, orders.leaves(order), hidden ? HIDDEN | 1 : 1);
+        if (hidden && firstHidden == OrderSlab.NONE) {
+            putInt(level, FIRST_HIDDEN, order);
+        }
+        add(level, orders.leaves(order), 1);
     }
 
-    /** What shows ranks before all that doesn't (HID-1). */
-    private void insertBeforeHidden(final int level, final int order, final int last) {
-        int next = last;
-        int previous = orders.previous(next);
-        while (previous != OrderSlab.NONE && orders.isAnyOf(previous, OrderSlab.HIDDEN)) {
-            next = previous;
-            previous = orders.previous(next);
+    private void insertLast(final int level, final int order) {
+        final int last = last(level);
+        orders.links(order, OrderSlab.NONE, last);
+        if (last == OrderSlab.NONE) {
+            ends(level, order, order);
+        } else {
+            orders.next(last, order);
+            ends(level, first(level), order);
         }
+    }
+
+    private void insertBefore(final int level, final int order, final int next) {
+        final int previous = orders.previous(next);
         orders.links(order, next, previous);
         orders.previous(next, order);
         if (previous == OrderSlab.NONE) {
-            ends(level, order, last);
+            ends(level, order, last(level));
         } else {
             orders.next(previous, order);
         }
@@ -140,6 +155,9 @@ final class LevelSlab extends Lines {
         }
         if (next != OrderSlab.NONE) {
             orders.previous(next, previous);
+        }
+        if (order == getInt(level, FIRST_HIDDEN)) {
+            putInt(level, FIRST_HIDDEN, next);
         }
         ends(level, previous == OrderSlab.NONE ? next : first(level), next == OrderSlab.NONE ? previous : last(level));
         take(level, orders.leaves(order), 1);
@@ -160,10 +178,9 @@ final class LevelSlab extends Lines {
         put(level, COUNT, rest < 0 ? counted - CARRY : counted);
     }
 
-    /** The count is that of orders, with HIDDEN if they are. */
     private void add(final int level, final long quantity, final long count) {
         final long sum = get(level, QUANTITY) + quantity;
-        final long counted = (get(level, COUNT) & ~(count & HIDDEN)) + count;
+        final long counted = get(level, COUNT) + count;
         put(level, QUANTITY, sum & Long.MAX_VALUE);
         put(level, COUNT, sum < 0 ? counted + CARRY : counted);
     }

@@ -1,6 +1,7 @@
 package io.everbook.engine.book;
 
-import java.util.Arrays;
+import io.everbook.engine.state.IntTable;
+import io.everbook.engine.state.LongTable;
 
 /**
  * Finds levels by a 64-bit key in unsigned order: a radix tree of 64 ways, in which a node stands only where keys part,
@@ -10,7 +11,7 @@ import java.util.Arrays;
  *             [2n + 1]  one bit for each way that leads somewhere
  *   children  [64n + way], way = key &gt;&gt;&gt; shift &amp; 63: another node, or a level where shift is 0
  * </pre>
- * Grows by doubling; allocates nothing else.
+ * All trees share one pool of nodes, which grows by pages.
  *
  * <p>What else was tried, each on the bare books of {@code bench engine}, two runs by turns. Levels sorted in an array,
  * which has to move all better ones whenever a level comes or goes: half as many messages a second on the flow {@code
@@ -24,25 +25,33 @@ final class LevelTree {
     private static final int WAY_BITS = 6;
     private static final int WAYS = 1 << WAY_BITS;
     private static final int SHIFT_BITS = WAYS - 1;
-    private static final int INITIAL_NODES = 4;
 
-    private long[] heads = new long[2 * INITIAL_NODES];
-    private int[] children = new int[WAYS * INITIAL_NODES];
+    private final Nodes nodes;
+    private final LongTable heads;
+    private final IntTable children;
     private int root = NONE;
-    private int used;
-    private int freeTop = NONE;
+
+    LevelTree(final Nodes nodes) {
+        this.nodes = nodes;
+        heads = nodes.heads;
+        children = nodes.children;
+    }
+
+    boolean isEmpty() {
+        return root == NONE;
+    }
 
     /** The level of a key, or NONE. */
     int find(final long key) {
         int node = root;
         while (node != NONE) {
-            final long head = heads[2 * node];
+            final long head = heads.get(2 * node);
             final int shift = (int) head & SHIFT_BITS;
             final long way = key >>> shift;
-            if ((key ^ head) >>> shift >>> WAY_BITS != 0 || (heads[2 * node + 1] >>> way & 1) == 0) {
+            if ((key ^ head) >>> shift >>> WAY_BITS != 0 || (heads.get(2 * node + 1) >>> way & 1) == 0) {
                 return NONE;
             }
-            node = children[node << WAY_BITS | (int) way & WAYS - 1];
+            node = children.get(node << WAY_BITS | (int) way & WAYS - 1);
             if (shift == 0) {
                 return node;
             }
@@ -57,36 +66,53 @@ final class LevelTree {
         int node = root;
         while (node != NONE && spans(node, key)) {
             final int place = place(node, key);
-            final long below = heads[2 * node + 1] & (1L << place) - 1;
-            if (below != 0) {
-                lower = node << WAY_BITS | last(below);
-            }
+            lower = lowerPlace(place, lower);
             if (!leads(place)) {
                 lead(place, shift(node) == 0 ? level : leaf(key, level));
                 return lastLevel(lower);
             }
             above = place;
-            node = children[place];
+            node = children.get(place);
         }
         final int leaf = leaf(key, level);
         if (node == NONE) {
             root = leaf;
             return NONE;
         }
-        final boolean after = Long.compareUnsigned(key, heads[2 * node]) > 0;
+        final boolean after = Long.compareUnsigned(key, heads.get(2 * node)) > 0;
         final int other = fork(above, node, key, leaf);
         return lastLevel(after ? other : lower);
     }
 
-    /** The level of the highest key, or NONE. */
-    int highest() {
-        return root == NONE ? NONE : lastLevel(root << WAY_BITS | last(heads[2 * root + 1]));
+    /** The level of the highest key that is at most the given one, or NONE. */
+    int floor(final long key) {
+        int lower = NONE;
+        int node = root;
+        while (node != NONE && spans(node, key)) {
+            final int place = place(node, key);
+            lower = lowerPlace(place, lower);
+            if (leads(place) && shift(node) == 0) {
+                return children.get(place);
+            }
+            node = leads(place) ? children.get(place) : NONE;
+        }
+        return node != NONE && Long.compareUnsigned(key, heads.get(2 * node)) > 0 ? highest(node) : lastLevel(lower);
     }
 
-    void clear() {
-        root = NONE;
-        used = 0;
-        freeTop = NONE;
+    /** The nearest place in use below another in the same node, or else the fallback. */
+    private int lowerPlace(final int place, final int fallback) {
+        final int node = place >>> WAY_BITS;
+        final long below = heads.get(2 * node + 1) & (1L << place) - 1;
+        return below == 0 ? fallback : node << WAY_BITS | last(below);
+    }
+
+    private int highest(final int node) {
+        return lastLevel(node << WAY_BITS | last(heads.get(2 * node + 1)));
+    }
+
+    /** The level of the highest key, or NONE. */
+    int highest() {
+        return root == NONE ? NONE : highest(root);
     }
 
     /** Removes a key that is there. */
@@ -97,11 +123,11 @@ final class LevelTree {
         while (shift(node) > 0) {
             aboveParent = above;
             above = place(node, key);
-            node = children[above];
+            node = children.get(above);
         }
         bar(place(node, key));
-        if (heads[2 * node + 1] == 0) {
-            free(node);
+        if (heads.get(2 * node + 1) == 0) {
+            nodes.free(node);
             if (above == NONE) {
                 root = NONE;
             } else {
@@ -113,7 +139,7 @@ final class LevelTree {
 
     /** Puts a node in another's place that leads to it and to a leaf; gives the place of the one that was there. */
     private int fork(final int above, final int node, final long key, final int leaf) {
-        final long span = heads[2 * node];
+        final long span = heads.get(2 * node);
         final int highest = Long.SIZE - 1 - Long.numberOfLeadingZeros(key ^ span);
         final int fork = allocate(key, highest / WAY_BITS * WAY_BITS);
         replace(above, fork);
@@ -125,10 +151,10 @@ final class LevelTree {
 
     /** A node that leads to a single other one gives it its place. */
     private void shorten(final int above, final int node) {
-        final long ways = heads[2 * node + 1];
+        final long ways = heads.get(2 * node + 1);
         if ((ways & ways - 1) == 0) {
-            replace(above, children[node << WAY_BITS | last(ways)]);
-            free(node);
+            replace(above, children.get(node << WAY_BITS | last(ways)));
+            nodes.free(node);
         }
     }
 
@@ -136,7 +162,7 @@ final class LevelTree {
         if (above == NONE) {
             root = node;
         } else {
-            children[above] = node;
+            children.set(above, node);
         }
     }
 
@@ -146,10 +172,10 @@ final class LevelTree {
         }
         int at = place;
         while (shift(at >>> WAY_BITS) > 0) {
-            final int node = children[at];
-            at = node << WAY_BITS | last(heads[2 * node + 1]);
+            final int node = children.get(at);
+            at = node << WAY_BITS | last(heads.get(2 * node + 1));
         }
-        return children[at];
+        return children.get(at);
     }
 
     private static int last(final long ways) {
@@ -163,34 +189,18 @@ final class LevelTree {
     }
 
     private int allocate(final long key, final int shift) {
-        final int node = freeTop == NONE ? nextFresh() : freeTop;
-        if (node == freeTop) {
-            freeTop = (int) heads[2 * node];
-        }
-        heads[2 * node] = key >>> shift >>> WAY_BITS << WAY_BITS << shift | shift;
-        heads[2 * node + 1] = 0;
+        final int node = nodes.allocate();
+        heads.set(2 * node, key >>> shift >>> WAY_BITS << WAY_BITS << shift | shift);
+        heads.set(2 * node + 1, 0);
         return node;
     }
 
-    private void free(final int node) {
-        heads[2 * node] = freeTop;
-        freeTop = node;
-    }
-
-    private int nextFresh() {
-        if (2 * used == heads.length) {
-            heads = Arrays.copyOf(heads, heads.length * 2);
-            children = Arrays.copyOf(children, children.length * 2);
-        }
-        return used++;
-    }
-
     private int shift(final int node) {
-        return (int) heads[2 * node] & SHIFT_BITS;
+        return (int) heads.get(2 * node) & SHIFT_BITS;
     }
 
     private boolean spans(final int node, final long key) {
-        return (key ^ heads[2 * node]) >>> shift(node) >>> WAY_BITS == 0;
+        return (key ^ heads.get(2 * node)) >>> shift(node) >>> WAY_BITS == 0;
     }
 
     private int place(final int node, final long key) {
@@ -198,15 +208,37 @@ final class LevelTree {
     }
 
     private boolean leads(final int place) {
-        return (heads[2 * (place >>> WAY_BITS) + 1] >>> place & 1) != 0;
+        return (heads.get(2 * (place >>> WAY_BITS) + 1) >>> place & 1) != 0;
     }
 
     private void lead(final int place, final int to) {
-        heads[2 * (place >>> WAY_BITS) + 1] |= 1L << place;
-        children[place] = to;
+        heads.add(2 * (place >>> WAY_BITS) + 1, 1L << place);
+        children.set(place, to);
     }
 
     private void bar(final int place) {
-        heads[2 * (place >>> WAY_BITS) + 1] &= ~(1L << place);
+        heads.add(2 * (place >>> WAY_BITS) + 1, -(1L << place));
+    }
+
+    /** The pool of nodes. A free node's head holds the next free one. */
+    static final class Nodes {
+        private final LongTable heads = new LongTable();
+        private final IntTable children = new IntTable();
+        private int used;
+        private int freeTop = NONE;
+
+        private int allocate() {
+            if (freeTop == NONE) {
+                return used++;
+            }
+            final int node = freeTop;
+            freeTop = (int) heads.get(2 * node);
+            return node;
+        }
+
+        private void free(final int node) {
+            heads.set(2 * node, freeTop);
+            freeTop = node;
+        }
     }
 }

@@ -17,6 +17,7 @@ final class LevelWindow {
     private static final int FEWEST = 64;
     private static final int MOST = 1 << 16;
     private static final int FOR_EACH_LEVEL = 64;
+    private static final int TOLERATED_PART = 16;
 
     private int[] levels = new int[0];
     private long[] marks = new long[1];
@@ -72,18 +73,32 @@ final class LevelWindow {
         return marked == 0 ? NONE : levels[word << 6 | Long.SIZE - 1 - Long.numberOfLeadingZeros(marked)];
     }
 
+    /** Whether a move would hardly change what it covers. */
+    boolean suits(final long best, final int depth) {
+        return sizeFor(depth) <= levels.length && covers(best)
+            && Math.abs(firstFor(best) - first) <= levels.length / TOLERATED_PART;
+    }
+
     /** Forgets all, and moves to where the best of so many levels is. */
     void move(final long best, final int depth) {
-        final int size = Math.min(MOST, Math.max(FEWEST, depth * FOR_EACH_LEVEL));
+        final int size = sizeFor(depth);
         if (size > levels.length) {
             levels = new int[Integer.highestOneBit(size * 2 - 1)];
             marks = new long[(levels.length >>> 6) + 1];
         }
         Arrays.fill(levels, NONE);
         Arrays.fill(marks, 0);
+        first = firstFor(best);
+    }
+
+    private static int sizeFor(final int depth) {
+        return Math.min(MOST, Math.max(FEWEST, depth * FOR_EACH_LEVEL));
+    }
+
+    private long firstFor(final long best) {
         final long worse = levels.length / 4 * 3;
         final long wanted = Long.compareUnsigned(best, worse) < 0 ? 0 : best - worse;
         // Beyond the last place it would wrap around, and cover the first ones as if they were better.
-        first = Long.compareUnsigned(wanted, -levels.length) < 0 ? wanted : -levels.length;
+        return Long.compareUnsigned(wanted, -levels.length) < 0 ? wanted : -levels.length;
     }
 }

@@ -15,7 +15,7 @@ class LevelTreeTest {
     private static final int STEPS = 50_000;
     private static final int MOST = 500;
 
-    private final LevelTree tree = new LevelTree();
+    private final LevelTree tree = new LevelTree(new LevelTree.Nodes());
     private final TreeMap<Long, Integer> expected = new TreeMap<>(Long::compareUnsigned);
 
     @Test
@@ -26,6 +26,9 @@ class LevelTreeTest {
                 final long key = key(random);
                 assertThat(tree.find(key)).as("key %x, seed %d, step %d", key, seed, i)
                     .isEqualTo(expected.getOrDefault(key, LevelTree.NONE));
+                final Map.Entry<Long, Integer> floor = expected.floorEntry(key);
+                assertThat(tree.floor(key)).as("floor of %x, seed %d, step %d", key, seed, i)
+                    .isEqualTo(floor == null ? LevelTree.NONE : floor.getValue());
                 if (expected.containsKey(key)) {
                     remove(key);
                 } else {

@@ -1,0 +1,48 @@
+package io.everbook.engine.book;
+
+/**
+ * Skips the levels of a side that hold only hidden orders. It indexes the worst level of each run of such levels, so a
+ * side without hidden orders needs no entry and no upkeep.
+ */
+final class HiddenLevels {
+    private static final int NONE = LevelSlab.NONE;
+
+    private final LevelSlab levels;
+    private final LevelTree runEnds;
+
+    HiddenLevels(final LevelSlab levels) {
+        this.levels = levels;
+        runEnds = levels.newTree();
+    }
+
+    /** Returns the first level that shows, from the given one towards the worst. Either may be NONE. */
+    int shownFrom(final int level) {
+        return isHidden(level) ? levels.worse(runEnds.floor(key(level))) : level;
+    }
+
+    /** Must be called after a level has gained or lost an order; for an empty level, after it has left the chain. */
+    void changed(final int level) {
+        update(level);
+        if (levels.better(level) != NONE) {
+            update(levels.better(level));
+        }
+    }
+
+    private void update(final int level) {
+        final boolean endsRun = levels.count(level) > 0 && isHidden(level) && !isHidden(levels.worse(level));
+        final boolean indexed = runEnds.find(key(level)) != NONE;
+        if (endsRun && !indexed) {
+            runEnds.put(key(level), level);
+        } else if (indexed && !endsRun) {
+            runEnds.remove(key(level));
+        }
+    }
+
+    private boolean isHidden(final int level) {
+        return level != NONE && !levels.shows(level);
+    }
+
+    private long key(final int level) {
+        return LevelMap.place(levels.rank(level));
+    }
+}
