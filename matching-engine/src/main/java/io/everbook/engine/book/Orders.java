@@ -3,14 +3,16 @@ package io.everbook.engine.book;
 import java.util.Arrays;
 
 /**
- * All live orders and the ways to find them: by slot, by client order id, by session in entry order. Books hold those
- * that rest.
+ * All live orders and the ways to find them: by slot, by client order id, by session in entry order, and by account,
+ * instrument and side. Books hold those that rest.
  */
 public final class Orders {
     private final OrderSlab slab;
     private final SpecialTerms specials;
     private final ClientOrderIndex byClientId;
-    private final SessionOrders bySession;
+    private final SessionOrders bySession = new SessionOrders();
+    private final OwnerIndex byOwner;
+    private int reservedSlots;
     /** The ids that {@link #placesOf} has listed last, by session. */
     private long[][] listed = {};
 
@@ -24,7 +26,7 @@ public final class Orders {
         slab = new OrderSlab(bound, maxGeneration);
         specials = new SpecialTerms(slab);
         byClientId = new ClientOrderIndex(slab);
-        bySession = new SessionOrders(slab);
+        byOwner = new OwnerIndex(slab, bySession);
     }
 
     /**
@@ -95,7 +97,7 @@ public final class Orders {
     }
 
     /**
-     * Makes an order of an allocated slot, with owner and client order id set, findable, the session's newest.
+     * Makes an order of an allocated slot, with owner, side and client order id set, findable, the session's newest.
      *
      * @param order the slot.
      */
@@ -111,8 +113,19 @@ public final class Orders {
      * @param nameHash of its name.
      */
     public void enter(final int order, final int session, final int nameHash) {
+        if (order >= reservedSlots) {
+            reserve(order);
+        }
         byClientId.add(nameHash, order);
         bySession.append(session, order);
+        byOwner.entered(session, order);
+    }
+
+    /** Tables by slot grow with the slab, so that their first use on a large book allocates nothing. */
+    private void reserve(final int order) {
+        reservedSlots = bySession.reserve(order);
+        byOwner.reserve(reservedSlots - 1);
+        specials.reserve(reservedSlots - 1);
     }
 
     /**
@@ -122,7 +135,9 @@ public final class Orders {
      */
     public void end(final int order) {
         byClientId.remove(order);
-        bySession.remove(slab.session(order), order);
+        final int session = slab.session(order);
+        byOwner.ended(session, order);
+        bySession.remove(session, order);
         if (slab.isAnyOf(order, OrderSlab.SPECIAL)) {
             specials.detach(order);
         }
@@ -135,7 +150,7 @@ public final class Orders {
      * @param order the order's slot.
      */
     public void withdraw(final int order) {
-        slab.set(order, OrderSlab.WITHDRAWN);
+        byOwner.withdraw(order);
     }
 
     /**
@@ -166,7 +181,7 @@ public final class Orders {
      * @param order the order's slot.
      */
     public int nextOfSession(final int order) {
-        return bySession.after(order);
+        return bySession.after(slab.session(order), order);
     }
 
     /**
@@ -175,7 +190,7 @@ public final class Orders {
      * @param accountKey the account's key.
      */
     public int firstOfAccount(final int accountKey) {
-        return bySession.ofAccount(accountKey, 0, firstOfSession(0));
+        return byOwner.firstOfAccount(accountKey);
     }
 
     /**
@@ -184,7 +199,33 @@ public final class Orders {
      * @param order the order's slot.
      */
     public int nextOfAccount(final int order) {
-        return bySession.ofAccount(slab.account(order), slab.session(order), nextOfSession(order));
+        return byOwner.nextOfAccount(order);
+    }
+
+    /**
+     * {@return how many orders that are not withdrawn an account has in an instrument; for the key 0, how many the
+     * session has there without an account}
+     *
+     * @param session    the session's slot.
+     * @param accountKey the account's key.
+     * @param instrument the instrument's slot.
+     */
+    public int countOpen(final int session, final int accountKey, final int instrument) {
+        return byOwner.countOpen(session, accountKey, instrument);
+    }
+
+    /**
+     * Selects a session's orders that are not withdrawn. The account, the instrument and the side may each be {@link
+     * OrderSelection#ANY}. The account key 0 selects nothing.
+     *
+     * @param session    the session's slot.
+     * @param accountKey the account's key.
+     * @param instrument the instrument's slot.
+     * @param side       as the schema numbers it.
+     * @return the selection, which the next call reuses.
+     */
+    public OrderSelection select(final int session, final int accountKey, final int instrument, final int side) {
+        return byOwner.select(session, accountKey, instrument, side);
     }
 
     /**

@@ -1,12 +1,13 @@
 package io.everbook.engine.book;
 
 import io.everbook.engine.state.Hasher;
-
-import java.util.Arrays;
+import io.everbook.engine.state.IntTable;
+import io.everbook.engine.state.LongTable;
+import io.everbook.protocol.Side;
 
 /**
  * What special orders have beside their slot, a row of words for each; plain ones have none and cost nothing here. Rows
- * are found by the order's slot and used again. Grows by doubling; allocates nothing else.
+ * are found by the order's slot and used again. Grows by pages; allocates nothing else.
  */
 public final class SpecialTerms {
     /** Word: the price that elects it, or, of a trailing stop, from which it follows; {@link #NONE}: none. */
@@ -63,9 +64,12 @@ public final class SpecialTerms {
     public static final long NONE = Long.MIN_VALUE;
 
     private final OrderSlab orders;
-    private int[] rowOf = new int[0];
-    private long[] rows = new long[0];
-    private int[] freeRows = new int[0];
+    private final SlotRows rowOf = new SlotRows(1);
+    private final LongTable rows = new LongTable();
+    private final IntTable freeRows = new IntTable();
+    private final StopNodes stopNodes = new StopNodes();
+    private final TrailingStops trailingBuys = new TrailingStops(this, stopNodes, false);
+    private final TrailingStops trailingSells = new TrailingStops(this, stopNodes, true);
     private int free;
     private int used;
 
@@ -79,21 +83,43 @@ public final class SpecialTerms {
      * @param order its slot.
      */
     public void attach(final int order) {
-        if (order >= rowOf.length) {
-            rowOf = Arrays.copyOf(rowOf, Math.max(order + 1, rowOf.length * 2));
+        reserve(order);
+        final int row = free > 0 ? freeRows.get(--free) : used++;
+        rowOf.set(order, 0, row);
+        stopNodes.assign(row, order);
+        for (int word = 0; word < ROW; word++) {
+            setOfRow(row, word, NONE);
         }
-        final int row = free > 0 ? freeRows[--free] : fresh();
-        rowOf[order] = row;
-        Arrays.fill(rows, row * ROW, (row + 1) * ROW, NONE);
         set(order, FLAGS, 0);
         orders.set(order, OrderSlab.SPECIAL);
     }
 
     void detach(final int order) {
-        if (free == freeRows.length) {
-            freeRows = Arrays.copyOf(freeRows, Math.max(16, free * 2));
-        }
-        freeRows[free++] = rowOf[order];
+        freeRows.set(free++, row(order));
+    }
+
+    void reserve(final int order) {
+        rowOf.reserve(order);
+    }
+
+    int row(final int order) {
+        return rowOf.get(order, 0);
+    }
+
+    long getOfRow(final int row, final int word) {
+        return rows.get(row * ROW + word);
+    }
+
+    void setOfRow(final int row, final int word, final long value) {
+        rows.set(row * ROW + word, value);
+    }
+
+    StopNodes stopNodes() {
+        return stopNodes;
+    }
+
+    TrailingStops trailing(final boolean sells) {
+        return sells ? trailingSells : trailingBuys;
     }
 
     /**
@@ -104,18 +130,21 @@ public final class SpecialTerms {
      * @return its value.
      */
     public long get(final int order, final int word) {
-        return rows[rowOf[order] * ROW + word];
+        final int row = row(order);
+        return word == EXTREME && stopNodes.trails(row)
+            ? trailing(orders.side(order) == Side.SELL.value()).extreme(row)
+            : getOfRow(row, word);
     }
 
     /**
-     * Writes a word of a special order.
+     * Writes a word of a special order. A stop must leave {@link Stops} before the terms that elect it change.
      *
      * @param order its slot.
      * @param word  of the constants of this class.
      * @param value to write.
      */
     public void set(final int order, final int word, final long value) {
-        rows[rowOf[order] * ROW + word] = value;
+        setOfRow(row(order), word, value);
     }
 
     /**
@@ -158,12 +187,5 @@ public final class SpecialTerms {
      */
     public boolean isEnteredBefore(final int order, final int other) {
         return get(order, ENTRY) < get(other, ENTRY);
-    }
-
-    private int fresh() {
-        if ((used + 1) * ROW > rows.length) {
-            rows = Arrays.copyOf(rows, Math.max(64 * ROW, rows.length * 2));
-        }
-        return used++;
     }
 }

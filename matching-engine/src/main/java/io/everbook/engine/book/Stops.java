@@ -3,29 +3,37 @@ package io.everbook.engine.book;
 import io.everbook.protocol.OrderType;
 import io.everbook.protocol.Side;
 
-import java.util.Arrays;
-
 /**
  * An instrument's stops by what elects them (STP-1, TRL-1). Made from the parked orders and no part of the state.
  *
  * <p>A stop's price elects it from one side: a buy stop and a take-profit to sell when the price has risen to it, the
  * others when it has fallen. Trailing stops follow every trade.
+ *
+ * <p>For each trade, call {@link #startTrail} until it returns false, then {@link #follow}, then {@link #takeFixed} and
+ * {@link #takeTrailing} until nothing is left. Each call takes O(log n). The order of the results depends only on the
+ * stops' terms and slots, so a snapshot may be restored between any two calls.
  */
 public final class Stops {
     private static final long NONE = SpecialTerms.NONE;
-    private static final long WHOLE = 10_000;
 
     private final OrderSlab orders;
     private final SpecialTerms specials;
-    private final PriceTriggers rising = new PriceTriggers();
-    private final PriceTriggers falling = new PriceTriggers();
-    private int[] trailing = new int[8];
-    private int trailingCount;
+    private final PriceTriggers rising;
+    private final PriceTriggers falling;
+    /** Trailing stops that wait for their activation price. One that has none waits for a rise to the lowest price. */
+    private final PriceTriggers startOnRise;
+    private final PriceTriggers startOnFall;
+    private int trailingBuys = SlotTrees.NONE;
+    private int trailingSells = SlotTrees.NONE;
     private int count;
 
     Stops(final OrderSlab orders, final SpecialTerms specials) {
         this.orders = orders;
         this.specials = specials;
+        rising = new PriceTriggers(specials, true);
+        falling = new PriceTriggers(specials, false);
+        startOnRise = new PriceTriggers(specials, true);
+        startOnFall = new PriceTriggers(specials, false);
     }
 
     /**
@@ -46,14 +54,9 @@ public final class Stops {
         count++;
         orders.set(order, OrderSlab.ARMED);
         if (isTrailing(type(order))) {
-            if (trailingCount == trailing.length) {
-                trailing = Arrays.copyOf(trailing, trailingCount * 2);
-            }
-            trailing[trailingCount++] = order;
-            Arrays.sort(trailing, 0, trailingCount);
-        } else {
-            triggers(order).add(key(order, stopPrice(order)), order);
+            specials.trailing(isSell(order)).prepare(order);
         }
+        link(order);
     }
 
     /**
@@ -78,50 +81,10 @@ public final class Stops {
      * @param order its slot, its terms as they were when it was added.
      */
     public void remove(final int order) {
-        if (!orders.isAnyOf(order, OrderSlab.ARMED)) {
-            return;
-        }
-        disarm(order);
-        if (isTrailing(type(order))) {
-            int at = 0;
-            while (trailing[at] != order) {
-                at++;
-            }
-            trailingCount--;
-            System.arraycopy(trailing, at + 1, trailing, at, trailingCount - at);
-        } else {
-            triggers(order).remove(key(order, stopPrice(order)), order);
-        }
-    }
-
-    /**
-     * Takes out what a trade elects; trailing stops follow its price first.
-     *
-     * @param price   of the trade.
-     * @param bySize  whether a distance is measured by the size of a price, as it must be from zero down.
-     * @param elected told of each, in no particular order.
-     */
-    public void elect(final long price, final boolean bySize, final Elected elected) {
-        electFixed(price, elected);
-        boolean started = true;
-        while (started) {
-            started = startTrail(price);
-        }
-        follow(price);
-        for (int order = takeTrailing(price, bySize); order != OrderSlab.NONE; order = takeTrailing(price, bySize)) {
-            elected.elected(order);
-        }
-    }
-
-    /**
-     * Takes out what a price elects, trailing stops aside.
-     *
-     * @param price   of a trade, or of a call.
-     * @param elected told of each, in no particular order.
-     */
-    public void electFixed(final long price, final Elected elected) {
-        for (int order = takeFixed(price); order != OrderSlab.NONE; order = takeFixed(price)) {
-            elected.elected(order);
+        if (orders.isAnyOf(order, OrderSlab.ARMED)) {
+            count--;
+            orders.clear(order, OrderSlab.ARMED);
+            unlink(order);
         }
     }
 
@@ -132,10 +95,7 @@ public final class Stops {
      * @return its slot, or {@link OrderSlab#NONE}.
      */
     public int takeFixed(final long price) {
-        if (rising.isReachedBy(~price)) {
-            return disarm(rising.takeFirst());
-        }
-        return falling.isReachedBy(price) ? disarm(falling.takeFirst()) : OrderSlab.NONE;
+        return take(firstReached(rising, falling, price));
     }
 
     /**
@@ -145,15 +105,13 @@ public final class Stops {
      * @return false if none is left.
      */
     public boolean startTrail(final long price) {
-        for (int i = 0; i < trailingCount; i++) {
-            final int order = trailing[i];
-            if (specials.get(order, SpecialTerms.EXTREME) == NONE
-                && (stopPrice(order) == NONE || hasReached(order, price))) {
-                specials.set(order, SpecialTerms.EXTREME, price);
-                return true;
-            }
+        final int order = firstReached(startOnRise, startOnFall, price);
+        if (order != OrderSlab.NONE) {
+            unlink(order);
+            specials.set(order, SpecialTerms.EXTREME, price);
+            link(order);
         }
-        return false;
+        return order != OrderSlab.NONE;
     }
 
     /**
@@ -162,13 +120,8 @@ public final class Stops {
      * @param price the price of the trade or auction.
      */
     public void follow(final long price) {
-        for (int i = 0; i < trailingCount; i++) {
-            final int order = trailing[i];
-            final long extreme = specials.get(order, SpecialTerms.EXTREME);
-            if (extreme != NONE && (isSell(order) ? price > extreme : price < extreme)) {
-                specials.set(order, SpecialTerms.EXTREME, price);
-            }
-        }
+        specials.trailing(false).follow(trailingBuys, price);
+        specials.trailing(true).follow(trailingSells, price);
     }
 
     /**
@@ -179,14 +132,8 @@ public final class Stops {
      * @return its slot, or {@link OrderSlab#NONE}.
      */
     public int takeTrailing(final long price, final boolean bySize) {
-        for (int i = 0; i < trailingCount; i++) {
-            final int order = trailing[i];
-            if (hasTurned(order, price, bySize)) {
-                remove(order);
-                return order;
-            }
-        }
-        return OrderSlab.NONE;
+        final int buy = specials.trailing(false).firstElected(trailingBuys, price, bySize);
+        return take(buy != OrderSlab.NONE ? buy : specials.trailing(true).firstElected(trailingSells, price, bySize));
     }
 
     /**
@@ -212,40 +159,48 @@ public final class Stops {
         return type == OrderType.TRAILING_STOP.value() || type == OrderType.TRAILING_STOP_LIMIT.value();
     }
 
-    private int disarm(final int order) {
-        count--;
-        orders.clear(order, OrderSlab.ARMED);
+    private PriceTriggers triggers(final int order) {
+        if (!isTrailing(type(order))) {
+            return isRising(type(order), orders.side(order)) ? rising : falling;
+        }
+        final boolean rises = isSell(order) != specials.has(order, SpecialTerms.STOPS_LOSS);
+        return rises || stopPrice(order) == NONE ? startOnRise : startOnFall;
+    }
+
+    private static int firstReached(final PriceTriggers first, final PriceTriggers second, final long price) {
+        final int order = first.firstReachedBy(price);
+        return order != OrderSlab.NONE ? order : second.firstReachedBy(price);
+    }
+
+    private int take(final int order) {
+        if (order != OrderSlab.NONE) {
+            remove(order);
+        }
         return order;
     }
 
-    private boolean hasReached(final int order, final long price) {
-        final boolean rises = isSell(order) != specials.has(order, SpecialTerms.STOPS_LOSS);
-        return rises ? price >= stopPrice(order) : price <= stopPrice(order);
-    }
-
-    /** Whether (distance from the extreme) × 10,000 ≥ extreme × basis points, in 128 bits. */
-    private boolean hasTurned(final int order, final long price, final boolean bySize) {
-        final long extreme = specials.get(order, SpecialTerms.EXTREME);
-        if (extreme == NONE || bySize && price == extreme) {
-            return false;
+    private void link(final int order) {
+        if (!hasStarted(order)) {
+            triggers(order).addStop(order);
+        } else if (isSell(order)) {
+            trailingSells = specials.trailing(true).addStop(trailingSells, order);
+        } else {
+            trailingBuys = specials.trailing(false).addStop(trailingBuys, order);
         }
-        final long distance = isSell(order) ? extreme - price : price - extreme;
-        final long size = bySize ? Math.abs(extreme) : extreme;
-        final long points = specials.get(order, SpecialTerms.TRAILING);
-        final long high = distance < 0 ? 1 : 0;
-        final long leftHigh = Math.multiplyHigh(distance, WHOLE) + high * WHOLE;
-        final long rightHigh = Math.multiplyHigh(size, points);
-        return leftHigh != rightHigh
-            ? leftHigh > rightHigh
-            : Long.compareUnsigned(distance * WHOLE, size * points) >= 0;
     }
 
-    private PriceTriggers triggers(final int order) {
-        return isRising(type(order), orders.side(order)) ? rising : falling;
+    private void unlink(final int order) {
+        if (!hasStarted(order)) {
+            triggers(order).removeStop(order);
+        } else if (isSell(order)) {
+            trailingSells = specials.trailing(true).removeStop(order);
+        } else {
+            trailingBuys = specials.trailing(false).removeStop(order);
+        }
     }
 
-    private long key(final int order, final long price) {
-        return isRising(type(order), orders.side(order)) ? ~price : price;
+    private boolean hasStarted(final int order) {
+        return isTrailing(type(order)) && specials.getOfRow(specials.row(order), SpecialTerms.EXTREME) != NONE;
     }
 
     private static boolean isRising(final int type, final int side) {
@@ -264,16 +219,5 @@ public final class Stops {
 
     private long stopPrice(final int order) {
         return specials.get(order, SpecialTerms.STOP_PRICE);
-    }
-
-    /** Told of elected stops. */
-    @FunctionalInterface
-    public interface Elected {
-        /**
-         * A trade elected a stop, which is no longer among them.
-         *
-         * @param order its slot; still parked.
-         */
-        void elected(int order);
     }
 }

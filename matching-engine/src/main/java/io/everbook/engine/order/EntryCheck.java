@@ -229,23 +229,11 @@ public final class EntryCheck {
             : reason;
     }
 
-    /**
-     * Goes through the orders of the participant's sessions, or without an account through the session's: only
-     * instruments with such a limit pay for it.
-     */
+    /** Counts the account's orders in all sessions, or the session's orders that have no account. */
     private Reason openOrdersFault(final Session session, final Instrument instrument, final OrderTerms terms) {
         int open = terms.ahead - (terms.isQuote() ? replacedOrders(session, instrument, terms) : 0);
         open -= terms.replaced != OrderSlab.NONE && slab.account(terms.replaced) == terms.accountKey ? 1 : 0;
-        if (terms.accountKey == 0) {
-            open += openOrders(session, instrument, 0);
-        } else {
-            for (int i = 0; i < state.sessions().count(); i++) {
-                final Session other = state.sessions().at(i);
-                open += other.participant() == session.participant()
-                    ? openOrders(other, instrument, terms.accountKey)
-                    : 0;
-            }
-        }
+        open += orders.countOpen(session.slot(), terms.accountKey, instrument.slot());
         return open < instrument.rules().maxOpenOrders() ? Reason.NONE : Reason.TOO_MANY_OPEN_ORDERS;
     }
 
@@ -260,15 +248,6 @@ public final class EntryCheck {
         final int order = state.findOrder(orderId);
         return order != OrderSlab.NONE && isReplaced(session, instrument, order)
             && slab.account(order) == terms.accountKey;
-    }
-
-    private int openOrders(final Session session, final Instrument instrument, final int accountKey) {
-        int open = 0;
-        for (int order = orders.firstOf(session.slot()); order != OrderSlab.NONE; order = orders.nextOfPass()) {
-            open += slab.instrument(order) == instrument.slot()
-                && slab.account(order) == accountKey && !slab.isAnyOf(order, OrderSlab.WITHDRAWN) ? 1 : 0;
-        }
-        return open;
     }
 
     /** {@return PRICE_OUTSIDE_BAND, or NONE: also without a price, a band or a reference (BND-1)} */

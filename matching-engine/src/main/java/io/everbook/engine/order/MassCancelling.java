@@ -1,7 +1,7 @@
 package io.everbook.engine.order;
 
+import io.everbook.engine.book.OrderSelection;
 import io.everbook.engine.book.OrderSlab;
-import io.everbook.engine.book.Orders;
 import io.everbook.engine.command.IncomingCommand;
 import io.everbook.engine.event.DefinitionPublisher;
 import io.everbook.engine.partition.EngineState;
@@ -15,7 +15,8 @@ import io.everbook.protocol.Side;
 
 /**
  * Mass cancels (MAS-1): a session's orders, of one instrument, account and side or all, the oldest first, at most
- * 10,000 a command, with what remains told (SEQ-5).
+ * 10,000 a command, with what remains told (SEQ-5). Since logic version 7, the legs that end with a cancelled order
+ * count towards that limit, and orders of frozen instruments remain (WRK-2).
  */
 public final class MassCancelling {
     static final int MOST = 10_000;
@@ -23,8 +24,6 @@ public final class MassCancelling {
     private static final int BOTH_SIDES = Side.NULL_VAL.value();
 
     private final EngineState state;
-    private final Orders orders;
-    private final OrderSlab slab;
     private final OrderEnding ending;
     private final DefinitionPublisher totals;
     private final MassCancelDecoder decoder = new MassCancelDecoder();
@@ -32,8 +31,6 @@ public final class MassCancelling {
     /** Tells of each order through the ending, and at last of the totals. */
     public MassCancelling(final EngineState state, final OrderEnding ending, final DefinitionPublisher totals) {
         this.state = state;
-        this.orders = state.orders();
-        this.slab = orders.slab();
         this.ending = ending;
         this.totals = totals;
     }
@@ -60,29 +57,35 @@ public final class MassCancelling {
     }
 
     private void sweep(final IncomingCommand command, final Session target) {
+        final OrderSelection selection = select(command, target);
+        final long firstEvent = state.nextExecutionId();
         int cancelled = 0;
-        int remaining = 0;
-        for (int order = orders.firstOf(target.slot()); order != OrderSlab.NONE; order = orders.nextOfPass()) {
-            if (isMeant(command, order)) {
-                if (cancelled < MOST) {
-                    cancelled++;
-                    ending.cancel(order, EndReason.MASS_CANCEL);
-                } else {
-                    remaining++;
-                }
+        int frozen = 0;
+        for (int order = selection.next(); order != OrderSlab.NONE; order = selection.next()) {
+            if (state.work().isFrozen(order)) {
+                frozen++;
+            } else {
+                cancelled++;
+                ending.cancel(order, EndReason.MASS_CANCEL);
+            }
+            final long done = state.isBounded() ? state.nextExecutionId() - firstEvent : cancelled;
+            if (done >= MOST || frozen == MOST) {
+                break;
             }
         }
-        totals.massCancelled(command, cancelled, remaining);
+        totals.massCancelled(command, cancelled, selection.count());
     }
 
-    private boolean isMeant(final IncomingCommand command, final int order) {
-        final int side = decoder.sideRaw();
-        final int account = decoder.account();
-        final int instrument = command.instrument();
-        return !slab.isAnyOf(order, OrderSlab.WITHDRAWN)
-            && (side == BOTH_SIDES || side == slab.side(order))
-            && (isEveryAccount(account) || account == state.accounts().idOf(slab.account(order)))
-            && (instrument == 0 || instrument == state.instruments().at(slab.instrument(order)).id());
+    private OrderSelection select(final IncomingCommand command, final Session target) {
+        return state.orders().select(
+            target.slot(),
+            isEveryAccount(decoder.account()) ? OrderSelection.ANY : accountKey(decoder.account()),
+            command.instrument() == 0 ? OrderSelection.ANY : state.instruments().find(command.instrument()).slot(),
+            decoder.sideRaw() == BOTH_SIDES ? OrderSelection.ANY : decoder.sideRaw());
+    }
+
+    private int accountKey(final int id) {
+        return state.accounts().find(id) == null ? 0 : state.accounts().find(id).key();
     }
 
     private static boolean isEveryAccount(final int account) {

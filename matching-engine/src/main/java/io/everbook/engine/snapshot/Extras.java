@@ -6,6 +6,7 @@ import io.everbook.engine.book.InstrumentTerms;
 import io.everbook.engine.book.OrderLimits;
 import io.everbook.engine.book.OrderSlab;
 import io.everbook.engine.book.SpecialTerms;
+import io.everbook.engine.book.Stops;
 import io.everbook.engine.partition.EngineState;
 import io.everbook.engine.partition.Reopening;
 import io.everbook.engine.risk.OrderFunds;
@@ -167,8 +168,17 @@ final class Extras {
 
     private void readFlags(final int order, final LongSupplier in) {
         Invariant.that(slab.isAnyOf(order, OrderSlab.SPECIAL), "an order with flags isn't special", order);
+        final Stops stops = state.instrumentOf(order).stops();
+        final boolean armed = slab.isAnyOf(order, OrderSlab.PARKED) && slab.isAnyOf(order, OrderSlab.ARMED);
+        // The flags decide in which direction a trailing stop waits.
+        if (armed) {
+            stops.remove(order);
+        }
         for (int word = SpecialTerms.WORDS; word < SpecialTerms.ROW; word++) {
             specials.set(order, word, in.getAsLong());
+        }
+        if (armed) {
+            stops.add(order);
         }
         if (specials.has(order, SpecialTerms.FOLLOWS)) {
             state.instrumentOf(order).followers().add(order);

@@ -27,8 +27,19 @@ class StopsTest {
 
     private boolean isElectedAt(final long price) {
         elected.clear();
-        stops.elect(price, false, elected::add);
+        while (stops.startTrail(price)) {
+            assertThat(stops.isEmpty()).isFalse();
+        }
+        stops.follow(price);
+        for (int order = take(price); order != OrderSlab.NONE; order = take(price)) {
+            elected.add(order);
+        }
         return !elected.isEmpty();
+    }
+
+    private int take(final long price) {
+        final int fixed = stops.takeFixed(price);
+        return fixed == OrderSlab.NONE ? stops.takeTrailing(price, false) : fixed;
     }
 
     @Test

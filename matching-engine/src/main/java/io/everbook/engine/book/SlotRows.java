@@ -1,0 +1,64 @@
+package io.everbook.engine.book;
+
+import org.agrona.BufferUtil;
+import org.agrona.UnsafeApi;
+
+import java.util.Arrays;
+import java.util.Objects;
+
+/**
+ * A table whose fields have the three bytes that an order's slot needs. It grows by pages and never copies a row. Rows
+ * begin as zeros.
+ */
+final class SlotRows {
+    static final int FIELD_BITS = 24;
+
+    private static final int FIELD_BYTES = FIELD_BITS / Byte.SIZE;
+    private static final int PAGE_SHIFT = 10;
+    private static final int PAGE_ROWS = 1 << PAGE_SHIFT;
+
+    private final int rowBytes;
+    private byte[][] pages = {};
+    private int capacity;
+
+    SlotRows(final int fields) {
+        rowBytes = fields * FIELD_BYTES;
+    }
+
+    /** Makes room for all rows up to the given one. */
+    void reserve(final int row) {
+        for (; capacity <= row; capacity += PAGE_ROWS) {
+            final int page = capacity >>> PAGE_SHIFT;
+            if (page == pages.length) {
+                pages = Arrays.copyOf(pages, 2 * page + 1);
+            }
+            pages[page] = new byte[PAGE_ROWS * rowBytes];
+        }
+    }
+
+    int capacity() {
+        return capacity;
+    }
+
+    int get(final int row, final int field) {
+        final byte[] page = page(row);
+        final long at = offset(row, field);
+        return UnsafeApi.getChar(page, at) | (UnsafeApi.getByte(page, at + Character.BYTES) & 0xFF) << Character.SIZE;
+    }
+
+    /** Stores the lowest 24 bits of a value. */
+    void set(final int row, final int field, final int value) {
+        final byte[] page = page(row);
+        final long at = offset(row, field);
+        UnsafeApi.putChar(page, at, (char) value);
+        UnsafeApi.putByte(page, at + Character.BYTES, (byte) (value >>> Character.SIZE));
+    }
+
+    private byte[] page(final int row) {
+        return Objects.requireNonNull(pages[row >>> PAGE_SHIFT], "row is not reserved");
+    }
+
+    private long offset(final int row, final int field) {
+        return BufferUtil.ARRAY_BASE_OFFSET + (row & PAGE_ROWS - 1) * rowBytes + field * FIELD_BYTES;
+    }
+}

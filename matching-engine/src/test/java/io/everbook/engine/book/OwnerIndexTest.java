@@ -1,0 +1,129 @@
+package io.everbook.engine.book;
+
+import io.everbook.protocol.Side;
+import io.everbook.testing.Suite;
+import org.junit.jupiter.api.Test;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.function.IntUnaryOperator;
+import java.util.stream.IntStream;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** Compares every query by owner with a scan of all orders. */
+class OwnerIndexTest {
+    private static final int ANY = OrderSelection.ANY;
+    private static final int SESSIONS = 5;
+    private static final int ACCOUNTS = 4;
+    private static final int INSTRUMENTS = 3;
+
+    private final long seed = Suite.seed();
+    private final SplittableRandom random = new SplittableRandom(seed);
+    private final Orders orders = new Orders(100_000, OrderId.MAX_GENERATION);
+    private final OrderSlab slab = orders.slab();
+    /** Oldest first. */
+    private final List<Integer> live = new ArrayList<>();
+    private long names;
+
+    @Test
+    void shouldAnswerLikeAScanWhileGroupsComeAndGo() {
+        for (int round = 0; round < Suite.size(5_000, 200_000); round++) {
+            change(random.nextInt(12), round % 1_000 < 500 ? 6 : 200);
+            query();
+        }
+    }
+
+    @Test
+    void shouldAnswerLikeAScanAfterTheBacklogHasOverflowed() {
+        for (int round = 0; round < 4; round++) {
+            change(5 * OwnerIndex.MAX_BACKLOG, 3 * OwnerIndex.MAX_BACKLOG);
+            for (int i = 0; i < 20; i++) {
+                query();
+            }
+        }
+    }
+
+    private void change(final int steps, final int targetSize) {
+        for (int i = 0; i < steps; i++) {
+            if (random.nextInt(2 * targetSize) >= live.size()) {
+                final int order = slab.allocate();
+                slab.owner(order, random.nextInt(SESSIONS), random.nextInt(INSTRUMENTS), random.nextInt(ACCOUNTS));
+                slab.clientId(order, 0, ++names);
+                slab.traits(order, side(), 0, 0);
+                orders.enter(order);
+                live.add(order);
+            } else {
+                endOrWithdraw(random.nextInt(live.size()));
+            }
+        }
+    }
+
+    private void endOrWithdraw(final int position) {
+        if (random.nextInt(5) == 0) {
+            orders.withdraw(live.get(position));
+        } else {
+            orders.end(live.remove(position));
+        }
+    }
+
+    private void query() {
+        final int session = random.nextInt(SESSIONS);
+        final int account = random.nextInt(1, ACCOUNTS);
+        final int instrument = random.nextInt(INSTRUMENTS);
+        switch (random.nextInt(5)) {
+            case 0 -> assertThat(walk(orders.firstOfAccount(account), orders::nextOfAccount)).as("seed %d", seed)
+                .isEqualTo(live.stream().filter(order -> slab.account(order) == account)
+                    .sorted(Comparator.comparing(slab::session)).toList());
+            case 1 -> assertThat(walk(orders.firstOfSession(session), orders::nextOfSession)).as("seed %d", seed)
+                .isEqualTo(live.stream().filter(order -> slab.session(order) == session).toList());
+            case 2 -> {
+                assertThat(orders.countOpen(session, account, instrument)).as("seed %d", seed)
+                    .isEqualTo(scan(ANY, account, instrument, ANY).size());
+                assertThat(orders.countOpen(session, 0, instrument)).as("seed %d", seed)
+                    .isEqualTo(scan(session, 0, instrument, ANY).size());
+            }
+            default -> select(session, orAny(account), orAny(instrument), orAny(side()));
+        }
+    }
+
+    /** Now and then the current order or one just ahead ends during the pass. */
+    private void select(final int session, final int account, final int instrument, final int side) {
+        final List<Integer> expected = new ArrayList<>(scan(session, account, instrument, side));
+        final OrderSelection selection = orders.select(session, account, instrument, side);
+        while (!expected.isEmpty()) {
+            final int order = expected.remove(0);
+            assertThat(selection.next()).as("seed %d", seed).isEqualTo(order);
+            if (random.nextInt(20) == 0) {
+                final int ahead = random.nextInt(3);
+                endOrWithdraw(live.indexOf(ahead < Math.min(2, expected.size()) ? expected.remove(ahead) : order));
+            }
+        }
+        assertThat(selection.next()).as("seed %d", seed).isEqualTo(OrderSlab.NONE);
+        assertThat(selection.count()).as("seed %d", seed).isEqualTo(scan(session, account, instrument, side).size());
+    }
+
+    private List<Integer> scan(final int session, final int account, final int instrument, final int side) {
+        return live.stream().filter(order -> !slab.isAnyOf(order, OrderSlab.WITHDRAWN)
+            && matches(session, slab.session(order)) && matches(account, slab.account(order))
+            && matches(instrument, slab.instrument(order)) && matches(side, slab.side(order))).toList();
+    }
+
+    private List<Integer> walk(final int first, final IntUnaryOperator next) {
+        return IntStream.iterate(first, order -> order != OrderSlab.NONE, next).limit(live.size() + 1).boxed().toList();
+    }
+
+    private static boolean matches(final int filter, final int value) {
+        return filter == ANY || filter == value;
+    }
+
+    private int orAny(final int value) {
+        return random.nextBoolean() ? ANY : value;
+    }
+
+    private int side() {
+        return (random.nextBoolean() ? Side.BUY : Side.SELL).value();
+    }
+}
