@@ -7,6 +7,7 @@ import io.everbook.engine.work.PendingWork;
 import io.everbook.protocol.AdjustBalanceDecoder;
 import io.everbook.protocol.ChangePolicyDecoder;
 import io.everbook.protocol.MassCancelDecoder;
+import io.everbook.protocol.MassQuoteDecoder;
 import io.everbook.protocol.ReopenDecoder;
 import io.everbook.protocol.SteerReopeningDecoder;
 
@@ -26,9 +27,10 @@ public final class BusyCheck {
 
     /** Whether a command is rejected as BUSY before it is decided. */
     public boolean rejects(final IncomingCommand command) {
+        if (needsAllInstruments(command.templateId())) {
+            return work.isBehind() || work.hasPaused();
+        }
         return switch (command.templateId()) {
-            case ChangePolicyDecoder.TEMPLATE_ID, ReopenDecoder.TEMPLATE_ID, SteerReopeningDecoder.TEMPLATE_ID ->
-                work.isBehind() || work.hasPaused();
             case AdjustBalanceDecoder.TEMPLATE_ID -> work.isBehind();
             case MassCancelDecoder.TEMPLATE_ID ->
                 work.isBehind() || (command.instrument() == 0 ? work.hasPaused() : isBlocked(command.instrument()));
@@ -46,7 +48,8 @@ public final class BusyCheck {
         if (!state.isBounded()) {
             return false;
         }
-        if (work.job() != null || work.hasMoved() || state.expiries().firstNs() < timeNs
+        if (work.job() != null || work.hasMoved() || state.withdrawn().count() > 0
+            || state.expiries().firstNs() < timeNs
             || Math.min(state.timers().firstNs(), state.indicatives().firstNs()) <= timeNs) {
             return true;
         }
@@ -55,6 +58,11 @@ public final class BusyCheck {
         }
         final Instrument instrument = state.instruments().ofId(instrumentId);
         return instrument == null || instrument.isFrozen() || work.isResumeDue(timeNs)
-            || template == ReopenDecoder.TEMPLATE_ID || template == SteerReopeningDecoder.TEMPLATE_ID;
+            || needsAllInstruments(template) || template == MassQuoteDecoder.TEMPLATE_ID;
+    }
+
+    private static boolean needsAllInstruments(final int template) {
+        return template == ChangePolicyDecoder.TEMPLATE_ID || template == ReopenDecoder.TEMPLATE_ID
+            || template == SteerReopeningDecoder.TEMPLATE_ID;
     }
 }

@@ -51,7 +51,6 @@ final class InterleavingChecks {
                 frozen.put(event.integer("instrument"), levels(event.integer("instrument")));
             }
             case "MatchingResumed" -> frozen.remove(event.integer("instrument"));
-            case "CommandRejected" -> tally.count("reason", event.text("reason").equals("BUSY") ? "BUSY" : "not BUSY");
             case "OrderAccepted" -> accepted.put(event.number("orderId"), event);
             case "OrderCancelled", "OrderExpired" -> ended(accepted.remove(event.number("orderId")), event);
             case "AccountChanged", "AccountDefined" -> switched(event);

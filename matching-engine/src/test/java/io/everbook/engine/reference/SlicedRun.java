@@ -29,12 +29,14 @@ import java.util.stream.Stream;
 final class SlicedRun {
     /** What a long run must meet often. */
     static final List<String> EXPECTED = List.of("check WRK-1 same events", "check WRK-1 same state",
-        "check WRK-1 restored state", "check WRK-2 frozen book", "paused taker", "paused other", "reason BUSY",
-        "check WRK-2 fill or kill", "check WRK-2 kill switch");
+        "check WRK-1 restored state", "check WRK-2 frozen book", "paused taker", "paused other",
+        "check WRK-2 BUSY foreseen", "check WRK-2 fill or kill", "check WRK-2 kill switch");
 
     private static final long SHRINKS_NS = TimeUnit.SECONDS.toNanos(60);
     private static final int BUDGETS = 6;
     private static final int WORLD_KINDS = 3;
+    private static final int STACK_FRAMES = 6;
+    private static final int MAX_RECORDS_BETWEEN_COMMANDS = 4;
     private static final Set<String> FRAMING = Set.of("MatchingPaused", "MatchingResumed", "CommandAccepted",
         "AccountChanged", "InstrumentRemoved", "MassQuoteAccepted");
 
@@ -77,7 +79,7 @@ final class SlicedRun {
         final List<Step> shortest = Shrinker.shrink(played,
             steps -> System.nanoTime() < endNs && new SlicedRun(seed, new Tally()).play(steps.stream()) != null);
         return "With a small budget, seed " + seed + " failed after " + played.size() + " commands: " + failure
-            + "\nat " + Stream.of(failure.getStackTrace()).limit(BUDGETS).toList()
+            + "\nat " + Stream.of(failure.getStackTrace()).limit(STACK_FRAMES).toList()
             + "\nshortest list: " + shortest.stream().map(step -> new CommandBytes(step.bytes.clone())).toList();
     }
 
@@ -109,8 +111,18 @@ final class SlicedRun {
         if (drained.engine().sequence() > before + 1 || actual.size() != expected.size()) {
             compare(expected, actual, false);
         }
-        checks.record(interleaved.apply(step, command));
-        for (int i = step.id % BUDGETS; i > 0 && interleaved.isDue(step.timeNs); i--) {
+        interleave(step, new CommandBytes(command));
+    }
+
+    private void interleave(final Step step, final CommandBytes command) {
+        final boolean isForeseen = command.length() < CommandBytes.HEADER_END
+            || interleaved.engine().mayBeBusy(step.timeNs, command.template(), command.instrument());
+        final List<Event> events = interleaved.apply(step, command.array());
+        if (events.stream().anyMatch(event -> event.is("CommandRejected") && event.text("reason").equals("BUSY"))) {
+            tally.require("WRK-2 BUSY foreseen", isForeseen, events::toString);
+        }
+        checks.record(events);
+        for (int i = step.id % (MAX_RECORDS_BETWEEN_COMMANDS + 1); i > 0 && interleaved.isDue(step.timeNs); i--) {
             checks.record(interleaved.advance(step.timeNs));
         }
     }
@@ -132,7 +144,7 @@ final class SlicedRun {
             return c.array();
         }
         final SplittableRandom random = new SplittableRandom(id);
-        final Command<?> other = random.nextInt(WORLD_KINDS) == 0
+        final Command<?> other = random.nextInt(3) == 0
             ? new SteerReopening().steering(Steering.values()[random.nextInt(Steering.values().length - 1)])
             : new Reopen().step(InstrumentState.OPENING_AUCTION, 1L << random.nextInt(Short.SIZE))
                 .step(InstrumentState.CONTINUOUS, 0);
@@ -158,17 +170,13 @@ final class SlicedRun {
 
     /** A paused task lets other work overtake it: that of other instruments, other timers, or the rest of a quote. */
     private static boolean mayDiffer(final List<Event> expected, final List<Event> actual, final boolean isDueWork) {
-        if (expected.stream().anyMatch(event -> event.is("MassCancelled") || event.is("IndicativePrice"))) {
-            return isDueWork || !counts(expected).equals(counts(actual)) || spansInstruments(actual);
+        if (isDueWork && expected.stream().anyMatch(event -> event.is("IndicativePrice"))) {
+            return true;
         }
         final boolean hasMoreWork = actual.stream().anyMatch(event -> event.is("OrderCancelled")
             && Set.of("WORK_LIMIT", "DISCONNECTED", "DEAD_MANS_SWITCH").contains(event.text("reason")));
         return actual.stream().anyMatch(event -> event.is("MatchingPaused"))
             && (hasMoreWork || spansInstruments(actual));
-    }
-
-    private static List<Long> counts(final List<Event> events) {
-        return events.stream().filter(event -> event.is("MassCancelled")).map(e -> e.number("cancelled")).toList();
     }
 
     private static boolean spansInstruments(final List<Event> events) {
