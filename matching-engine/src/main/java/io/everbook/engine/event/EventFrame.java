@@ -7,6 +7,8 @@ import io.everbook.protocol.EventHeaderEncoder;
 import io.everbook.protocol.MessageHeaderEncoder;
 import org.agrona.MutableDirectBuffer;
 
+import java.util.function.IntConsumer;
+
 import static io.everbook.engine.state.LittleEndian.getUnsignedByte;
 import static io.everbook.engine.state.LittleEndian.putByte;
 import static io.everbook.engine.state.LittleEndian.putLong;
@@ -53,14 +55,14 @@ public final class EventFrame {
         }
     }
 
-    /** How many numbered events the record has for a session so far. Allocates. */
-    public int eventsOf(final Session session) {
-        final EventCursor told = new EventCursor().wrap(events.buffer(), EventMemory.HEADROOM, events.length());
-        int count = 0;
-        while (told.next()) {
-            count += told.header().session() == session.id() && told.header().eventNumber() != 0 ? 1 : 0;
+    /** Passes the session id of each numbered event of the record so far. Allocates. */
+    public void forEachNumberedEvent(final IntConsumer sessions) {
+        final EventCursor cursor = new EventCursor().wrap(events.buffer(), EventMemory.HEADROOM, events.length());
+        while (cursor.next()) {
+            if (cursor.header().eventNumber() != 0) {
+                sessions.accept(cursor.header().session());
+            }
         }
-        return count;
     }
 
     MutableDirectBuffer buffer() {

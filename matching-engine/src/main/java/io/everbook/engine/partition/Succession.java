@@ -8,9 +8,10 @@ import io.everbook.engine.state.Words;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Deque;
+import java.util.function.Consumer;
+import java.util.function.IntConsumer;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
-import java.util.function.ToIntFunction;
 
 /**
  * How the exchange passes from one generation of sites to the next: which standby may be promoted, whom it is handed
@@ -75,12 +76,13 @@ public final class Succession {
 
     /** Keeps where the sessions stand behind a generation's last record: without the events that were due since. */
     public void end(
-        final int generation, final long sequence, final Sessions sessions, final ToIntFunction<Session> since) {
+        final int generation, final long sequence, final Sessions sessions, final Consumer<IntConsumer> eventsSince) {
         final long[] numbers = new long[2 * sessions.count()];
         for (int slot = 0; slot < sessions.count(); slot++) {
             numbers[2 * slot] = sessions.at(slot).lastCommandNumber();
-            numbers[2 * slot + 1] = sessions.at(slot).lastEventNumber() - since.applyAsInt(sessions.at(slot));
+            numbers[2 * slot + 1] = sessions.at(slot).lastEventNumber();
         }
+        eventsSince.accept(session -> numbers[2 * sessions.find(session).slot() + 1]--);
         if (ends.size() == ENDS_KEPT) {
             ends.removeFirst();
         }

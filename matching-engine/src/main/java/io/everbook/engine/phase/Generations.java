@@ -40,7 +40,7 @@ public final class Generations {
     private void started(final IncomingCommand command) {
         started.wrap(command.buffer(), command.bodyOffset(), GenerationStartedDecoder.BLOCK_LENGTH, command.version());
         if (started.generation() > generation() && started.generation() <= Epoch.GENERATION_MAX) {
-            succession.end(generation(), state.sequence() - 1, state.sessions(), frame::eventsOf);
+            succession.end(generation(), state.sequence() - 1, state.sessions(), frame::forEachNumberedEvent);
             state.raiseEpoch(Epoch.of(started.generation(), 0));
             state.siteVersions().clear();
             if (started.outage() == 1 && state.hasVenueRules()) {

@@ -1,5 +1,6 @@
 package io.everbook.engine.policy;
 
+import io.everbook.engine.state.LongIndex;
 import io.everbook.protocol.PolicyKind;
 
 import java.util.Arrays;
@@ -14,6 +15,8 @@ public final class PolicyFaults {
     /** Beside the bits of the policies. */
     private static final int HALTS = 1;
 
+    /** The row of each instrument; entries of earlier commands are stale. */
+    private final LongIndex index = new LongIndex();
     private int[] instruments = new int[4];
     private int[] bits = new int[4];
     private int rows;
@@ -93,11 +96,10 @@ public final class PolicyFaults {
     }
 
     private void mark(final int instrument, final int bit) {
-        int row = 0;
-        while (row < rows && instruments[row] != instrument) {
-            row++;
-        }
-        if (row == rows) {
+        int row = index.find(instrument);
+        if (row == LongIndex.MISSING || row >= rows || instruments[row] != instrument) {
+            row = rows;
+            index.put(instrument, row);
             add(instrument);
         }
         bits[row] |= bit;
