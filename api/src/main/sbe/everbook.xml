@@ -326,6 +326,9 @@
       <validValue name="WORK_LIMIT" sinceVersion="2" description="WRK-3: checking the order would read more of the book than one record may.">69</validValue>
       <validValue name="AMOUNT_OVERFLOW" sinceVersion="2" description="AST-2: the asset's outstanding amount would exceed 2^62, or a balance or position would not fit 63 bits.">70</validValue>
       <validValue name="OPEN_POSITIONS" sinceVersion="2" description="RSK-6: an account still has a position in the instrument.">71</validValue>
+      <validValue name="ACCOUNT_IN_USE" sinceVersion="2" description="ACC-1: the account has an order, or is a session's default account.">80</validValue>
+      <validValue name="ACCOUNT_NOT_EMPTY" sinceVersion="2" description="ACC-1: the account has a balance, a reserve or a position.">81</validValue>
+      <validValue name="ACCOUNT_CLOSED" sinceVersion="2" description="ACC-1: an account of the trade has been closed since the trade.">82</validValue>
     </enum>
     <composite name="feedHeader" description="Opens the block of every market data message about an instrument.">
       <type name="instrumentSequence" primitiveType="int64" description="Counts the instrument's messages on the channel from 1; in a snapshot: of the last one it holds, on each message."/>
@@ -878,6 +881,11 @@
   <sbe:message name="SetBustWindow" id="67" semanticType="SYSTEM" sinceVersion="2" description="BST-2, since logic version 7: how many of the partition's latest trades can be busted.">
     <field name="header" id="1" type="commandHeader"/>
     <field name="trades" id="2" type="count32"/>
+    <field name="pad1" id="3" type="pad32"/>
+  </sbe:message>
+  <sbe:message name="CloseAccount" id="70" semanticType="SYSTEM" sinceVersion="2" description="ACC-1, since logic version 7: closes an empty account and frees its place.">
+    <field name="header" id="1" type="commandHeader"/>
+    <field name="account" id="2" type="id32"/>
     <field name="pad1" id="3" type="pad32"/>
   </sbe:message>
   <sbe:message name="CommandBatch" id="46" semanticType="ANY" sinceVersion="2" description="Opens a message of several commands, whose layout CommandBatchWriter draws. A site takes it apart; to the engine it is an unknown template.">

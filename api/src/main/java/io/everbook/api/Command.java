@@ -21,7 +21,8 @@ public abstract sealed class Command<C extends Command<C>> permits
     ChangeAccount, AdjustBalance, SetFees, DefineInstrument, ChangeInstrument, ChangeInstrumentRules, RemoveInstrument,
     ChangeInstrumentState, ScheduleInstrumentState, BustTrade, ChangePolicy, ChangeLogicVersion, DefineKey, RevokeKey,
     LogOutParticipant, SetQuota, RequireApproval, Explain, MoveLeader, CancelReplace, SetClientIdWindow,
-    ChangeInstrumentTerms, Reopen, SteerReopening, Remark, RaiseLimits, DefineAsset, SetOrderLimits, SetBustWindow {
+    ChangeInstrumentTerms, Reopen, SteerReopening, Remark, RaiseLimits, DefineAsset, SetOrderLimits, SetBustWindow,
+    CloseAccount {
     /** No command of this schema version is longer, in bytes with the message header. */
     public static final int MAX_ENCODED_LENGTH = 512;
 

@@ -86,7 +86,7 @@ public final class RaiseLimits extends Command<RaiseLimits> {
     /**
      * Sets how many accounts may be defined.
      *
-     * @param maxAccounts up to 1,048,576; 0: as before.
+     * @param maxAccounts up to 16,777,215, or 1,048,576 before logic version 7; 0: as before.
      * @return this.
      */
     public RaiseLimits maxAccounts(final int maxAccounts) {

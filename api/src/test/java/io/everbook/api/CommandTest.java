@@ -47,7 +47,8 @@ class CommandTest {
             new RequireApproval(), new Explain().text("why"), new MoveLeader(), new CancelReplace(),
             new SetClientIdWindow(), new ChangeInstrumentTerms().decimals(2, 8, 8, 6).tickFrom(100, 5),
             new Reopen().instruments(1, 9).step(InstrumentState.CONTINUOUS, 0), new SteerReopening(),
-            new Remark(), new RaiseLimits(), new DefineAsset(), new SetOrderLimits(), new SetBustWindow());
+            new Remark(), new RaiseLimits(), new DefineAsset(), new SetOrderLimits(), new SetBustWindow(),
+            new CloseAccount());
     }
 
     @Test

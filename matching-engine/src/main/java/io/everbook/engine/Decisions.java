@@ -41,6 +41,7 @@ import io.everbook.protocol.ChangeInstrumentTermsDecoder;
 import io.everbook.protocol.ChangeLogicVersionDecoder;
 import io.everbook.protocol.ChangePolicyDecoder;
 import io.everbook.protocol.ChangeSessionDecoder;
+import io.everbook.protocol.CloseAccountDecoder;
 import io.everbook.protocol.DefineAccountDecoder;
 import io.everbook.protocol.DefineAssetDecoder;
 import io.everbook.protocol.DefineInstrumentDecoder;
@@ -196,6 +197,7 @@ final class Decisions {
             case DefineInstrumentDecoder.TEMPLATE_ID -> definitions.defineInstrument(command);
             case DefineAccountDecoder.TEMPLATE_ID -> accounts.define(command);
             case ChangeAccountDecoder.TEMPLATE_ID -> accounts.change(command);
+            case CloseAccountDecoder.TEMPLATE_ID -> accounts.close(command);
             case ChangeSessionDecoder.TEMPLATE_ID -> accounts.changeSession(command);
             case AdjustBalanceDecoder.TEMPLATE_ID -> ledger.adjustBalance(command);
             case DefineAssetDecoder.TEMPLATE_ID -> instruments.defineAsset(command);

@@ -41,7 +41,7 @@ public final class EngineConfig {
             within("maxSessions", builder.maxSessions, Limits.MOST),
             within("maxConnections", builder.maxConnections, Limits.MOST),
             within("maxInstruments", builder.maxInstruments, Limits.MOST),
-            within("maxAccounts", builder.maxAccounts, Limits.MOST),
+            within("maxAccounts", builder.maxAccounts, Limits.MAX_ACCOUNTS),
             builder.logicVersion == 0 ? FIRST_LOGIC
                 : within("logicVersion", builder.logicVersion, MatchingEngine.LOGIC_VERSION),
             builder.amongSites,
@@ -339,7 +339,7 @@ public final class EngineConfig {
         /**
          * Sets how many accounts may be defined; the default is 4,096.
          *
-         * @param maxAccounts 1 to 1,048,576.
+         * @param maxAccounts 1 to 16,777,215.
          * @return this.
          */
         public Builder maxAccounts(final int maxAccounts) {

@@ -2,6 +2,7 @@ package io.everbook.engine;
 
 import io.everbook.api.ChangeInstrumentTerms;
 import io.everbook.api.ChangeLogicVersion;
+import io.everbook.api.CloseAccount;
 import io.everbook.api.Command;
 import io.everbook.api.DefineAccount;
 import io.everbook.api.DefineAsset;
@@ -84,6 +85,7 @@ final class Reach {
             case "RaiseLimits" -> passes(new RaiseLimits()) ? ALL : NOBODY;
             case "DefineAsset" -> passes(new DefineAsset().asset(9)) ? ALL : NOBODY;
             case "SetOrderLimits" -> passes(new SetOrderLimits().instrument(SentCommands.INSTRUMENT)) ? ALL : NOBODY;
+            case "CloseAccount" -> passes(new CloseAccount().account(STRANGER.account())) ? ALL : NOBODY;
             case "SetBustWindow" -> passes(new SetBustWindow()) ? ALL : NOBODY;
             case "Explain" -> passes(new Explain().text("why")) ? OWN : NOBODY;
             case "ChangeLogicVersion" ->

@@ -1,21 +1,23 @@
 package io.everbook.engine.admin;
 
+import io.everbook.engine.book.OrderSlab;
 import io.everbook.engine.command.IncomingCommand;
 import io.everbook.engine.event.AccountPublisher;
 import io.everbook.engine.partition.EngineState;
-import io.everbook.engine.risk.Account;
+import io.everbook.engine.risk.Accounts;
 import io.everbook.engine.session.Role;
 import io.everbook.engine.session.Session;
 import io.everbook.engine.session.Throttle;
 import io.everbook.engine.trade.Withdrawals;
 import io.everbook.protocol.ChangeAccountDecoder;
 import io.everbook.protocol.ChangeSessionDecoder;
+import io.everbook.protocol.CloseAccountDecoder;
 import io.everbook.protocol.DefineAccountDecoder;
 import io.everbook.protocol.Reason;
 
 /**
- * Defines accounts, switches them off and on (KIL-1), and sets what governs a session. Each command is answered here if
- * it is accepted; otherwise the reason is returned and nothing has changed.
+ * Defines and closes accounts, switches them off and on (KIL-1), and sets what governs a session. Each command is
+ * answered here if it is accepted; otherwise the reason is returned and nothing has changed.
  */
 public final class AccountCommands {
     private final EngineState state;
@@ -23,6 +25,7 @@ public final class AccountCommands {
     private final AccountPublisher publisher;
     private final DefineAccountDecoder define = new DefineAccountDecoder();
     private final ChangeAccountDecoder change = new ChangeAccountDecoder();
+    private final CloseAccountDecoder close = new CloseAccountDecoder();
     private final ChangeSessionDecoder session = new ChangeSessionDecoder();
 
     /** Ends the orders of an account that is switched off through the withdrawals. */
@@ -37,8 +40,8 @@ public final class AccountCommands {
         define.wrap(command.buffer(), command.bodyOffset(), DefineAccountDecoder.BLOCK_LENGTH, command.version());
         final Reason reason = definitionFault();
         if (reason == Reason.NONE) {
-            publisher.defined(
-                command, state.accounts().add(define.account(), define.participant(), define.tradeGroup()));
+            state.accounts().add(define.account(), define.participant(), define.tradeGroup());
+            publisher.defined(command, define);
         }
         return reason;
     }
@@ -50,10 +53,33 @@ public final class AccountCommands {
         if (!state.participants().contains(define.participant())) {
             return Reason.UNKNOWN_PARTICIPANT;
         }
-        if (state.accounts().find(define.account()) != null) {
+        if (state.accounts().keyOf(define.account()) != Accounts.NONE) {
             return Reason.ALREADY_DEFINED;
         }
         return state.accounts().isFull() ? Reason.TOO_MANY : Reason.NONE;
+    }
+
+    /** Closes an empty account and frees its rows (ACC-1). */
+    public Reason close(final IncomingCommand command) {
+        close.wrap(command.buffer(), command.bodyOffset(), CloseAccountDecoder.BLOCK_LENGTH, command.version());
+        final int id = close.account();
+        final int key = state.accounts().keyOf(id);
+        if (key == Accounts.NONE) {
+            return Reason.UNKNOWN_ACCOUNT;
+        }
+        if (state.orders().firstOfAccount(key) != OrderSlab.NONE || state.sessions().isDefaultAccount(key)) {
+            return Reason.ACCOUNT_IN_USE;
+        }
+        if (state.ledger().holdsAny(id)) {
+            return Reason.ACCOUNT_NOT_EMPTY;
+        }
+        state.ledger().removeAccount(id);
+        if (state.open() != null) {
+            state.open().removeAccount(id);
+        }
+        state.accounts().close(key, state.ledger().trades().count());
+        publisher.closed(command);
+        return Reason.NONE;
     }
 
     /** Switches an account off, which withdraws its orders, or on again (KIL-1). */
@@ -62,35 +88,35 @@ public final class AccountCommands {
         if (change.enabled() > 1) {
             return Reason.INVALID_FIELD;
         }
-        final Account account = state.accounts().find(change.account());
+        final int account = state.accounts().keyOf(change.account());
         if (change.enabled() == 1) {
-            account.switchOn();
-            publisher.changed(command, account, 0, 0);
+            state.accounts().switchOn(account);
+            publisher.changed(command, change, 0, 0);
         } else {
-            account.switchOff(isExchange(command));
+            state.accounts().switchOff(account, isExchange(command));
             cancelOrders(command, account);
         }
         return Reason.NONE;
     }
 
-    private void cancelOrders(final IncomingCommand command, final Account account) {
-        withdrawals.sweepAccount(account.key());
+    private void cancelOrders(final IncomingCommand command, final int account) {
+        withdrawals.sweepAccount(account);
         final int cancelled = withdrawals.tell();
-        publisher.changed(command, account, cancelled, withdrawals.untold());
+        publisher.changed(command, change, cancelled, withdrawals.untold());
     }
 
     /** Sets a session's account, self-trade mode, disconnect policy and throttle, all at once. */
     public Reason changeSession(final IncomingCommand command) {
         session.wrap(command.buffer(), command.bodyOffset(), ChangeSessionDecoder.BLOCK_LENGTH, command.version());
         final Session target = state.sessions().find(session.targetSession());
-        final Account account = state.accounts().find(session.account());
-        if (session.account() != 0 && (account == null || account.participant() != target.participant())) {
+        final int account = state.accounts().keyOf(session.account());
+        if (session.account() != 0 && !state.accounts().belongsTo(account, target.participant())) {
             return Reason.UNKNOWN_ACCOUNT;
         }
         if (!areTimesValid()) {
             return Reason.INVALID_FIELD;
         }
-        target.account(account == null ? 0 : account.key());
+        target.account(account);
         target.selfTradePrevention(session.selfTradePreventionRaw());
         target.onDisconnect(session.disconnectPolicy(), session.graceNs());
         changeThrottle(command, target);

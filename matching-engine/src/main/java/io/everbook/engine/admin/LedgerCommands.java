@@ -101,6 +101,9 @@ public final class LedgerCommands {
         if (row == RecentTrades.NONE) {
             return Reason.UNKNOWN_TRADE;
         }
+        if (isClosed(row, RecentTrades.BUYER) || isClosed(row, RecentTrades.BUYER + 1)) {
+            return Reason.ACCOUNT_CLOSED;
+        }
         final boolean busted = bust.price() == NO_PRICE;
         Reason reason = busted
             ? Reason.NONE
@@ -120,5 +123,10 @@ public final class LedgerCommands {
             reductions.trim();
         }
         return reason;
+    }
+
+    /** The key of a closed account may belong to another account by now. */
+    private boolean isClosed(final int row, final int party) {
+        return state.accounts().isClosedSince((int) ledger.trades().get(row, party), ledger.trades().number(row));
     }
 }

@@ -32,7 +32,8 @@ public final class LimitCommands {
     public Reason raise(final IncomingCommand command) {
         raise.wrap(command.buffer(), command.bodyOffset(), RaiseLimitsDecoder.BLOCK_LENGTH, command.version());
         final Limits wanted = wanted(state.limits());
-        if (!wanted.areValid() || !wanted.areAtLeast(state.limits())) {
+        if (!wanted.areValid() || !wanted.areAtLeast(state.limits())
+            || !state.isBounded() && raise.maxAccounts() > Limits.MOST) {
             return Reason.INVALID_FIELD;
         }
         if (!wanted.equals(state.limits())) {

@@ -15,6 +15,7 @@ import io.everbook.protocol.ChangeInstrumentTermsDecoder;
 import io.everbook.protocol.ChangeLogicVersionDecoder;
 import io.everbook.protocol.ChangePolicyDecoder;
 import io.everbook.protocol.ChangeSessionDecoder;
+import io.everbook.protocol.CloseAccountDecoder;
 import io.everbook.protocol.ConnectionClosedDecoder;
 import io.everbook.protocol.ConnectionOpenedDecoder;
 import io.everbook.protocol.DefineAccountDecoder;
@@ -164,6 +165,8 @@ public final class Templates {
             new SetOrderLimitsDecoder().sbeSemanticType());
         add(SetBustWindowDecoder.TEMPLATE_ID, SetBustWindowDecoder.BLOCK_LENGTH,
             new SetBustWindowDecoder().sbeSemanticType());
+        add(CloseAccountDecoder.TEMPLATE_ID, CloseAccountDecoder.BLOCK_LENGTH,
+            new CloseAccountDecoder().sbeSemanticType());
         for (int id = NewOrderDecoder.TEMPLATE_ID; id <= AmendOrderDecoder.TEMPLATE_ID; id++) {
             PLAIN_HEADERS[id & 3] = (long) NewOrderDecoder.SCHEMA_VERSION << 48 | (long) NewOrderDecoder.SCHEMA_ID << 32
                 | id << 16 | BLOCK_LENGTHS[id];

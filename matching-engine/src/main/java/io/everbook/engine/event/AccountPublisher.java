@@ -1,12 +1,13 @@
 package io.everbook.engine.event;
 
 import io.everbook.engine.command.IncomingCommand;
-import io.everbook.engine.risk.Account;
 import io.everbook.engine.session.Throttle;
 import io.everbook.protocol.AccountChangedEncoder;
 import io.everbook.protocol.AccountDefinedEncoder;
+import io.everbook.protocol.ChangeAccountDecoder;
 import io.everbook.protocol.ChangeSessionDecoder;
 import io.everbook.protocol.DeadMansSwitchSetEncoder;
+import io.everbook.protocol.DefineAccountDecoder;
 import io.everbook.protocol.MessageHeaderEncoder;
 import io.everbook.protocol.SessionChangedEncoder;
 
@@ -15,6 +16,7 @@ import io.everbook.protocol.SessionChangedEncoder;
  */
 public final class AccountPublisher {
     private final EventFrame frame;
+    private final AccessPublisher acknowledgements;
     private final MessageHeaderEncoder messageHeader = new MessageHeaderEncoder();
     private final AccountDefinedEncoder defined = new AccountDefinedEncoder();
     private final AccountChangedEncoder changed = new AccountChangedEncoder();
@@ -24,13 +26,19 @@ public final class AccountPublisher {
     /** Each event here ends the command that it answers. */
     public AccountPublisher(final EventFrame frame) {
         this.frame = frame;
+        acknowledgements = new AccessPublisher(frame);
+    }
+
+    /** CommandAccepted, the response to CloseAccount. */
+    public void closed(final IncomingCommand command) {
+        acknowledgements.accepted(command);
     }
 
     /** AccountDefined: a new account is enabled. */
-    public void defined(final IncomingCommand command, final Account account) {
+    public void defined(final IncomingCommand command, final DefineAccountDecoder account) {
         defined.wrapAndApplyHeader(frame.buffer(), frame.claim(AccountDefinedEncoder.BLOCK_LENGTH), messageHeader)
             .commandNumber(command.number())
-            .account(account.id())
+            .account(account.account())
             .participant(account.participant())
             .tradeGroup(account.tradeGroup())
             .pad1(0);
@@ -39,13 +47,13 @@ public final class AccountPublisher {
 
     /** AccountChanged, with how many orders were cancelled, and how many later records will tell of. */
     public void changed(
-        final IncomingCommand command, final Account account, final int cancelled, final int remaining) {
+        final IncomingCommand command, final ChangeAccountDecoder account, final int cancelled, final int remaining) {
         changed.wrapAndApplyHeader(frame.buffer(), frame.claim(AccountChangedEncoder.BLOCK_LENGTH), messageHeader)
             .commandNumber(command.number())
-            .account(account.id())
+            .account(account.account())
             .cancelled(cancelled)
             .remaining(remaining)
-            .enabled((short) (account.isEnabled() ? 1 : 0))
+            .enabled(account.enabled())
             .pad1((short) 0)
             .pad2(0);
         frame.response(changed.header(), command.session());

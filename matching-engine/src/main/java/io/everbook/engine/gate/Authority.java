@@ -3,7 +3,7 @@ package io.everbook.engine.gate;
 import io.everbook.engine.command.IncomingCommand;
 import io.everbook.engine.order.MassCancelling;
 import io.everbook.engine.partition.EngineState;
-import io.everbook.engine.risk.Account;
+import io.everbook.engine.risk.Accounts;
 import io.everbook.engine.session.Role;
 import io.everbook.engine.session.Session;
 import io.everbook.engine.session.Throttle;
@@ -77,7 +77,7 @@ public final class Authority {
     private Reason reachSwitch(final IncomingCommand command, final ChangeAccountDecoder change) {
         final Reason reason = reachAccount(command, Role.SYSTEM, change.account());
         final boolean undoes = reason == Reason.NONE && change.enabled() == 1
-            && state.accounts().find(change.account()).isOffByExchange();
+            && state.accounts().isOffByExchange(state.accounts().keyOf(change.account()));
         return undoes ? reachByRole(command, Role.SYSTEM) : reason;
     }
 
@@ -96,8 +96,9 @@ public final class Authority {
     }
 
     private Reason reachAccount(final IncomingCommand command, final int everywhere, final int id) {
-        final Account target = state.accounts().find(id);
-        return target == null ? Reason.UNKNOWN_ACCOUNT : reach(command, everywhere, target.participant());
+        final int key = state.accounts().keyOf(id);
+        return key == Accounts.NONE
+            ? Reason.UNKNOWN_ACCOUNT : reach(command, everywhere, state.accounts().participant(key));
     }
 
     private static Reason reach(final IncomingCommand command, final int everywhere, final int participant) {

@@ -11,7 +11,6 @@ import io.everbook.engine.command.InstrumentStates;
 import io.everbook.engine.command.OrderTerms;
 import io.everbook.engine.match.Matcher;
 import io.everbook.engine.partition.EngineState;
-import io.everbook.engine.risk.Account;
 import io.everbook.engine.risk.Quote;
 import io.everbook.engine.session.Session;
 import io.everbook.engine.trade.ClientIds;
@@ -113,16 +112,15 @@ public final class EntryCheck {
     Reason accountFault(final Session session, final OrderTerms terms) {
         terms.accountKey = session.account();
         if (terms.account != 0) {
-            final Account named = state.accounts().find(terms.account);
-            if (named == null || named.participant() != session.participant()) {
+            terms.accountKey = state.accounts().keyOf(terms.account);
+            if (!state.accounts().belongsTo(terms.accountKey, session.participant())) {
                 return Reason.UNKNOWN_ACCOUNT;
             }
-            terms.accountKey = named.key();
         }
         if (terms.accountKey == 0 && judged) {
             return Reason.UNKNOWN_ACCOUNT;
         }
-        return terms.accountKey == 0 || state.accounts().ofKey(terms.accountKey).isEnabled()
+        return terms.accountKey == 0 || state.accounts().isEnabled(terms.accountKey)
             ? Reason.NONE
             : Reason.ACCOUNT_DISABLED;
     }

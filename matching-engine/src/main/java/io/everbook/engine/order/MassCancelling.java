@@ -85,7 +85,7 @@ public final class MassCancelling {
     }
 
     private int accountKey(final int id) {
-        return state.accounts().find(id) == null ? 0 : state.accounts().find(id).key();
+        return state.accounts().keyOf(id);
     }
 
     private static boolean isEveryAccount(final int account) {

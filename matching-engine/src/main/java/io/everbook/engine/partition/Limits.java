@@ -14,11 +14,13 @@ import io.everbook.engine.state.Hasher;
  * @param accounts     that commands may define.
  */
 public record Limits(int orders, int participants, int sessions, int connections, int instruments, int accounts) {
-    /** Of all but orders: an order's row has 20 bits for the slot of its session and of its instrument. */
+    /** An order's row has 24 bits for the key of its account, and 0 means none. */
+    public static final int MAX_ACCOUNTS = (1 << 24) - 1;
+    /** Of all but orders and accounts: an order's row has 20 bits for the slot of its session and instrument. */
     public static final int MOST = 1 << 20;
 
     private static final Limits LOWEST = new Limits(1, 1, 1, 1, 1, 1);
-    private static final Limits HIGHEST = new Limits(OrderId.MAX_SLOTS, MOST, MOST, MOST, MOST, MOST);
+    private static final Limits HIGHEST = new Limits(OrderId.MAX_SLOTS, MOST, MOST, MOST, MOST, MAX_ACCOUNTS);
 
     static Limits of(final Bounds bounds) {
         return new Limits(bounds.maxOrders(), bounds.maxParticipants(), bounds.maxSessions(), bounds.maxConnections(),

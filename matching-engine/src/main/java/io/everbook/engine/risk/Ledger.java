@@ -118,6 +118,28 @@ public final class Ledger {
     }
 
     /**
+     * {@return whether an account has a balance, a reserve or a position other than 0}
+     *
+     * @param account the account's id.
+     */
+    public boolean holdsAny(final int account) {
+        return balances.holdsAny(account) || positions != null && positions.holdsAny(account);
+    }
+
+    /**
+     * Frees the balances, positions and fee rates of an account that holds nothing.
+     *
+     * @param account the account's id.
+     */
+    public void removeAccount(final int account) {
+        balances.removeAccount(account);
+        rates.removeAccount(account);
+        if (positions != null) {
+            positions.removeAccount(account);
+        }
+    }
+
+    /**
      * Writes balances, rates, positions and the policy's own state, for hash and snapshot.
      *
      * @param out takes it word by word.

@@ -132,7 +132,7 @@ public final class MatchGuard implements Guard, Owners {
 
     /** Accounts of a trade group belong together, else an account stands alone, else a participant (SMP-1). */
     public long ownerOf(final Session session, final int account) {
-        return account == 0 ? session.participant() : state.accounts().ofKey(account).owner();
+        return account == 0 ? session.participant() : state.accounts().owner(account);
     }
 
     @Override

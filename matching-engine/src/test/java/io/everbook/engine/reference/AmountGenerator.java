@@ -15,12 +15,12 @@ final class AmountGenerator {
     }
 
     boolean isDue() {
-        return state.limits.has(Family.AMOUNTS) && chance.below(state.isBounded() ? 100 : 2_000) == 0;
+        return state.limits.has(Family.AMOUNTS) && chance.below(state.isBounded() ? 72 : 2_000) == 0;
     }
 
     CommandBytes command(final ReferenceSession sender, final long until) {
         final int instrument = orders.instrument();
-        return switch (chance.below(8)) {
+        return switch (chance.below(11)) {
             case 0 -> CommandBytes.of(CommandBytes.DEFINE_ASSET, sender.id, 0, until)
                 .putI32(48, chance.between(-1, 40)).putI32(52, chance.oneOf(-1, 0, 2, 2, 6, 8, 8, 30, 31));
             case 1 -> CommandBytes.of(CommandBytes.SET_BUST_WINDOW, sender.id, 0, until)
@@ -31,9 +31,25 @@ final class AmountGenerator {
                 .putI32(48, chance.oneOf(0, 11, 12, 21, 31)).putI32(52, chance.between(1, 2))
                 .putI64(56, (1L << chance.between(59, 62)) * chance.oneOf(-1, 1, 1));
             case 4, 5 -> correction(sender, instrument, until);
+            case 6, 7, 8 -> closing(sender, until);
             default -> CommandBytes.of(CommandBytes.SET_ORDER_LIMITS, sender.id, instrument, until)
                 .putU8(48, chance.percent(50) ? 15 : chance.below(18));
         };
+    }
+
+    /** Closes an account, defines a closed one again, or busts a trade of a closed one. */
+    private CommandBytes closing(final ReferenceSession sender, final long until) {
+        final ReferenceInstrument traded = state.instruments.values().stream()
+            .filter(each -> each.tradeOfClosedAccount != 0).findFirst().orElse(null);
+        if (traded != null && chance.percent(30)) {
+            return CommandBytes.of(CommandBytes.BUST_TRADE, sender.id, traded.id, until)
+                .putI64(48, traded.tradeOfClosedAccount).putI64(56, orders.price(traded.id));
+        }
+        final int id = state.accounts.isEmpty() || chance.percent(60)
+            ? chance.oneOf(0, 11, 12, 21, 31) : chance.oneOf(state.accounts.keySet());
+        return state.accounts.containsKey(id) || chance.percent(20)
+            ? CommandBytes.of(CommandBytes.CLOSE_ACCOUNT, sender.id, 0, until).putI32(48, id)
+            : CommandBytes.of(CommandBytes.DEFINE_ACCOUNT, sender.id, 0, until).putI32(48, id).putI32(52, id / 10 + 1);
     }
 
     /** The instruments that a world starts with must stay, so they are removed only where that is refused. */

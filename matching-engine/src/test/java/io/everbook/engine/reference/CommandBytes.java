@@ -77,6 +77,7 @@ public final class CommandBytes {
     static final int DEFINE_ASSET = 65;
     static final int SET_ORDER_LIMITS = 66;
     static final int SET_BUST_WINDOW = 67;
+    static final int CLOSE_ACCOUNT = 70;
 
     static final int SCHEMA = 17730;
     static final int VERSION = 2;

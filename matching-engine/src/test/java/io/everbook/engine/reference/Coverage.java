@@ -130,7 +130,7 @@ final class Coverage {
         if (families.contains(Family.AMOUNTS)) {
             expected.addAll(List.of("done DefineAsset", "done SetOrderLimits", "done SetBustWindow", "rule SIZ-1",
                 "rule SIZ-2", "rule SIZ-3", "rule SIZ-4", "rule SIZ-5", "rule AST-2", "rule AST-3 at entry",
-                "rule AST-3 in a correction", "rule AST-3 above 2^62"));
+                "rule AST-3 in a correction", "rule AST-3 above 2^62", "done CloseAccount"));
         }
         if (families.contains(Family.BALANCES)) {
             expected.add("end INSUFFICIENT_BALANCE");

@@ -131,7 +131,8 @@ final class DefinitionGenerator {
         if (chance.percent(95)) {
             return state.inForce.of(which) + chance.oneOf(-1, 0, 1, 1, 1, 2);
         }
-        return chance.oneOf(-1, Integer.MIN_VALUE, Integer.MAX_VALUE, ReferenceLimits.most(which) + 1);
+        return chance.oneOf(-1, Integer.MIN_VALUE, Integer.MAX_VALUE,
+            ReferenceLimits.most(which, chance.percent(50)) + 1);
     }
 
     CommandBytes definition(final ReferenceSession sender, final long until) {

@@ -36,8 +36,9 @@ enum Family {
         "WOULD_NOT_REDUCE ASSET_UNITS_DIFFER SCALE_IN_USE"),
     /** What comes with logic version 6: limits that grow. */
     LIMITS("RaiseLimits", "", ""),
-    /** What comes with logic version 7: assets, checked amounts, order limit options and the bust window. */
-    AMOUNTS("DefineAsset SetOrderLimits SetBustWindow", "SettlementFailed", "AMOUNT_OVERFLOW OPEN_POSITIONS"),
+    /** What comes with logic version 7: assets, checked amounts, order limits, the bust window, closed accounts. */
+    AMOUNTS("DefineAsset SetOrderLimits SetBustWindow CloseAccount", "SettlementFailed",
+        "AMOUNT_OVERFLOW OPEN_POSITIONS ACCOUNT_IN_USE ACCOUNT_NOT_EMPTY ACCOUNT_CLOSED"),
     /** Work that spans several records. The reference does all work at once. */
     WORK("", "MatchingPaused MatchingResumed", "BUSY WORK_LIMIT"),
     /** What policies of an integrator bring about, of which the reference has none. */

@@ -76,6 +76,24 @@ final class ReferenceBalances {
         return rate >= -WHOLE && rate <= WHOLE;
     }
 
+    Outcome closeAccount(final CommandBytes c) {
+        final int id = c.i32(48);
+        final Reason reason = first(
+            () -> when(!state.accounts.containsKey(id), Reason.UNKNOWN_ACCOUNT),
+            () -> when(state.sessions.values().stream().anyMatch(session -> session.account == id
+                || session.orders.stream().anyMatch(order -> order.account == id)), Reason.ACCOUNT_IN_USE),
+            () -> when(money.holdsAny(id) || state.limits.positions() && state.instruments.values().stream()
+                .anyMatch(each -> each.positions.getOrDefault(id, 0L) != 0), Reason.ACCOUNT_NOT_EMPTY));
+        return state.carryOut(c, reason, () -> {
+            state.accounts.remove(id);
+            money.fees.removeAccount(id);
+            fills.stream().filter(fill -> fill.buyer.account == id || fill.seller.account == id).forEach(fill -> {
+                fill.hasClosedAccount = true;
+                fill.buyer.instrument.tradeOfClosedAccount = fill.tradeId;
+            });
+        });
+    }
+
     Outcome setWindow(final CommandBytes c) {
         return state.carryOut(
             c, when(c.i32(48) < 1 || c.i32(48) > 30_000_000, Reason.INVALID_FIELD), () -> keep(c.i32(48)));
@@ -138,6 +156,7 @@ final class ReferenceBalances {
         final Reason reason = first(
             () -> state.instrumentReason(c),
             () -> when(fill == null, Reason.UNKNOWN_TRADE),
+            () -> when(fill.hasClosedAccount, Reason.ACCOUNT_CLOSED),
             () -> when(price != NULL && fill.buyer.instrument.terms.overflows(price, fill.quantity),
                 Reason.NOTIONAL_OVERFLOW),
             () -> when(state.meets("AST-3 in a correction", !correct(fill, price)), Reason.AMOUNT_OVERFLOW));
@@ -209,6 +228,7 @@ final class ReferenceBalances {
         /** Null once the trade is busted. */
         private long price;
         private boolean settled = true;
+        private boolean hasClosedAccount;
 
         private Fill(final List<ReferenceOrder> orders, final long price, final long quantity) {
             buyer = orders.get(side(orders.get(0)));

@@ -47,6 +47,7 @@ final class ReferenceCommands {
             case CommandBytes.CHANGE_LOGIC_VERSION -> definitions.logicVersion(c);
             case CommandBytes.DEFINE_ASSET -> parts.assets.define(c);
             case CommandBytes.SET_ORDER_LIMITS -> parts.sizes.set(c);
+            case CommandBytes.CLOSE_ACCOUNT -> parts.balances.closeAccount(c);
             case CommandBytes.SET_BUST_WINDOW -> parts.balances.setWindow(c);
             case CommandBytes.RAISE_LIMITS -> definitions.limits(c);
             default -> c.template() < CommandBytes.DEFINE_ACCOUNT ? ofInstrument(c) : ofAccount(sender, c);

@@ -58,7 +58,7 @@ final class ReferenceDefinitions {
     }
 
     Outcome limits(final CommandBytes c) {
-        final Reason reason = state.inForce.raise(c);
+        final Reason reason = state.inForce.raise(c, state.isBounded());
         if (reason != Reason.NONE) {
             return Outcome.rejected(reason);
         }

@@ -18,6 +18,10 @@ final class ReferenceFees {
         rates.put(List.of(account, instrument), new int[] {maker, taker});
     }
 
+    void removeAccount(final int account) {
+        rates.keySet().removeIf(key -> key.get(0) == account);
+    }
+
     /** Fixes an order's rates: of its account and instrument, its account, the instrument, or all. */
     void fix(final ReferenceOrder order) {
         final int instrument = order.instrument.id;

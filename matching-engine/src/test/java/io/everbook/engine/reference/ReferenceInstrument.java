@@ -31,6 +31,8 @@ final class ReferenceInstrument {
     ReferenceTerms terms = ReferenceTerms.NONE;
     /** By account. */
     final Map<Integer, Long> positions = new HashMap<>();
+    /** A trade for the generator to aim a bust at; 0: none. */
+    long tradeOfClosedAccount;
     /** The best bid and offer that its pegs went by last; null: they are yet to. */
     List<Long> followed;
     int limitOptions;

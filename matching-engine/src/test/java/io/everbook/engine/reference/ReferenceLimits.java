@@ -23,8 +23,8 @@ final class ReferenceLimits {
             first.maxInstruments(), 4_096};
     }
 
-    static int most(final int which) {
-        return which == ORDERS ? 16_777_216 : 1_048_576;
+    static int most(final int which, final boolean manyAccounts) {
+        return which == ORDERS ? 16_777_216 : which == ACCOUNTS && manyAccounts ? 16_777_215 : 1_048_576;
     }
 
     static int fieldAt(final int which) {
@@ -35,10 +35,10 @@ final class ReferenceLimits {
         return inForce[which];
     }
 
-    Reason raise(final CommandBytes c) {
+    Reason raise(final CommandBytes c, final boolean manyAccounts) {
         final int[] wanted =
             IntStream.range(0, COUNT).map(i -> c.i32(fieldAt(i)) == 0 ? inForce[i] : c.i32(fieldAt(i))).toArray();
-        if (IntStream.range(0, COUNT).anyMatch(i -> wanted[i] < inForce[i] || wanted[i] > most(i))) {
+        if (IntStream.range(0, COUNT).anyMatch(i -> wanted[i] < inForce[i] || wanted[i] > most(i, manyAccounts))) {
             return Reason.INVALID_FIELD;
         }
         inForce = wanted;

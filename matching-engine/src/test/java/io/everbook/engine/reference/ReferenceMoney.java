@@ -30,6 +30,10 @@ final class ReferenceMoney {
         return balances.getOrDefault(List.of(account, asset), 0L);
     }
 
+    boolean holdsAny(final int account) {
+        return balances.entrySet().stream().anyMatch(each -> each.getKey().get(0) == account && each.getValue() != 0);
+    }
+
     void add(final int account, final int asset, final long amount) {
         balances.merge(List.of(account, asset), amount, Long::sum);
     }

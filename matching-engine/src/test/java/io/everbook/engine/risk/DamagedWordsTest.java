@@ -30,7 +30,7 @@ class DamagedWordsTest {
         participants.add(2);
         final Accounts accounts = new Accounts(2);
         accounts.read(words(1, 5, 2, 0, 1), participants);
-        assertThat(accounts.find(5).participant()).isEqualTo(2);
+        assertThat(accounts.participant(accounts.keyOf(5))).isEqualTo(2);
         assertRefused("accounts are too many, or there twice", () -> accounts.read(words(1, 5, 2, 0, 1), participants));
         assertRefused("participant is not there", () -> accounts.read(words(1, 6, 3, 0, 1), participants));
         accounts.read(words(1, 6, 2, 0, 1), participants);

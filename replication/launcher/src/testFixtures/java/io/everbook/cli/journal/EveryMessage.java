@@ -6,6 +6,7 @@ import io.everbook.api.CancelReplace;
 import io.everbook.api.ChangeInstrumentState;
 import io.everbook.api.ChangeInstrumentTerms;
 import io.everbook.api.ChangeLogicVersion;
+import io.everbook.api.CloseAccount;
 import io.everbook.api.Command;
 import io.everbook.api.DefineAsset;
 import io.everbook.api.DefineInstrument;
@@ -296,6 +297,7 @@ final class EveryMessage implements AutoCloseable {
         appendAccepted(new Remark().memo("35=0\u0001112=a,\"b\"\u0001".getBytes(StandardCharsets.US_ASCII)));
         appendAccepted(new RaiseLimits().maxOrders(1 << 21).maxParticipants(5_001).maxSessions(5_002)
             .maxConnections(9_003).maxInstruments(5_004).maxAccounts(5_005));
+        appendAccepted(new CloseAccount().account(99));
         appendAccepted(new DefineAsset().asset(1).decimals(8));
         appendAccepted(new SetOrderLimits().instrument(INSTRUMENT).minimumsOnMarket(true).feeWithinAmount(true));
         append(new SetBustWindow(), start -> new SettlementFailedEncoder().wrapAndApplyHeader(buffer, start, message)
