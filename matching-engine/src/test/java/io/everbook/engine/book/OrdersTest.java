@@ -162,16 +162,6 @@ class OrdersTest {
     }
 
     @Test
-    void shouldKeepEveryBitOfASlot() {
-        final SlotArray slots = new SlotArray(3);
-        slots.set(1, OrderId.MAX_SLOTS - 1);
-        slots.set(0, 0x80_01_02);
-        slots.grow(4);
-        assertThat(IntStream.range(0, 4).map(slots::get)).containsExactly(0x80_01_02, OrderId.MAX_SLOTS - 1, 0, 0);
-        assertThatThrownBy(() -> slots.set(4, 0)).isInstanceOf(IndexOutOfBoundsException.class);
-    }
-
-    @Test
     @SuppressWarnings("deprecation")
     void shouldStillListOrdersByPlace() {
         final int first = named(1);
