@@ -115,6 +115,25 @@ class KeysTest {
     }
 
     @Test
+    void shouldKeepPostponedExpiriesInASnapshot() {
+        final EngineConfig config = CONFIG.beginningWith(7);
+        final EngineRig busy = new EngineRig(config).readyToTrade();
+        final int keys = 15_000;
+        for (int i = 0; i < keys; i++) {
+            busy.define(100 + i / 50);
+            busy.send(OPERATOR, key(100 + i / 50, "k" + i).expireTimeNs(5_000));
+        }
+        busy.open(connection, 100 + (keys - 1) / 50, keys);
+        busy.timeAdvanced(5_000);
+        assertThat(busy.engine().isOpen(connection)).as("beyond the budget of one record").isTrue();
+
+        busy.engine(SnapshotCopy.of(busy.engine(), config));
+        IntStream.range(0, 10).forEach(record -> busy.timeAdvanced(5_000));
+
+        assertThat(busy.engine().isOpen(connection)).isFalse();
+    }
+
+    @Test
     void shouldRevokeWhatTheConfigurationHas() {
         send(key(10, "desk"));
         logOn(10, "desk", 101);

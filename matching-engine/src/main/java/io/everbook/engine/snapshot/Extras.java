@@ -1,5 +1,6 @@
 package io.everbook.engine.snapshot;
 
+import io.everbook.api.ParticipantKey;
 import io.everbook.engine.book.Book;
 import io.everbook.engine.book.Instrument;
 import io.everbook.engine.book.InstrumentTerms;
@@ -9,6 +10,7 @@ import io.everbook.engine.book.SpecialTerms;
 import io.everbook.engine.book.Stops;
 import io.everbook.engine.partition.EngineState;
 import io.everbook.engine.partition.Reopening;
+import io.everbook.engine.partition.Timer;
 import io.everbook.engine.risk.OrderFunds;
 import io.everbook.engine.session.ClientIdWindow;
 import io.everbook.engine.session.Session;
@@ -36,6 +38,7 @@ final class Extras {
     private static final int WORK = 8;
     private static final int ASSET = 9;
     private static final int ORDER_LIMITS = 10;
+    private static final int OVERDUE_KEY = 15;
     private static final int ANY_FLAG = -1;
     private static final int BUY = Side.BUY.value();
     private static final int SELL = Side.SELL.value();
@@ -121,6 +124,24 @@ final class Extras {
             out.accept(WORK);
             state.work().write(out);
         }
+        if (state.timers().firstNs() <= state.timeNs()) {
+            writeOverdueKeys(out);
+        }
+    }
+
+    /** Keys that have expired, but whose connections a record had no budget left to end. */
+    private void writeOverdueKeys(final LongConsumer out) {
+        for (final ParticipantKey key : state.access().keys().all()) {
+            if (key.isExpired(state.timeNs()) && state.timers().contains(Timer.KEY.of(key.id()))) {
+                begin(OVERDUE_KEY, key.id(), out);
+            }
+        }
+    }
+
+    private void readOverdueKey(final int id) {
+        final ParticipantKey key = state.access().keys().find(id);
+        Invariant.that(key != null, "an overdue key is not defined", id);
+        state.timers().set(Timer.KEY.of(id), key.expireTimeNs());
     }
 
     private static LongConsumer begin(final int kind, final int slot, final LongConsumer out) {
@@ -143,6 +164,7 @@ final class Extras {
                 case ASSET -> state.ledger().assets().read(in);
                 case ORDER_LIMITS ->
                     state.orderLimits().set(instrument(in), Words.within("order limits", in, 1, OrderLimits.ALL));
+                case OVERDUE_KEY -> readOverdueKey((int) in.getAsLong());
                 case CLIENT_IDS -> readClientIds(in);
                 default -> Invariant.that(false, "the kind of an extra", kind);
             }

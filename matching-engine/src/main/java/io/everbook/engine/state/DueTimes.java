@@ -80,6 +80,15 @@ public final class DueTimes {
         }
     }
 
+    /**
+     * {@return whether something has a due time}
+     *
+     * @param key of the thing.
+     */
+    public boolean contains(final long key) {
+        return places.find(key) != LongIndex.MISSING;
+    }
+
     private void replace(final int at, final long key, final long timeNs) {
         if (at > 0 && isBefore(key, timeNs, (at - 1) / 2)) {
             rise(at, key, timeNs);
