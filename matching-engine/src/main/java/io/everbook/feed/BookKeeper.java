@@ -3,6 +3,7 @@ package io.everbook.feed;
 import io.everbook.api.EventListener;
 import io.everbook.api.EverbookException;
 import io.everbook.protocol.AuctionStage;
+import io.everbook.protocol.CommandAcceptedDecoder;
 import io.everbook.protocol.IndicativePriceDecoder;
 import io.everbook.protocol.InstrumentDefinedDecoder;
 import io.everbook.protocol.InstrumentRemovedDecoder;
@@ -18,6 +19,7 @@ import io.everbook.protocol.OrderExecutedDecoder;
 import io.everbook.protocol.OrderExpiredDecoder;
 import io.everbook.protocol.OrderInstructionsDecoder;
 import io.everbook.protocol.OrderTriggeredDecoder;
+import io.everbook.protocol.SetBustWindowDecoder;
 import io.everbook.protocol.Side;
 import io.everbook.protocol.StateReason;
 import io.everbook.protocol.TradeBustedDecoder;
@@ -41,6 +43,7 @@ final class BookKeeper implements EventListener {
     private final BookChanges changes;
     private long sequence;
     private long timeNs;
+    private boolean windowChanged;
 
     BookKeeper(final BookChanges changes) {
         this.changes = changes;
@@ -66,6 +69,17 @@ final class BookKeeper implements EventListener {
     void begin(final long newSequence, final long newTimeNs) {
         sequence = newSequence;
         timeNs = newTimeNs;
+        windowChanged = false;
+    }
+
+    /** Whether the record's command is a SetBustWindow that was accepted. */
+    boolean hasWindowChanged() {
+        return windowChanged;
+    }
+
+    @Override
+    public void onCommandAccepted(final CommandAcceptedDecoder event) {
+        windowChanged = event.commandTemplate() == SetBustWindowDecoder.TEMPLATE_ID;
     }
 
     void end() {

@@ -4,6 +4,8 @@ import io.everbook.api.EventDispatcher;
 import io.everbook.api.EverbookException;
 import io.everbook.api.JournalRecord;
 import io.everbook.protocol.FeedChannel;
+import io.everbook.protocol.MessageHeaderDecoder;
+import io.everbook.protocol.SetBustWindowDecoder;
 import io.everbook.protocol.Side;
 
 import java.util.List;
@@ -24,6 +26,8 @@ public final class MarketDataBuilder {
     private final int partition;
     private long sequence;
     private long chain;
+    /** A builder that begins late has no complete statistics, so it spends no memory on correcting them. */
+    private boolean hasAllTrades = true;
 
     /**
      * Creates it before the first record.
@@ -58,6 +62,10 @@ public final class MarketDataBuilder {
         books.begin(sequence, record.timeNs());
         dispatcher.dispatchAll(record.buffer(), record.eventsOffset(), record.eventsLength(), books);
         books.end();
+        if (books.hasWindowChanged() && hasAllTrades) {
+            books.trades().window(new SetBustWindowDecoder()
+                .wrapAndApplyHeader(record.buffer(), record.commandOffset(), new MessageHeaderDecoder()).trades());
+        }
         for (final RecordPacker channel : channels) {
             channel.end();
         }
@@ -100,6 +108,7 @@ public final class MarketDataBuilder {
      */
     public void beginBehind(final long lastSequence) {
         sequence = lastSequence;
+        hasAllTrades = false;
     }
 
     /**

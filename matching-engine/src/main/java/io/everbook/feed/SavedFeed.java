@@ -6,6 +6,7 @@ import io.everbook.protocol.FeedAuctionDecoder;
 import io.everbook.protocol.FeedChannel;
 import io.everbook.protocol.FeedInstrumentDecoder;
 import io.everbook.protocol.FeedInstrumentTermsDecoder;
+import io.everbook.protocol.FeedSavedBustWindowDecoder;
 import io.everbook.protocol.FeedSavedDecoder;
 import io.everbook.protocol.FeedSavedInstrumentDecoder;
 import io.everbook.protocol.FeedSavedOrderDecoder;
@@ -148,6 +149,8 @@ final class SavedFeed {
             case FeedAuctionDecoder.TEMPLATE_ID -> read(auction.wrapAndApplyHeader(buffer, offset, header));
             case FeedSavedInstrumentDecoder.TEMPLATE_ID -> read(sequences.wrapAndApplyHeader(buffer, offset, header));
             case FeedSavedOrderDecoder.TEMPLATE_ID -> read(order.wrapAndApplyHeader(buffer, offset, header));
+            case FeedSavedBustWindowDecoder.TEMPLATE_ID -> builder.books().trades().window(
+                new FeedSavedBustWindowDecoder().wrapAndApplyHeader(buffer, offset, header).trades());
             case FeedSavedTradeDecoder.TEMPLATE_ID -> read(trade.wrapAndApplyHeader(buffer, offset, header));
             default -> throw new EverbookException(
                 "a state of market data holds a message that this release doesn't know: " + header.templateId());

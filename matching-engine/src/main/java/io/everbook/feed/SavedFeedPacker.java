@@ -1,8 +1,10 @@
 package io.everbook.feed;
 
+import io.everbook.api.SetBustWindow;
 import io.everbook.api.Xxh64;
 import io.everbook.protocol.AuctionStage;
 import io.everbook.protocol.FeedChannel;
+import io.everbook.protocol.FeedSavedBustWindowEncoder;
 import io.everbook.protocol.FeedSavedEncoder;
 import io.everbook.protocol.FeedSavedInstrumentEncoder;
 import io.everbook.protocol.FeedSavedOrderEncoder;
@@ -46,6 +48,11 @@ final class SavedFeedPacker extends Packer {
     void pack() throws IOException {
         builder.instruments().forEach(this::add);
         final RecentTrades trades = builder.books().trades();
+        if (trades.window() != SetBustWindow.DEFAULT_TRADES) {
+            final int offset = claim(FeedSavedBustWindowEncoder.BLOCK_LENGTH);
+            new FeedSavedBustWindowEncoder().wrapAndApplyHeader(buffer(), offset, messageHeader)
+                .trades(trades.window()).pad1(0);
+        }
         for (int i = 0; i < trades.count(); i++) {
             final int offset = claim(FeedSavedTradeEncoder.BLOCK_LENGTH);
             trades.encode(i, trade.wrapAndApplyHeader(buffer(), offset, messageHeader));
