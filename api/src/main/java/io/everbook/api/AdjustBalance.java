@@ -8,6 +8,9 @@ import org.agrona.MutableDirectBuffer;
 /**
  * Puts an amount of an asset into an account, or takes it out (RSK-1). Answered by BalanceAdjusted or CommandRejected.
  * Needs the SYSTEM role; with logic version 1 RISK suffices for an account of the sender's participant.
+ *
+ * <p>From logic version 7 on, a deposit is rejected AMOUNT_OVERFLOW if the asset's deposits less its withdrawals would
+ * exceed 2^62 (AST-2).
  */
 public final class AdjustBalance extends Command<AdjustBalance> {
     private final MessageHeaderEncoder messageHeader = new MessageHeaderEncoder();

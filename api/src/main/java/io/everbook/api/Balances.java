@@ -7,6 +7,10 @@ package io.everbook.api;
  * <p>Amounts are whole units of the asset, as instruments' scales have them (SCL-1); without a scale, quantity units of
  * what is traded and price units times quantity units of what is paid. Account 0 is that of the fees. An account that
  * never had an asset has 0 of it.
+ *
+ * <p>From logic version 7 on, a change that would take a sum beyond plus or minus {@code Long.MAX_VALUE} is not made.
+ * During {@link RiskPolicy#settle} it leaves the trade unsettled (AST-3). In any other call it counts as a failure of
+ * the policy, and may throw {@link ArithmeticException}.
  */
 public interface Balances {
     /**

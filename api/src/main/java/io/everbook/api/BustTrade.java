@@ -8,6 +8,8 @@ import org.agrona.MutableDirectBuffer;
 /**
  * Busts or corrects a trade of the command's instrument (BST-1): balances and fees follow, orders aren't restored.
  * Answered by TradeBusted, which each side is told too, or by CommandRejected. Needs the MARKET_OPS role.
+ *
+ * <p>{@link SetBustWindow} sets how far back it reaches.
  */
 public final class BustTrade extends Command<BustTrade> {
     private final MessageHeaderEncoder messageHeader = new MessageHeaderEncoder();

@@ -8,6 +8,8 @@ import org.agrona.MutableDirectBuffer;
 /**
  * Removes the command's instrument for good and cancels its orders (INS-1); its id is never defined again. Answered by
  * InstrumentRemoved or CommandRejected. Needs the MARKET_OPS role.
+ *
+ * <p>From logic version 7 on, it is rejected OPEN_POSITIONS while an account has a position there (RSK-6).
  */
 public final class RemoveInstrument extends Command<RemoveInstrument> {
     private final MessageHeaderEncoder messageHeader = new MessageHeaderEncoder();

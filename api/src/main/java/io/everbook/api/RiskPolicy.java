@@ -20,6 +20,10 @@ import java.util.function.LongSupplier;
  * <p>From logic version 2 on a policy that throws does bounded harm. An order that it should have judged is refused. A
  * trade that it should have settled stands, since both sides were told: what {@link #settle} did to balances before it
  * threw is taken back, and the instrument is halted, for the operator to correct the books and the policy.
+ *
+ * <p>From logic version 7 on, the postings of both sides and their fees are taken back together, also when one of them
+ * overflows (AST-3). Each call of {@link #settle} that had returned is first repeated with the negated quantity, as in
+ * a bust, so that the policy can reverse its own state. A bust that fails in this way is rejected.
  */
 public interface RiskPolicy {
     /**

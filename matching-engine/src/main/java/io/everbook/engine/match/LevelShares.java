@@ -22,8 +22,8 @@ final class LevelShares {
     private final Budget budget;
     private final OrderSlab slab;
     private final AllocationPolicy proRata;
-    private final AllocationPolicy topProRata = new ProRata(true);
-    private final AllocationPolicy withoutTop = new ProRata(false);
+    private final AllocationPolicy topProRata;
+    private final AllocationPolicy withoutTop;
     private int[] makers = new int[16];
     private int[] generations = new int[16];
     private long[] shown = new long[16];
@@ -35,7 +35,9 @@ final class LevelShares {
         this.budget = budget;
         this.orders = orders;
         this.slab = orders.slab();
-        this.proRata = proRata;
+        topProRata = new ProRata(true, budget::isLimited);
+        withoutTop = new ProRata(false, budget::isLimited);
+        this.proRata = proRata == null ? withoutTop : proRata;
     }
 
     /** Takes what shows at the best price. */

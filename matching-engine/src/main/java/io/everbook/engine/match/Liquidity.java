@@ -39,6 +39,7 @@ public final class Liquidity {
     private long owner;
     private Own own;
     private boolean judged;
+    private boolean upperBound;
     private long wanted;
     private long lowest;
     private long highest;
@@ -100,6 +101,7 @@ public final class Liquidity {
         ended = false;
         readsLeft = budget.isLimited() ? MAX_READS : Long.MAX_VALUE;
         judged = false;
+        upperBound = false;
         if (hasBreaker()) {
             lowest = instrument.breaker().lowest(instrument.rules(), timeNs);
             highest = instrument.breaker().highest(instrument.rules(), timeNs);
@@ -136,6 +138,14 @@ public final class Liquidity {
     /** {@return whether the walk has ended at its limit, so that its result must not be used} */
     public boolean isCutShort() {
         return readsLeft < 0;
+    }
+
+    /**
+     * Makes this walk count what the aggressor may trade, not only what it is sure to. At a shared price, it trades the
+     * orders ahead of the one that stops it only if it is large enough to take the whole price.
+     */
+    public void countUpperBound() {
+        upperBound = true;
     }
 
     private boolean mayRead() {
@@ -224,7 +234,7 @@ public final class Liquidity {
             }
             if (isEnd(order)) {
                 ended = true;
-                return isFifo ? tips : 0;
+                return isFifo || upperBound ? tips : 0;
             }
             if (counts(order)) {
                 final long tip = orders.tip(order);

@@ -61,7 +61,7 @@ public final class Matcher {
         this.slab = orders.slab();
         this.executions = executions;
         this.guard = guard;
-        shares = new LevelShares(orders, proRata == null ? new ProRata(false) : proRata, budget);
+        shares = new LevelShares(orders, proRata, budget);
     }
 
     /**

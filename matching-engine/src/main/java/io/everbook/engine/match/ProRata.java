@@ -3,15 +3,23 @@ package io.everbook.engine.match;
 import io.everbook.api.AllocationPolicy;
 import io.everbook.engine.book.Wide;
 
+import java.util.function.BooleanSupplier;
+
 /**
  * Shares in proportion to what orders show, rounded down to lots (ALC-2); on request the first order comes first with
  * all that it shows, as CME's algorithms A and C have it.
  */
 final class ProRata implements AllocationPolicy {
-    private final boolean topFirst;
+    /** There are at most 2^24 orders, so the sum of their weights fits. */
+    private static final int COARSE_SHIFT = 24;
 
-    ProRata(final boolean topFirst) {
+    private final boolean topFirst;
+    private final BooleanSupplier checksSum;
+
+    /** Before logic version 7 the sum of the quantities is not checked, and may wrap. */
+    ProRata(final boolean topFirst, final BooleanSupplier checksSum) {
         this.topFirst = topFirst;
+        this.checksSum = checksSum;
     }
 
     @Override
@@ -26,11 +34,17 @@ final class ProRata implements AllocationPolicy {
         shares[0] = topFirst ? Math.min(quantity, shown[0]) : 0;
         final long rest = quantity - shares[0] * first;
         long total = 0;
+        long coarseTotal = 0;
+        boolean wraps = false;
         for (int i = first; i < count; i++) {
             total += shown[i];
+            coarseTotal += shown[i] >> COARSE_SHIFT;
+            wraps |= total < 0;
         }
         for (int i = first; i < count; i++) {
-            final long share = Wide.quotient(rest, shown[i], total);
+            final long share = wraps && checksSum.getAsBoolean()
+                ? Math.min(shown[i], Wide.quotient(rest, shown[i] >> COARSE_SHIFT, coarseTotal))
+                : Wide.quotient(rest, shown[i], total);
             shares[i] = share < minAllocation ? 0 : share - share % lotSize;
         }
     }

@@ -220,6 +220,9 @@ public final class Cover {
         final Instrument instrument, final int order, final long limitKey, final long owner, final int mode) {
         final int side = exposure.side().value();
         liquidity.begin(instrument, side, limitKey, owner, AmountQuantity.own(mode), state.taskTimeNs());
+        if (state.isBounded()) {
+            liquidity.countUpperBound();
+        }
         long left = exposure.quantity();
         guard.judged(liquidity, instrument, exposure.account(), side, order, left);
         long total = 0;

@@ -11,7 +11,7 @@ class LevelSharesTest {
     private static final int MANY = 50;
 
     private final TestBook book = new TestBook();
-    private final LevelShares shares = new LevelShares(book.orders, new ProRata(false), Budget.unlimited());
+    private final LevelShares shares = new LevelShares(book.orders, new ProRata(false, () -> true), Budget.unlimited());
     private final BookSide offers = book.instrument.book().side(Side.SELL.value());
 
     @Test

@@ -36,7 +36,7 @@ class ProRataTest {
     private static long[] shares(
         final boolean topFirst, final long quantity, final long lot, final long least, final long... shown) {
         final long[] shares = new long[shown.length + 2];
-        new ProRata(topFirst).allocate(quantity, lot, least, shown, shown.length, shares);
+        new ProRata(topFirst, () -> true).allocate(quantity, lot, least, shown, shown.length, shares);
         return Arrays.copyOf(shares, shown.length);
     }
 }

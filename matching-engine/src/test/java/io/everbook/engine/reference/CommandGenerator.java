@@ -207,7 +207,8 @@ final class CommandGenerator {
     }
 
     private CommandBytes newOrder(final ReferenceSession session, final long until) {
-        final CommandBytes other = accounts.ofTrader(session, until);
+        final CommandBytes large = amounts.order(session, until);
+        final CommandBytes other = large == null ? accounts.ofTrader(session, until) : large;
         if (other != null) {
             return other;
         }

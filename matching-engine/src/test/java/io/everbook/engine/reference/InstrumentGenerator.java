@@ -136,12 +136,11 @@ final class InstrumentGenerator {
         for (int field = 0; field < filters.size(); field++) {
             c.putI64(48 + 8 * field, filters.get(field));
         }
-        return switch (chance.below(6)) {
+        return switch (chance.below(5)) {
             case 0 -> c.putI64(48, chance.oneOf(1, 2, 5));
             case 1 -> c.putI64(56, chance.oneOf(1, 2, 10));
             case 2 -> c.putI64(64, chance.between(1, 98) * i.tickSize);
             case 3 -> c.putI64(72, chance.between(102, 2_000) * i.tickSize);
-            case 4 -> c.putI64(88, i.id == LASTING ? Long.MAX_VALUE : chance.oneOf(13, 13, 1_000) * i.lotSize);
             default -> c.putI64(48 + 8 * chance.below(6), chance.extreme());
         };
     }

@@ -52,9 +52,10 @@ final class ReferenceCancels {
             .filter(order -> c.instrument() == 0 || order.instrument.id == c.instrument())
             .filter(order -> c.u8(52) == CommandBytes.NULL_ENUM || order.side.value() == c.u8(52))
             .filter(order -> account == 0 || order.account == account).toList();
+        final long eventsBefore = state.executions;
         int cancelled = 0;
         for (final ReferenceOrder order : matching) {
-            if (order.live && cancelled < MASS_CANCEL_LIMIT) {
+            if (order.live && (state.isBounded() ? state.executions - eventsBefore : cancelled) < MASS_CANCEL_LIMIT) {
                 parts.endings.cancel(order, EndReason.MASS_CANCEL);
                 cancelled++;
             }

@@ -230,9 +230,11 @@ final class ReferenceMatching {
         }
         makers.stream().filter(maker -> maker.top).forEach(maker -> shareOf(run, maker, maker.tip));
         final long quantity = taker.leaves();
-        final long total = Sums.of(makers, maker -> maker.tip);
+        final boolean fits = Sums.fits(makers.stream().map(m -> Sums.big(m.tip)).reduce(BigInteger::add).orElseThrow());
+        final long unit = fits || !state.isBounded() ? 1 : 1 << 24;
+        final long total = Sums.of(makers, maker -> maker.tip / unit);
         final List<Long> shares = makers.stream()
-            .map(maker -> share(taker.instrument, quantity, maker.tip, total)).toList();
+            .map(maker -> share(taker.instrument, quantity, maker.tip, unit, total)).toList();
         for (int i = 0; i < makers.size(); i++) {
             shareOf(run, makers.get(i), shares.get(i));
         }
@@ -240,12 +242,13 @@ final class ReferenceMatching {
         makers.forEach(this::refresh);
     }
 
-    private static long share(final ReferenceInstrument i, final long quantity, final long tip, final long total) {
+    private static long share(
+        final ReferenceInstrument i, final long quantity, final long tip, final long unit, final long total) {
         if (total == 0) {
             return 0;
         }
-        final long share = Sums.big(quantity).multiply(Sums.big(tip)).divide(BigInteger.valueOf(total))
-            .longValueExact();
+        final long share = Sums.big(quantity).multiply(Sums.big(tip / unit)).divide(BigInteger.valueOf(total))
+            .min(Sums.big(tip)).longValueExact();
         return share < i.rules.minAllocation() ? 0 : share - share % i.lotSize;
     }
 

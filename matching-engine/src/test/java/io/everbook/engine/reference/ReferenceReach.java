@@ -33,7 +33,7 @@ final class ReferenceReach {
         if (quantity == 0) {
             return true;
         }
-        return prices(run, STOPPED_BY_OWN).stream().map(price -> price.quantity)
+        return prices(run, STOPPED_BY_OWN, false).stream().map(price -> price.quantity)
             .reduce(BigInteger.ZERO, BigInteger::add).compareTo(Sums.big(quantity)) >= 0;
     }
 
@@ -41,7 +41,7 @@ final class ReferenceReach {
     BigInteger cost(final ReferenceRun run, final long quantity) {
         BigInteger left = Sums.big(quantity);
         BigInteger cost = BigInteger.ZERO;
-        for (final Price price : prices(run, STOPPED_BEFORE_OWN)) {
+        for (final Price price : prices(run, STOPPED_BEFORE_OWN, state.isBounded())) {
             final BigInteger taken = price.quantity.min(left);
             cost = cost.add(run.taker.instrument.terms.cost(price.price, taken.longValueExact()));
             left = left.subtract(taken);
@@ -55,7 +55,7 @@ final class ReferenceReach {
         final ReferenceTerms terms = run.taker.instrument.terms;
         BigInteger left = ReferenceSizes.spendable(state, run.taker, quoteAmount);
         BigInteger bought = BigInteger.ZERO;
-        for (final Price price : prices(run, STOPPED_BEFORE_OWN)) {
+        for (final Price price : prices(run, STOPPED_BEFORE_OWN, false)) {
             if (price.price <= 0) {
                 break;
             }
@@ -73,7 +73,8 @@ final class ReferenceReach {
     }
 
     /** Best first, what each price has for the taker, up to where something stops it. */
-    private List<Price> prices(final ReferenceRun run, final Set<SelfTradePrevention> stoppedByOwn) {
+    private List<Price> prices(
+        final ReferenceRun run, final Set<SelfTradePrevention> stoppedByOwn, final boolean atMost) {
         final ReferenceOrder taker = run.taker;
         final boolean stops = stoppedByOwn.contains(SelfTrades.modeOf(taker));
         final List<ReferenceOrder> makers = taker.instrument.opposite(taker.side);
@@ -85,7 +86,7 @@ final class ReferenceReach {
             if (!run.reaches(price) || others && breaches(taker, price, traded)) {
                 return prices;
             }
-            prices.add(new Price(price, stops ? beforeOwn(taker, level) : wholeOf(taker, level)));
+            prices.add(new Price(price, stops ? beforeOwn(taker, level, atMost) : wholeOf(taker, level)));
             if (stops && level.stream().anyMatch(maker -> selfTrades.prevented(taker, maker))) {
                 return prices;
             }
@@ -105,11 +106,11 @@ final class ReferenceReach {
         return sum(level.stream().filter(maker -> !skipsOwn || !selfTrades.prevented(taker, maker)).toList(), false);
     }
 
-    private BigInteger beforeOwn(final ReferenceOrder taker, final List<ReferenceOrder> level) {
+    private BigInteger beforeOwn(final ReferenceOrder taker, final List<ReferenceOrder> level, final boolean atMost) {
         final List<ReferenceOrder> displayed = level.stream().filter(maker -> maker.tip > 0).toList();
         final int ownDisplayed = firstOwn(taker, displayed);
         if (ownDisplayed < displayed.size()) {
-            return taker.instrument.rules.allocation() == Allocation.FIFO
+            return atMost || taker.instrument.rules.allocation() == Allocation.FIFO
                 ? sum(displayed.subList(0, ownDisplayed), true) : BigInteger.ZERO;
         }
         return sum(level.subList(0, firstOwn(taker, level)), false);

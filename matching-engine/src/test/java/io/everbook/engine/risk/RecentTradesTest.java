@@ -2,8 +2,12 @@ package io.everbook.engine.risk;
 
 import org.junit.jupiter.api.Test;
 
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
+import java.util.SplittableRandom;
+import java.util.stream.LongStream;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -54,5 +58,37 @@ class RecentTradesTest {
             assertThat(trades.fee(later, 0)).isZero();
             assertThat(trades.rate(later, 1)).isZero();
         }
+    }
+
+    @Test
+    void shouldFindExactlyTheTradesOfAWindowThatChanges() {
+        final SplittableRandom random = new SplittableRandom(1);
+        final Deque<long[]> kept = new ArrayDeque<>();
+        final long[] lastIds = new long[Integer.SIZE + 1];
+        RecentTrades window = trades;
+        for (final int size : new int[] {3_000, 150_000, 1, 2_048, 1_025, 90_000}) {
+            window.window(size);
+            for (int i = size + 5_000; i > 0; i--) {
+                final int instrument = Integer.numberOfTrailingZeros(random.nextInt());
+                window.charge(window.add(instrument, ++lastIds[instrument], 100, 1), 0, i, 7);
+                kept.add(new long[] {instrument, lastIds[instrument], i});
+            }
+            while (kept.size() > size) {
+                final long[] gone = kept.remove();
+                assertThat(window.find((int) gone[0], gone[1])).isEqualTo(RecentTrades.NONE);
+            }
+            window = size % 2 == 0 ? window : copyOf(window, lastIds.length);
+            for (final long[] trade : kept) {
+                assertThat(window.fee(window.find((int) trade[0], trade[1]), 0)).isEqualTo(trade[2]);
+            }
+        }
+    }
+
+    private static RecentTrades copyOf(final RecentTrades original, final int instruments) {
+        final LongStream.Builder words = LongStream.builder();
+        original.write(words);
+        final RecentTrades copy = new RecentTrades();
+        copy.read(words.build().iterator()::nextLong, instruments, 1, 0);
+        return copy;
     }
 }

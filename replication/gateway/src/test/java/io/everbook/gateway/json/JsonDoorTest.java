@@ -2,6 +2,8 @@ package io.everbook.gateway.json;
 
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
+import io.everbook.api.ChangeInstrumentRules;
+import io.everbook.api.SetOrderLimits;
 import io.everbook.gateway.sandbox.DoorRig;
 import io.everbook.gateway.sandbox.JsonLine;
 import org.junit.jupiter.api.Test;
@@ -13,6 +15,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 class JsonDoorTest extends DoorRig {
     private static final String OFFER = "side=SELL&type=LIMIT&timeInForce=GTC&price=100&quantity=2";
+
+    @Test
+    void shouldReportWhetherTheMinimumNotionalAppliesToMarketOrders() {
+        assertThat(get("exchangeInfo?symbol=BTCUSDT")).contains("'applyMinToMarket':false");
+        served.administer(new SetOrderLimits().instrument(1).minimumsOnMarket(true));
+        served.administer(new ChangeInstrumentRules().instrument(1).assets(1, 3).minNotional(5_000_000));
+        order(ANN, OFFER);
+
+        assertThat(get("exchangeInfo?symbol=BTCUSDT")).contains("'minNotional':'5.000000','applyMinToMarket':true");
+        assertThat(order(BOB, "side=BUY&type=MARKET&quoteOrderQty=4")).contains("Filter failure: NOTIONAL");
+    }
 
     @Test
     void shouldTradeAndTellOrdersTradesAndBalancesExactly() {
