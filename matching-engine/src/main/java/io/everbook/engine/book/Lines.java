@@ -12,19 +12,21 @@ import java.util.List;
 
 /**
  * A table of rows of eight words off the heap, each in one cache line, which an array's header would shift across two.
- * Rows begin as zeros. The table grows by pages of 1 MiB; only the first page starts smaller and doubles. Subclasses
+ * Rows begin as zeros. The table grows by pages of 4 MiB; only the first page starts smaller and doubles. Subclasses
  * define what the rows hold.
  */
 public abstract class Lines {
     private static final int LENGTH = 64;
     private static final int SHIFT = 6;
-    private static final int PAGE_SHIFT = 14;
+    private static final int PAGE_SHIFT = 16;
     private static final int PAGE_ROWS = 1 << PAGE_SHIFT;
 
     /** Keeps the memory of the pages alive. */
     private final List<ByteBuffer> pages = new ArrayList<>();
     /** Per page, the address that row 0 would have if the page extended back to it. */
     private long[] origins = new long[1];
+    /** The origin of the first page while it is the only one, otherwise 0. This saves a dependent load per access. */
+    private long onlyOrigin;
     private int capacity;
 
     Lines(final int rows) {
@@ -79,14 +81,25 @@ public abstract class Lines {
         }
         origins[pages.size()] = BitUtil.align(BufferUtil.address(page), LENGTH) - (long) firstRow * LENGTH;
         pages.add(page);
+        onlyOrigin = pages.size() == 1 ? origins[0] : 0;
         capacity = firstRow + rows;
     }
 
     /** Where a row lies until the table grows; checked where Agrona's buffers are. */
     private long at(final int row) {
-        if (DirectBuffer.SHOULD_BOUNDS_CHECK && (row < 0 || row >= capacity)) {
+        if (DirectBuffer.SHOULD_BOUNDS_CHECK) {
+            check(row);
+        }
+        return (onlyOrigin != 0 ? onlyOrigin : origin(row)) + ((long) row << SHIFT);
+    }
+
+    private long origin(final int row) {
+        return origins[row >>> PAGE_SHIFT];
+    }
+
+    private void check(final int row) {
+        if (row < 0 || row >= capacity) {
             throw new IndexOutOfBoundsException("row " + row + " of " + capacity);
         }
-        return origins[row >>> PAGE_SHIFT] + ((long) row << SHIFT);
     }
 }
