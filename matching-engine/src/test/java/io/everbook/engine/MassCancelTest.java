@@ -1,6 +1,11 @@
 package io.everbook.engine;
 
+import io.everbook.api.NewOrderList;
+import io.everbook.api.NewSpecialOrder;
+import io.everbook.api.OrderLeg;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import java.util.List;
 
@@ -16,7 +21,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * MAS-1, SEQ-5.
  */
 class MassCancelTest {
-    private final EngineRig rig = EngineRig.trading();
+    private EngineRig rig = EngineRig.trading();
 
     @Test
     void shouldCancelOwnOrdersOldestFirst() {
@@ -62,6 +67,54 @@ class MassCancelTest {
         assertThat(rig.send(OPERATOR, massCancel().targetSession(201)).get(0)).startsWith("201 CANCELLED #0");
         assertThat(rig.send(101, massCancel().targetSession(101))).containsExactly(
             "101 MASS_CANCELLED #2 0 remaining 0");
+    }
+
+    @Test
+    void shouldLeaveFrozenOrdersAndCancelTheOthers() {
+        freezeWithOrders(1);
+
+        assertThat(rig.send(101, massCancel())).hasSize(2).last().asString().endsWith(" 1 remaining 1");
+        assertThat(rig.levels(BUY)).containsExactly("5 x 10 in 1");
+    }
+
+    @Test
+    void shouldLookAtNoMoreThanTenThousandFrozenOrders() {
+        freezeWithOrders(10_000);
+
+        assertThat(rig.send(101, massCancel())).singleElement().asString().endsWith(" 0 remaining 10001");
+        assertThat(rig.send(101, massCancel().instrument(8))).last().asString().endsWith(" 1 remaining 0");
+    }
+
+    /** Gives session 101 some orders in a frozen instrument, and a newer one in another instrument. */
+    private void freezeWithOrders(final int count) {
+        start(MatchingEngine.LOGIC_VERSION);
+        rig.instrument(8);
+        for (int i = 1; i <= count; i++) {
+            rig.send(101, limit(i, BUY, 5, 10));
+        }
+        rig.send(101, limit(count + 1, BUY, 5, 10).instrument(8));
+        for (int i = 1; i <= 10; i++) {
+            rig.send(201, new NewSpecialOrder().instrument(7).clientOrderId(0, i).side(SELL)
+                .quantity(10_000).iceberg(10).limit(100));
+        }
+        assertThat(rig.send(102, limit(1, BUY, 100, 100_000))).endsWith("1 PAUSED 7");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"6, 5001 remaining 0", "7, 5000 remaining 2"})
+    void shouldCountTheOtherLegsTowardsTheLimitSinceVersion7(final int logicVersion, final String totals) {
+        start(logicVersion);
+        for (int i = 1; i <= 5_001; i++) {
+            rig.send(101, new NewOrderList().instrument(7).oco(
+                new OrderLeg().clientOrderId(0, i).side(SELL).quantity(10).limit(200),
+                new OrderLeg().clientOrderId(1, i).side(SELL).quantity(10).stop(50)));
+        }
+
+        assertThat(rig.send(101, massCancel())).last().asString().endsWith(totals);
+    }
+
+    private void start(final int logicVersion) {
+        rig = new EngineRig(EngineConfig.builder().logicVersion(logicVersion).conclude()).readyToTrade();
     }
 
     @Test

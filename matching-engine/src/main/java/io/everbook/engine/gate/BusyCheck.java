@@ -32,8 +32,7 @@ public final class BusyCheck {
         }
         return switch (command.templateId()) {
             case AdjustBalanceDecoder.TEMPLATE_ID -> work.isBehind();
-            case MassCancelDecoder.TEMPLATE_ID ->
-                work.isBehind() || (command.instrument() == 0 ? work.hasPaused() : isBlocked(command.instrument()));
+            case MassCancelDecoder.TEMPLATE_ID -> work.isBehind() || isBlocked(command.instrument());
             default -> !command.namesClientId() && isBlocked(command.instrument());
         };
     }
