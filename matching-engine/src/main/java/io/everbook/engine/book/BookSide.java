@@ -31,7 +31,7 @@ public final class BookSide {
         this.orders = orders;
         this.levels = levels;
         this.map = new LevelMap(levels, tickSize);
-        this.hiddenLevels = new HiddenLevels(levels);
+        this.hiddenLevels = new HiddenLevels(orders, levels);
     }
 
     /**
@@ -214,26 +214,37 @@ public final class BookSide {
         }
         final int found = map.find(rank);
         final int level = found == NONE ? open(price, rank) : found;
-        levels.append(level, order);
-        if (orders.isAnyOf(order, OrderSlab.HIDDEN)) {
-            hiddenOrders++;
-        }
-        if (hiddenOrders > 0) {
+        final boolean hidden = orders.isAnyOf(order, OrderSlab.HIDDEN);
+        if (hidden || hiddenOrders > 0) {
+            hiddenOrders += hidden ? 1 : 0;
+            hiddenLevels.append(level, order);
             hiddenLevels.changed(level);
+        } else {
+            levels.append(level, order);
         }
     }
 
     void remove(final int order) {
         final int level = orders.level(order);
+        if (hiddenOrders > 0) {
+            removeBesideHidden(level, order);
+            return;
+        }
         levels.remove(level, order);
+        if (levels.count(level) == 0) {
+            close(level);
+            levels.free(level);
+        }
+    }
+
+    private void removeBesideHidden(final int level, final int order) {
+        hiddenOrders -= orders.isAnyOf(order, OrderSlab.HIDDEN) ? 1 : 0;
+        hiddenLevels.remove(level, order);
         final boolean empty = levels.count(level) == 0;
         if (empty) {
             close(level);
         }
-        if (hiddenOrders > 0) {
-            hiddenOrders -= orders.isAnyOf(order, OrderSlab.HIDDEN) ? 1 : 0;
-            hiddenLevels.changed(level);
-        }
+        hiddenLevels.changed(level);
         if (empty) {
             levels.free(level);
         }
@@ -241,8 +252,8 @@ public final class BookSide {
 
     void requeue(final int order) {
         final int level = orders.level(order);
-        levels.remove(level, order);
-        levels.append(level, order);
+        hiddenLevels.remove(level, order);
+        hiddenLevels.append(level, order);
     }
 
     void decrease(final int order, final long quantity) {
@@ -252,7 +263,7 @@ public final class BookSide {
     private int open(final long price, final long rank) {
         final int level = levels.allocate(price);
         levels.rank(level, rank);
-        final int worse = map.put(level);
+        final int worse = map.put(rank, level);
         final int better = worse == NONE ? worst : levels.better(worse);
         levels.neighbours(level, better, worse);
         linkWorse(better, level);

@@ -1,16 +1,19 @@
 package io.everbook.engine.book;
 
 /**
- * Skips the levels of a side that hold only hidden orders. It indexes the worst level of each run of such levels, so a
- * side without hidden orders needs no entry and no upkeep.
+ * Keeps a side's hidden orders behind those that show at the same price (HID-1), and skips the levels that hold only
+ * hidden orders. It indexes the worst level of each run of such levels, so a side without hidden orders needs no entry
+ * and no upkeep.
  */
 final class HiddenLevels {
     private static final int NONE = LevelSlab.NONE;
 
+    private final OrderSlab orders;
     private final LevelSlab levels;
     private final LevelTree runEnds;
 
-    HiddenLevels(final LevelSlab levels) {
+    HiddenLevels(final OrderSlab orders, final LevelSlab levels) {
+        this.orders = orders;
         this.levels = levels;
         runEnds = levels.newTree();
     }
@@ -18,6 +21,26 @@ final class HiddenLevels {
     /** Returns the first level that shows, from the given one towards the worst. Either may be NONE. */
     int shownFrom(final int level) {
         return isHidden(level) ? levels.worse(runEnds.floor(key(level))) : level;
+    }
+
+    void append(final int level, final int order) {
+        final int firstHidden = levels.firstHidden(level);
+        final boolean hidden = orders.isAnyOf(order, OrderSlab.HIDDEN);
+        if (hidden || firstHidden == OrderSlab.NONE) {
+            levels.append(level, order);
+        } else {
+            levels.insertBefore(level, order, firstHidden);
+        }
+        if (hidden && firstHidden == OrderSlab.NONE) {
+            levels.firstHidden(level, order);
+        }
+    }
+
+    void remove(final int level, final int order) {
+        if (order == levels.firstHidden(level)) {
+            levels.firstHidden(level, orders.next(order));
+        }
+        levels.remove(level, order);
     }
 
     /** Must be called after a level has gained or lost an order; for an empty level, after it has left the chain. */

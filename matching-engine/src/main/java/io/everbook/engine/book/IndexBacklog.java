@@ -2,6 +2,8 @@ package io.everbook.engine.book;
 
 import io.everbook.engine.state.IntTable;
 
+import java.util.Arrays;
+
 /**
  * The orders that {@link OwnerIndex} has not indexed yet, which are the newest ones of each session. Sessions take
  * turns to hand over their oldest.
@@ -13,7 +15,7 @@ final class IndexBacklog {
     /** Each session's newest indexed order plus one, so that an unset entry is NONE. */
     private final IntTable newestIndexed = new IntTable();
     /** A ring of the sessions that may have a backlog: the next one plus one, or 0 for a session outside the ring. */
-    private final IntTable nextSession = new IntTable();
+    private int[] nextSession = {};
     private int lastSession = NONE;
     private int steps;
 
@@ -28,7 +30,7 @@ final class IndexBacklog {
 
     void entered(final int session) {
         steps++;
-        if (nextSession.get(session) == 0) {
+        if (session >= nextSession.length || nextSession[session] == 0) {
             enqueue(session);
         }
     }
@@ -47,12 +49,12 @@ final class IndexBacklog {
     /** Takes an order out of the backlog, or returns NONE if this step only dropped a session that has none left. */
     int step() {
         steps--;
-        final int session = nextSession.get(lastSession) - 1;
+        final int session = nextSession[lastSession] - 1;
         final int indexed = newestIndexed.get(session) - 1;
         final int order = indexed == NONE ? bySession.oldest(session) : bySession.after(session, indexed);
         if (order == NONE) {
-            nextSession.set(lastSession, nextSession.get(session));
-            nextSession.set(session, 0);
+            nextSession[lastSession] = nextSession[session];
+            nextSession[session] = 0;
             lastSession = session == lastSession ? NONE : lastSession;
         } else {
             newestIndexed.set(session, order + 1);
@@ -62,10 +64,13 @@ final class IndexBacklog {
     }
 
     private void enqueue(final int session) {
+        if (session >= nextSession.length) {
+            nextSession = Arrays.copyOf(nextSession, 2 * session + 1);
+        }
         steps++;
         final int previous = lastSession == NONE ? session : lastSession;
-        nextSession.set(session, nextSession.get(previous));
-        nextSession.set(previous, session + 1);
+        nextSession[session] = nextSession[previous];
+        nextSession[previous] = session + 1;
         lastSession = session;
     }
 }

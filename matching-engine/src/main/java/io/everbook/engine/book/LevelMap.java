@@ -47,8 +47,8 @@ final class LevelMap {
     }
 
     /** Puts a level at its place, where none is; gives the next lower one, or NONE. */
-    int put(final int level) {
-        final long place = placeOf(level);
+    int put(final long rank, final int level) {
+        final long place = place(grid.number(rank));
         int lower;
         if (window.covers(place)) {
             window.put(place, level);
@@ -56,7 +56,7 @@ final class LevelMap {
         } else {
             missesLeft--;
             if (isBelow(place)) {
-                return below.put(levels.rank(level), level);
+                return below.put(rank, level);
             }
             lower = above.put(place, level);
             lower = lower == NONE ? window.highest() : lower;

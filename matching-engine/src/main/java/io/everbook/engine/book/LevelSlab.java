@@ -6,7 +6,7 @@ package io.everbook.engine.book;
  *   word 0  price                         word 3   open quantity, what is above | count
  *   word 1  open quantity, lower 63 bits  word 4  next better level | next worse level
  *   word 2  first order | last order, or  word 5  its rank: the price, negated for offers
- *           the next free level           word 6  first hidden order
+ *           the next free level           word 6  first hidden order plus one
  * </pre>
  * The sum of open quantities may pass 63 bits, so that it is kept with a carry. No part of the state depends on which
  * slot a level has. Grows by pages; allocates nothing else.
@@ -41,7 +41,6 @@ final class LevelSlab extends Lines {
         put(level, PRICE, price);
         put(level, ENDS, -1L);
         put(level, COUNT, 0);
-        putInt(level, FIRST_HIDDEN, OrderSlab.NONE);
         return level;
     }
 
@@ -69,7 +68,15 @@ final class LevelSlab extends Lines {
 
     /** Whether a level holds an order that is not hidden. */
     boolean shows(final int level) {
-        return first(level) != getInt(level, FIRST_HIDDEN);
+        return first(level) != firstHidden(level);
+    }
+
+    int firstHidden(final int level) {
+        return getInt(level, FIRST_HIDDEN) - 1;
+    }
+
+    void firstHidden(final int level, final int order) {
+        putInt(level, FIRST_HIDDEN, order + 1);
     }
 
     long quantity(final int level) {
@@ -109,23 +116,8 @@ final class LevelSlab extends Lines {
         neighbours(level, better(level), worse);
     }
 
-    /** What shows ranks before all that is hidden (HID-1). */
     void append(final int level, final int order) {
-        final int firstHidden = getInt(level, FIRST_HIDDEN);
-        final boolean hidden = orders.isAnyOf(order, OrderSlab.HIDDEN);
         orders.level(order, level);
-        if (hidden || firstHidden == OrderSlab.NONE) {
-            insertLast(level, order);
-        } else {
-            insertBefore(level, order, firstHidden);
-        }
-        if (hidden && firstHidden == OrderSlab.NONE) {
-            putInt(level, FIRST_HIDDEN, order);
-        }
-        add(level, orders.leaves(order), 1);
-    }
-
-    private void insertLast(final int level, final int order) {
         final int last = last(level);
         orders.links(order, OrderSlab.NONE, last);
         if (last == OrderSlab.NONE) {
@@ -134,9 +126,11 @@ final class LevelSlab extends Lines {
             orders.next(last, order);
             ends(level, first(level), order);
         }
+        add(level, orders.leaves(order), 1);
     }
 
-    private void insertBefore(final int level, final int order, final int next) {
+    void insertBefore(final int level, final int order, final int next) {
+        orders.level(order, level);
         final int previous = orders.previous(next);
         orders.links(order, next, previous);
         orders.previous(next, order);
@@ -145,6 +139,7 @@ final class LevelSlab extends Lines {
         } else {
             orders.next(previous, order);
         }
+        add(level, orders.leaves(order), 1);
     }
 
     void remove(final int level, final int order) {
@@ -155,9 +150,6 @@ final class LevelSlab extends Lines {
         }
         if (next != OrderSlab.NONE) {
             orders.previous(next, previous);
-        }
-        if (order == getInt(level, FIRST_HIDDEN)) {
-            putInt(level, FIRST_HIDDEN, next);
         }
         ends(level, previous == OrderSlab.NONE ? next : first(level), next == OrderSlab.NONE ? previous : last(level));
         take(level, orders.leaves(order), 1);

@@ -1,45 +1,66 @@
 package io.everbook.engine.book;
 
-import io.everbook.engine.state.IntTable;
+import java.util.Arrays;
 
-/** The live orders of each session in the order of their entry. The links lie outside the orders' own rows. */
+/**
+ * The live orders of each session in the order of their entry: a ring for each session, linked outside the orders' own
+ * rows. Every order passes through here, so it uses plain arrays, which are faster than {@link SlotRings}.
+ */
 final class SessionOrders {
     private static final int NONE = OrderSlab.NONE;
+    private static final int PAGE_SHIFT = 10;
+    private static final int PAGE_SLOTS = 1 << PAGE_SHIFT;
 
-    private final SlotRows links = new SlotRows(SlotRings.FIELDS);
-    private final SlotRings rings = new SlotRings(links, 0);
+    /** Of each slot, the next order and the previous one. */
+    private int[][] pages = {};
     /** Each session's oldest order plus one, so that an unset entry is NONE. */
-    private final IntTable oldest = new IntTable();
+    private int[] oldest = {};
+    private int slots;
     private int nextOfPass = NONE;
     private int sessionOfPass;
 
     /** Makes room for all slots up to the given one, and returns the number of slots that have room. */
     int reserve(final int order) {
-        links.reserve(order);
-        return links.capacity();
+        for (; slots <= order; slots += PAGE_SLOTS) {
+            if (slots >>> PAGE_SHIFT == pages.length) {
+                pages = Arrays.copyOf(pages, 2 * pages.length + 1);
+            }
+            pages[slots >>> PAGE_SHIFT] = new int[2 * PAGE_SLOTS];
+        }
+        return slots;
     }
 
     void append(final int session, final int order) {
-        oldest.set(session, rings.append(oldest(session), order) + 1);
+        if (session >= oldest.length) {
+            oldest = Arrays.copyOf(oldest, 2 * session + 1);
+        }
+        final int first = oldest[session] == 0 ? order : oldest[session] - 1;
+        oldest[session] = first + 1;
+        page(order)[at(order) + 1] = order;
+        link(preceding(first), order);
+        link(order, first);
     }
 
     void remove(final int session, final int order) {
         if (order == nextOfPass) {
             next();
         }
-        oldest.set(session, rings.remove(oldest(session), order) + 1);
+        final int following = following(order);
+        final int successor = following == order ? NONE : following;
+        oldest[session] = oldest[session] == order + 1 ? successor + 1 : oldest[session];
+        link(preceding(order), following);
     }
 
     int oldest(final int session) {
-        return oldest.get(session) - 1;
+        return session < oldest.length ? oldest[session] - 1 : NONE;
     }
 
     int after(final int session, final int order) {
-        return rings.after(oldest(session), order);
+        return following(order) == oldest(session) ? NONE : following(order);
     }
 
     int before(final int session, final int order) {
-        return rings.before(oldest(session), order);
+        return order == oldest(session) ? NONE : preceding(order);
     }
 
     /** Begins a pass, and ends the one before. */
@@ -53,5 +74,26 @@ final class SessionOrders {
         final int order = nextOfPass;
         nextOfPass = order == NONE ? NONE : after(sessionOfPass, order);
         return order;
+    }
+
+    private int following(final int order) {
+        return page(order)[at(order)];
+    }
+
+    private int preceding(final int order) {
+        return page(order)[at(order) + 1];
+    }
+
+    private void link(final int earlier, final int later) {
+        page(earlier)[at(earlier)] = later;
+        page(later)[at(later) + 1] = earlier;
+    }
+
+    private int[] page(final int order) {
+        return pages[order >>> PAGE_SHIFT];
+    }
+
+    private static int at(final int order) {
+        return 2 * (order & PAGE_SLOTS - 1);
     }
 }

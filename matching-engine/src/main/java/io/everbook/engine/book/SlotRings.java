@@ -38,10 +38,6 @@ final class SlotRings {
         return next == first ? NONE : next;
     }
 
-    int before(final int first, final int row) {
-        return row == first ? NONE : previous(row);
-    }
-
     private int next(final int row) {
         return rows.get(row, firstField);
     }

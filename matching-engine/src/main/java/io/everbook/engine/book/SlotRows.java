@@ -36,10 +36,6 @@ final class SlotRows {
         }
     }
 
-    int capacity() {
-        return capacity;
-    }
-
     int get(final int row, final int field) {
         final byte[] page = page(row);
         final long at = offset(row, field);
