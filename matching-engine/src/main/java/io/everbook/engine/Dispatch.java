@@ -49,7 +49,7 @@ final class Dispatch {
     /** Gives the command's template; 0 if its form or its origin is wrong. */
     int take() {
         if (gate.passesAtOnce(command)) {
-            conclude(decisions.decidePlain());
+            conclude(command.digest(), decisions.decidePlain());
         } else if (gate.passesForm(command)) {
             route();
         } else {
@@ -84,15 +84,16 @@ final class Dispatch {
 
     private void decideNext() {
         if (gate.passesNumber(command)) {
-            conclude(decisions.decide());
+            conclude(command.digest(), decisions.decide());
         }
     }
 
-    private void conclude(final Reason reason) {
+    /** The digest is computed first, where its branches on the length are predicted along with the template. */
+    private void conclude(final long digest, final Reason reason) {
         if (reason != Reason.NONE) {
             command.orderId(command.orderId() == 0 ? command.namedOrderId() : command.orderId());
             publisher.rejected(command, reason);
         }
-        command.session().decided(command.digest(), state.sequence(), reason, command.orderId());
+        command.session().decided(digest, state.sequence(), reason, command.orderId());
     }
 }

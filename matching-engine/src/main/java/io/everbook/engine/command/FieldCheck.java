@@ -48,6 +48,8 @@ public final class FieldCheck {
     /** What stands for no value of an enum. */
     public static final int NO_ENUM = Side.NULL_VAL.value();
 
+    private static final int BUY = Side.BUY.value();
+    private static final int SELL = Side.SELL.value();
     private static final int PLAIN_INSTRUCTIONS = 1;
     private static final int SPECIAL_INSTRUCTIONS = 7;
     private static final int VENUE_INSTRUCTIONS = SPECIAL_INSTRUCTIONS | OrderTerms.REDUCE_ONLY | OrderTerms.FOLLOWS;
@@ -210,7 +212,8 @@ public final class FieldCheck {
 
     /** Whether it is BUY or SELL; the null value is neither. */
     public static boolean isSide(final int raw) {
-        return raw == Side.BUY.value() || raw == Side.SELL.value();
+        // A range check: a branch on the side itself would be mispredicted for half of all orders.
+        return raw >= BUY && raw <= SELL;
     }
 
     /** Whether it is a state from PRE_OPEN to CLOSED. */

@@ -109,7 +109,7 @@ public final class Clearing {
 
     /** 0: the buyer, 1: the seller. */
     private int sideOf(final int order) {
-        return slab.side(order) == BUY ? 0 : 1;
+        return slab.side(order) - BUY;
     }
 
     private void clear(
