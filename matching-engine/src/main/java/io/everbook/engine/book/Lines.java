@@ -86,7 +86,7 @@ public abstract class Lines {
     }
 
     /** Where a row lies until the table grows; checked where Agrona's buffers are. */
-    private long at(final int row) {
+    final long at(final int row) {
         if (DirectBuffer.SHOULD_BOUNDS_CHECK) {
             check(row);
         }

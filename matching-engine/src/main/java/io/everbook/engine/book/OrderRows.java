@@ -1,5 +1,7 @@
 package io.everbook.engine.book;
 
+import org.agrona.UnsafeApi;
+
 /**
  * The fields of orders, each order a row in one cache line:
  * <pre>
@@ -85,9 +87,10 @@ public abstract class OrderRows extends Lines {
      * @param leaves   open of it.
      */
     public final void terms(final int slot, final long price, final long quantity, final long leaves) {
-        put(slot, PRICE, price);
-        put(slot, QUANTITY, quantity);
-        put(slot, LEAVES, leaves);
+        final long row = at(slot);
+        UnsafeApi.putLong(row + PRICE, price);
+        UnsafeApi.putLong(row + QUANTITY, quantity);
+        UnsafeApi.putLong(row + LEAVES, leaves);
     }
 
     /**
@@ -110,8 +113,9 @@ public abstract class OrderRows extends Lines {
      * @param low  the last eight bytes.
      */
     public final void clientId(final int slot, final long high, final long low) {
-        put(slot, CLIENT_HIGH, high);
-        put(slot, CLIENT_LOW, low);
+        final long row = at(slot);
+        UnsafeApi.putLong(row + CLIENT_HIGH, high);
+        UnsafeApi.putLong(row + CLIENT_LOW, low);
     }
 
     /**

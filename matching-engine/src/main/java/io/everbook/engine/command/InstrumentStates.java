@@ -58,7 +58,8 @@ public final class InstrumentStates {
         };
     }
 
-    private static boolean isForAuction(final OrderTerms terms) {
+    /** Whether an order is valid only in an opening or a closing auction. */
+    public static boolean isForAuction(final OrderTerms terms) {
         return terms.timeInForce == AT_OPEN || terms.timeInForce == AT_CLOSE;
     }
 

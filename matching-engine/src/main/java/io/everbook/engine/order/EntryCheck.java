@@ -60,6 +60,22 @@ public final class EntryCheck {
         return clientIds.tellIfRepeat(command, terms);
     }
 
+    /** Whether a NewOrder is a valid limit order to which no optional check applies. If not, the full checks decide. */
+    boolean passesAtOnce(final Session session, final Instrument instrument, final OrderTerms terms) {
+        final InstrumentRules rules = instrument.rules();
+        return !judged && terms.type == OrderTerms.LIMIT && terms.price != NONE
+            && (terms.execInst | rules.entryBand() | rules.maxOpenOrders() | rules.minNotional()) == 0
+            && instrument.state() == InstrumentState.CONTINUOUS && !InstrumentStates.isForAuction(terms)
+            && session.clientIds() == null && !session.isThrottled() && !state.work().blocks(instrument)
+            && instrument.quantityFault(terms.quantity) == Reason.NONE
+            && instrument.lotFault(terms.quantity) == Reason.NONE
+            && instrument.priceFault(terms.price) == Reason.NONE
+            && instrument.tickFault(terms.price) == Reason.NONE
+            && instrument.notionalFault(terms.price, terms.quantity) == Reason.NONE
+            && accountFault(session, terms) == Reason.NONE
+            && clientIdFault(session, instrument, terms) == Reason.NONE && slab.hasRoom();
+    }
+
     Reason fault(final Session session, final Instrument instrument, final OrderTerms terms) {
         terms.waits = false;
         if (state.work().blocks(instrument)) {

@@ -61,7 +61,33 @@ public final class OrderEntry {
     /** Enters a NewOrder: the shortest way from bytes to trades. */
     public Reason enter(final IncomingCommand command) {
         plain.decode(command);
-        return enterTerms(command, plain);
+        final Instrument instrument = state.instruments().find(command.instrument());
+        if (instrument == null || !check.passesAtOnce(command.session(), instrument, plain)) {
+            return enterTerms(command, plain);
+        }
+        final int order = createPlain(command, instrument, plain, 0);
+        reserves.enter(order);
+        command.orderId(state.orderId(order));
+        publisher.accepted(command, instrument, order, plain, true);
+        if (run.restIfPassive(instrument, order, plain)) {
+            state.work().moved(instrument);
+        } else {
+            run.run(instrument, order, OrderTerms.NONE);
+            activations.finish(instrument);
+        }
+        return Reason.NONE;
+    }
+
+    private int createPlain(
+        final IncomingCommand command, final Instrument instrument, final OrderTerms entered, final long traits) {
+        final int session = command.session().slot();
+        final int order = slab.allocate();
+        slab.traits(order, entered.side, entered.timeInForce, traits);
+        slab.owner(order, session, instrument.slot(), entered.accountKey);
+        slab.clientId(order, entered.clientIdHigh, entered.clientIdLow);
+        slab.terms(order, entered.price, entered.quantity, entered.quantity);
+        orders.enter(order, session, entered.nameHash);
+        return order;
     }
 
     /** Enters a NewSpecialOrder, which takes the same way with more terms. */
@@ -104,14 +130,10 @@ public final class OrderEntry {
 
     /** Gives an order its slot and its terms. */
     int create(final IncomingCommand command, final Instrument instrument, final OrderTerms entered) {
-        final int order = slab.allocate();
-        slab.owner(order, command.session().slot(), instrument.slot(), entered.accountKey);
-        slab.clientId(order, entered.clientIdHigh, entered.clientIdLow);
-        slab.terms(order, entered.price, entered.quantity, entered.quantity);
-        slab.traits(order, entered.side, entered.timeInForce, (entered.isPostOnly() ? OrderSlab.POST_ONLY : 0)
+        final int order = createPlain(command, instrument, entered,
+            (entered.isPostOnly() ? OrderSlab.POST_ONLY : 0)
             | (entered.isQuote() ? OrderSlab.QUOTE : 0)
             | (entered.price == OrderTerms.NONE ? OrderSlab.MARKET : 0));
-        orders.enter(order, command.session().slot(), entered.nameHash);
         if (entered.isSpecial()) {
             createSpecial(order, entered);
             bindToMarket(instrument, order, entered);

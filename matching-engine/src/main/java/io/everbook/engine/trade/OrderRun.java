@@ -104,6 +104,16 @@ public final class OrderRun {
         }
     }
 
+    /** Lets a plain, lasting limit order rest if it cannot trade, and returns whether it did. */
+    public boolean restIfPassive(final Instrument instrument, final int order, final OrderTerms terms) {
+        final BookSide opposite = instrument.book().opposite(terms.side);
+        if (opposite.isReachedBy(opposite.key(terms.price)) || !terms.isLasting()) {
+            return false;
+        }
+        place(instrument, order);
+        return true;
+    }
+
     private void trade(final Instrument instrument, final int order, final BookSide opposite, final long ownKey) {
         final long limitKey = Math.max(ownKey, bandKey(instrument, slab.side(order)));
         faults.matching(instrument.id());
