@@ -20,11 +20,13 @@ final class ClientOrderIndex {
 
     private final OrderSlab orders;
     private final IntConsumer reinsert = this::reinsert;
-    private ClientOrderSegment[] directory;
+    private ClientOrderSegment[] directory = new ClientOrderSegment[1];
+    /** The segment until the first split, then null. It can be loaded before the hash is known. */
+    private ClientOrderSegment only;
 
     ClientOrderIndex(final OrderSlab orders) {
         this.orders = orders;
-        directory = new ClientOrderSegment[] {new ClientOrderSegment(orders, INITIAL_BUCKETS, 0)};
+        install(0, INITIAL_BUCKETS, 0);
     }
 
     int find(final int hash, final int session, final long high, final long low) {
@@ -55,7 +57,7 @@ final class ClientOrderIndex {
     }
 
     private ClientOrderSegment segment(final int hash) {
-        return directory[hash >>> BUCKET_BITS & directory.length - 1];
+        return only != null ? only : directory[hash >>> BUCKET_BITS & directory.length - 1];
     }
 
     private void replace(final ClientOrderSegment full, final int firstEntry) {
@@ -76,6 +78,7 @@ final class ClientOrderIndex {
             System.arraycopy(directory, 0, directory, length, length);
         }
         final ClientOrderSegment segment = new ClientOrderSegment(orders, buckets, depth);
+        only = depth == 0 ? segment : null;
         for (int entry = firstEntry; entry < directory.length; entry += 1 << depth) {
             directory[entry] = segment;
         }

@@ -4,6 +4,7 @@ import io.everbook.engine.gate.AbsentSessions;
 import io.everbook.engine.order.Pegs;
 import io.everbook.engine.partition.EngineState;
 import io.everbook.engine.partition.Timer;
+import io.everbook.engine.partition.WithdrawnOrders;
 import io.everbook.engine.state.Budget;
 import io.everbook.engine.state.DueTimes;
 import io.everbook.engine.trade.Scheduler;
@@ -19,6 +20,7 @@ public final class DueWork {
     private final EngineState state;
     private final PendingWork work;
     private final Budget budget;
+    private final WithdrawnOrders withdrawn;
     private final DueTimes expiries;
     private final DueTimes timers;
     private final DueTimes indicatives;
@@ -41,6 +43,7 @@ public final class DueWork {
         this.state = state;
         this.work = state.work();
         this.budget = state.budget();
+        this.withdrawn = state.withdrawn();
         this.expiries = state.expiries();
         this.timers = state.timers();
         this.indicatives = state.indicatives();
@@ -54,11 +57,16 @@ public final class DueWork {
 
     /** When there is something to do next, {@link DueTimes#NEVER} if nothing waits. */
     public long nextNs() {
-        if (state.withdrawn().count() > 0 || work.isPending()) {
+        if (withdrawn.count() > 0 || work.isPending()) {
             return state.timeNs();
         }
         final long expiry = expiries.firstNs();
         return Math.min(expiry == DueTimes.NEVER ? expiry : expiry + 1, nextTimerNs());
+    }
+
+    private boolean isAnythingDue(final long nowNs) {
+        return withdrawn.count() > 0 || work.isPending() || expiries.firstNs() < nowNs
+            || timers.firstNs() <= nowNs || indicatives.firstNs() <= nowNs;
     }
 
     private long nextTimerNs() {
@@ -67,9 +75,9 @@ public final class DueWork {
 
     /** Starts a record, and does what is due by now, which is usually nothing. */
     public void run() {
-        budget.renew();
+        budget.renew(state.nextExecutionId());
         work.behind(false);
-        if (state.timeNs() >= nextNs()) {
+        if (isAnythingDue(state.timeNs())) {
             budget.spend(budget.size() / 2);
             catchUp(work.isResumeDue(state.timeNs()));
             budget.refund(budget.size() / 2);

@@ -55,9 +55,13 @@ public final class Budget {
         return size;
     }
 
-    /** Starts a record. */
-    public void renew() {
-        end = events.getAsLong() * EVENT + size;
+    /**
+     * Starts a record.
+     *
+     * @param eventsNow the current count of events; passing it saves every record a call of the supplier.
+     */
+    public void renew(final long eventsNow) {
+        end = eventsNow * EVENT + size;
     }
 
     /**
