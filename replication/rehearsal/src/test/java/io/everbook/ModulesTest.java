@@ -1,11 +1,15 @@
 package io.everbook;
 
+import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.library.Architectures.LayeredArchitecture;
 import io.everbook.journal.JournalCompare;
+import io.everbook.logging.ConsoleLoggerFinder;
+import io.everbook.site.BareSite;
+import io.everbook.site.Site;
 
 import java.util.Arrays;
 import java.util.List;
@@ -92,11 +96,19 @@ class ModulesTest {
         .that().resideOutsideOfPackages("io.everbook.journal..", "io.everbook.outcome..")
         .should().dependOnClassesThat().resideInAPackage("net.openhft..");
 
+    /** The entry points of a site document that they print its status lines. */
     @ArchTest
-    static final ArchRule NOTHING_BUT_PROGRAMS_WRITES_TO_THE_CONSOLE = noClasses()
-        .that().resideOutsideOfPackages("io.everbook.cli..", "io.everbook.site..", "io.everbook.testing..")
-        .and().doNotBelongToAnyOf(JournalCompare.class)
-        .should().accessField(System.class, "out").orShould().accessField(System.class, "err");
+    static final ArchRule NOTHING_BUT_PROGRAMS_WRITES_TO_STANDARD_OUTPUT = noClasses()
+        .that().resideOutsideOfPackages("io.everbook.cli..", "io.everbook.testing..")
+        .and().doNotBelongToAnyOf(JournalCompare.class, ConsoleLoggerFinder.class, Site.class, BareSite.class)
+        .should().accessField(System.class, "out");
+
+    @ArchTest
+    static final ArchRule LIBRARIES_LOG_THROUGH_THE_SYSTEM_LOGGER = noClasses()
+        .that().resideOutsideOfPackage("io.everbook.cli..").and().doNotBelongToAnyOf(ConsoleLoggerFinder.class)
+        .should().accessField(System.class, "err")
+        .orShould().accessTargetWhere(DescribedPredicate.describe("a stack trace goes to standard error",
+            access -> access.getTarget().getFullName().endsWith(".printStackTrace()")));
 
     @ArchTest
     static final ArchRule NO_PACKAGES_KNOW_EACH_OTHER_IN_A_CIRCLE =

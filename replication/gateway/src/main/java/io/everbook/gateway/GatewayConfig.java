@@ -5,6 +5,7 @@ import io.everbook.api.ParticipantKey;
 import io.everbook.client.ClientConfig;
 import io.everbook.engine.EngineConfig;
 import io.everbook.gateway.venue.SymbolName;
+import io.everbook.logging.Log;
 import io.everbook.site.access.Proofs;
 
 import java.net.InetSocketAddress;
@@ -38,7 +39,7 @@ public final class GatewayConfig {
     int weightLimit = 6_000;
     int orderLimit = 1_000;
     boolean spins;
-    Consumer<String> messages = message -> { };
+    Consumer<String> messages = Log.of(Gateway.class)::warn;
 
     /**
      * Creates the defaults: no door, no instrument.
@@ -221,7 +222,7 @@ public final class GatewayConfig {
     }
 
     /**
-     * Sets who is told what an operator should know.
+     * Sets the receiver of warnings for the operator; a {@link System.Logger} unless set.
      *
      * @param messages called on the gateway's thread.
      * @return this.

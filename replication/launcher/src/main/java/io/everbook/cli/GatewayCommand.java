@@ -34,8 +34,7 @@ public final class GatewayCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        try (Gateway gateway =
-            Gateway.launch(GatewayConfig.load(config).messages(message -> System.err.println("WARN " + message)));
+        try (Gateway gateway = Gateway.launch(GatewayConfig.load(config));
             MetricsServer server = metrics == null ? null : GatewayMetrics.serve(metrics, gateway::status)) {
             Runtime.getRuntime().addShutdownHook(new Thread(gateway::close, "gateway-close"));
             if (server != null) {

@@ -3,6 +3,7 @@ package io.everbook.site;
 import io.everbook.api.EverbookException;
 import io.everbook.api.internal.Internal;
 import io.everbook.embedded.StopPoints;
+import io.everbook.logging.Log;
 import io.everbook.site.aeron.AeronRelease;
 import io.everbook.site.lifecycle.JitWarmUp;
 import io.everbook.site.lifecycle.MemberRuntime;
@@ -31,6 +32,8 @@ import java.util.function.Consumer;
  * exchange. A promotion or a planned move makes one of the other while the process runs.
  */
 public final class Site implements AutoCloseable {
+    private static final Log LOGGER = Log.of(Site.class);
+
     private final CountDownLatch ended = new CountDownLatch(1);
     private final SiteResources ground;
     private final SiteRoleAgent duties;
@@ -131,17 +134,16 @@ public final class Site implements AutoCloseable {
     private static int run(final Path configFile, final SiteParts parts, final Consumer<Site> wait) {
         try (Site site = launch(SiteConfig.load(configFile), parts)) {
             warnOfReaders(SiteProperties.fileOfSecret(configFile));
-            KeyFileAgent.warnOfConfigured(site.ground.config, site.ground.state.keyring(), System.err);
+            KeyFileAgent.warnOfConfigured(site.ground.config, site.ground.state.keyring(), LOGGER);
             final Thread hook = new Thread(site::close, "site-close");
             Runtime.getRuntime().addShutdownHook(hook);
             wait.accept(site);
             return 0;
         } catch (final EverbookException ex) {
-            System.err.println("FATAL " + ex.getMessage());
+            LOGGER.fatal(ex.getMessage());
             return 2;
         } catch (final RuntimeException ex) {
-            System.err.println("FATAL the site can't start or run: " + ex);
-            ex.printStackTrace();
+            LOGGER.fatal("the site can't start or run: " + ex, ex);
             return 2;
         }
     }
@@ -150,11 +152,11 @@ public final class Site implements AutoCloseable {
         try {
             if (configFile != null
                 && Files.getPosixFilePermissions(configFile).contains(PosixFilePermission.OTHERS_READ)) {
-                System.err.println("WARN " + configFile
+                LOGGER.warn(configFile
                     + " holds the sites' secret, and every user of this machine may read it: chmod 600 it");
             }
         } catch (final IOException | UnsupportedOperationException ex) {
-            System.err.println("WARN can't tell who may read " + configFile + ": " + ex);
+            LOGGER.warn("can't tell who may read " + configFile + ": " + ex);
         }
     }
 
@@ -215,7 +217,7 @@ public final class Site implements AutoCloseable {
     }
 
     private void start() {
-        new TunnelCheck().run(ground.config, ground.reporter, System.err);
+        new TunnelCheck().run(ground.config, ground.reporter, LOGGER);
         claim = new SiteDriverClaim(ground);
         warmUp();
         claim.launchDriver();

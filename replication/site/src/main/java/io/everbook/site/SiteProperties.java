@@ -4,6 +4,7 @@ import io.everbook.api.EverbookException;
 import io.everbook.api.internal.Internal;
 import io.everbook.engine.EngineConfig;
 import io.everbook.journal.JournalCycle;
+import io.everbook.logging.Log;
 import io.everbook.site.access.SavedText;
 
 import java.nio.file.Path;
@@ -47,6 +48,7 @@ import java.util.function.Consumer;
  */
 @Internal
 public final class SiteProperties {
+    private static final Log LOGGER = Log.of(SiteProperties.class);
     private static final String SECRET = "cluster.secret";
     private static final String SECRET_FILE = "cluster.secretFile";
     private static final String SECRET_ALSO = "cluster.secretAlso";
@@ -216,7 +218,7 @@ public final class SiteProperties {
     /** Files that say anything else have always been taken. */
     private static boolean flag(final String key, final String value) {
         if (!value.matches("(?i)true|false")) {
-            System.err.println("WARN " + key + "=" + value + " is neither true nor false, and counts as false");
+            LOGGER.warn(key + "=" + value + " is neither true nor false, and counts as false");
         }
         return Boolean.parseBoolean(value);
     }

@@ -4,6 +4,7 @@ import io.everbook.api.EverbookException;
 import io.everbook.api.EverbookException.Category;
 import io.everbook.api.internal.Internal;
 import io.everbook.files.PrivateDirectories;
+import io.everbook.logging.Log;
 import io.everbook.site.generation.Generation;
 import io.everbook.site.state.KnownSites;
 import io.everbook.site.state.Roster;
@@ -31,6 +32,7 @@ import java.util.stream.Stream;
  * <p>What a site holds of a generation that is over is put aside first, as evidence.
  */
 public final class SiteSeed {
+    private static final Log LOGGER = Log.of(SiteSeed.class);
     private static final String FILE = "seed";
     private static final String EVIDENCE = "evidence-";
     private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(10);
@@ -135,7 +137,7 @@ public final class SiteSeed {
             for (final Path file : files) {
                 Files.move(file, evidence.resolve(file.getFileName()));
             }
-            System.err.println("WARN what this site held is kept in " + evidence);
+            LOGGER.warn("what this site held is kept in " + evidence);
         } catch (final IOException ex) {
             throw new EverbookException("can't put what " + directory + " holds aside: " + ex, ex);
         }

@@ -4,6 +4,7 @@ import io.aeron.Aeron;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
 import io.everbook.client.Credentials;
+import io.everbook.logging.Log;
 import io.everbook.site.driver.PrivateDrivers;
 import io.everbook.site.inquiry.StatusInquiry;
 import org.agrona.concurrent.IdleStrategy;
@@ -61,7 +62,8 @@ public final class SiteStatuses {
         final SiteList known, final UnaryOperator<byte[]> shown, final String ownHost, final long timeoutNs) {
         final Map<Integer, PeerStatus> answers = new TreeMap<>();
         try (MediaDriver driver = PrivateDrivers.launchEmbedded(context());
-            Aeron aeron = Aeron.connect(new Aeron.Context().aeronDirectoryName(driver.aeronDirectoryName()));
+            Aeron aeron = Aeron.connect(new Aeron.Context().aeronDirectoryName(driver.aeronDirectoryName())
+                .errorHandler(error -> Log.of(SiteStatuses.class).warn("status query: " + error)));
             StatusInquiry inquiry = new StatusInquiry(aeron, ownHost, RESPONSE_STREAM, known.sites(),
                 status -> answers.put(status.member(), status))) {
             await(known, inquiry.showing(shown), answers, System.nanoTime() + timeoutNs);

@@ -8,6 +8,7 @@ import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
 import io.aeron.logbuffer.Header;
 import io.everbook.client.Credentials;
+import io.everbook.logging.Log;
 import io.everbook.protocol.MessageHeaderDecoder;
 import io.everbook.protocol.MessageHeaderEncoder;
 import io.everbook.protocol.StandbyAction;
@@ -58,7 +59,8 @@ final class SiteOrders implements AutoCloseable {
         .threadingMode(ThreadingMode.SHARED).sharedIdleStrategy(new SleepingMillisIdleStrategy(POLL_MS))
         .dirDeleteOnShutdown(true).termBufferSparseFile(true).publicationTermBufferLength(1 << 16)
         .asyncExecutorEnabled(false).nameResolver(new IpOnlyResolver()));
-    private final Aeron aeron = Aeron.connect(new Aeron.Context().aeronDirectoryName(driver.aeronDirectoryName()));
+    private final Aeron aeron = Aeron.connect(new Aeron.Context().aeronDirectoryName(driver.aeronDirectoryName())
+        .errorHandler(error -> Log.of(SiteOrders.class).warn("admin request: " + error)));
     private final SiteConfig config;
     private final String host;
     private final Credentials person;

@@ -3,6 +3,7 @@ package io.everbook.site;
 import io.aeron.cluster.service.ClientSession;
 import io.aeron.cluster.service.Cluster;
 import io.everbook.embedded.StopPoints;
+import io.everbook.logging.Log;
 import io.everbook.site.health.DivergenceWatch;
 import io.everbook.site.log.LogSnapshots;
 import io.everbook.site.service.ClusterSide;
@@ -58,7 +59,7 @@ public final class LoneLeader implements AutoCloseable {
         final SiteState state = new SiteState();
         service = new SiteService(
             snapshot -> SiteRecords.open(config, files, parts, state, snapshot), state, stopPoints,
-            new FailureLog(directory, System.err),
+            new FailureLog(directory, Log.to(System.err)),
             new DivergenceWatch(config, Roster.of(config), what -> { }, SiteSeed.Promise.NONE),
             new LogSnapshots(new SnapshotRule(0, 2), files.cluster(), files.journal()),
             new LeaderMoves(new SiteClock(), () -> { }),

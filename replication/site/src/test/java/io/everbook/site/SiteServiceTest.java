@@ -5,6 +5,7 @@ import io.aeron.cluster.service.ClientSession;
 import io.aeron.cluster.service.Cluster;
 import io.everbook.api.EverbookException;
 import io.everbook.embedded.StopPoints;
+import io.everbook.logging.Log;
 import io.everbook.site.health.DivergenceWatch;
 import io.everbook.site.log.LogSnapshots;
 import io.everbook.site.service.ClusterSide;
@@ -49,7 +50,7 @@ class SiteServiceTest {
             snapshot -> {
                 throw new EverbookException("the disk is gone");
             },
-            new SiteState(), StopPoints.NONE, new FailureLog(failures, new PrintStream(errors)),
+            new SiteState(), StopPoints.NONE, new FailureLog(failures, Log.to(new PrintStream(errors))),
             new DivergenceWatch(new SiteConfig(), Roster.of(new SiteConfig()), what -> { }, SiteSeed.Promise.NONE),
             new LogSnapshots(SnapshotRule.DEFAULT, failures, failures),
             new LeaderMoves(new SiteClock(), () -> { }),

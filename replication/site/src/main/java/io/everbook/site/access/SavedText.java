@@ -1,6 +1,7 @@
 package io.everbook.site.access;
 
 import io.everbook.api.EverbookException;
+import io.everbook.logging.Log;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -24,6 +25,7 @@ import java.util.regex.Pattern;
  * Reads a small text file as editors save it: UTF-8, or UTF-16 behind its byte order mark.
  */
 public final class SavedText {
+    private static final Log LOGGER = Log.of(SavedText.class);
     private static final int LENGTH_MAX = 1 << 24;
     /** Also the spaces that come with text from a web page, and the mark of a file that was appended to another. */
     private static final String BLANK = "[\\h\\u200B\\uFEFF]";
@@ -68,7 +70,7 @@ public final class SavedText {
     public static Properties properties(final String what, final Path file) {
         return properties(what, file, doubt -> {
             if (WARNED.add(file + ": " + doubt)) {
-                System.err.println("WARN " + file + ": " + doubt);
+                LOGGER.warn(file + ": " + doubt);
             }
         });
     }

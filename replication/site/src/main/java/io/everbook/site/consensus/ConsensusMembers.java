@@ -3,6 +3,7 @@ package io.everbook.site.consensus;
 import io.aeron.cluster.ClusterMember;
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.logbuffer.FragmentHandler;
+import io.everbook.logging.Log;
 import io.everbook.site.aeron.AeronField;
 import io.everbook.site.aeron.AeronMethod;
 import org.agrona.CloseHelper;
@@ -17,6 +18,7 @@ import java.util.concurrent.ThreadFactory;
  * {@link #launch}.
  */
 public final class ConsensusMembers {
+    private static final Log LOGGER = Log.of(ConsensusMembers.class);
     private static final ClusterMember[] NONE = {};
     /** Longer ago than any silence that is allowed or measured. */
     private static final long UNHEARD_NS = 600_000_000_000L;
@@ -49,7 +51,7 @@ public final class ConsensusMembers {
             final Object assembler = AeronField.ASSEMBLER.get(AeronField.CONSENSUS_ADAPTER.get(agent));
             final FragmentHandler adapter = (FragmentHandler) AeronField.ASSEMBLER_DELEGATE.get(assembler);
             AeronField.ASSEMBLER_DELEGATE.set(assembler,
-                new TermFence(this, context, new CutGuard(this, adapter, System.err)));
+                new TermFence(this, context, new CutGuard(this, adapter, LOGGER)));
             return module;
         } catch (final Throwable ex) {
             CloseHelper.quietClose(module);

@@ -6,9 +6,8 @@ import io.aeron.cluster.codecs.MessageHeaderDecoder;
 import io.aeron.cluster.codecs.NewLeadershipTermDecoder;
 import io.aeron.logbuffer.FragmentHandler;
 import io.aeron.logbuffer.Header;
+import io.everbook.logging.Log;
 import org.agrona.DirectBuffer;
-
-import java.io.PrintStream;
 
 /**
  * Keeps a late word of a leader from cutting off of this site's log what may be committed.
@@ -24,11 +23,11 @@ final class CutGuard implements FragmentHandler {
     private final NewLeadershipTermDecoder told = new NewLeadershipTermDecoder();
     private final ConsensusMembers members;
     private final FragmentHandler module;
-    private final PrintStream errors;
+    private final Log errors;
     private long newest = Aeron.NULL_VALUE;
     private long warnedOf = Aeron.NULL_VALUE;
 
-    CutGuard(final ConsensusMembers members, final FragmentHandler module, final PrintStream errors) {
+    CutGuard(final ConsensusMembers members, final FragmentHandler module, final Log errors) {
         this.members = members;
         this.module = module;
         this.errors = errors;
@@ -58,7 +57,7 @@ final class CutGuard implements FragmentHandler {
     private void warn() {
         if (warnedOf != told.leadershipTermId()) {
             warnedOf = told.leadershipTermId();
-            errors.println("WARN member " + told.leaderMemberId() + " told too late that term " + warnedOf
+            errors.warn("member " + told.leaderMemberId() + " told too late that term " + warnedOf
                 + " begins: the log isn't cut at " + told.nextTermBaseLogPosition());
         }
     }

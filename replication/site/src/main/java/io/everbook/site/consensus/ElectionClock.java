@@ -4,6 +4,7 @@ import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.ElectionState;
 import io.aeron.cluster.service.Cluster;
 import io.aeron.cluster.service.ClusterClock;
+import io.everbook.logging.Log;
 import io.everbook.site.SiteClock;
 import io.everbook.site.log.LogSnapshots;
 import org.agrona.concurrent.status.AtomicCounter;
@@ -19,6 +20,8 @@ import java.util.concurrent.TimeUnit;
  */
 public final class ElectionClock implements ClusterClock {
     static final long WARMING_UP_NS = TimeUnit.SECONDS.toNanos(10);
+    private static final Log LOGGER = Log.of(ElectionClock.class);
+
     /** After an election. */
     private static final long CLIENTS_COME_NS = TimeUnit.MILLISECONDS.toNanos(300);
 
@@ -28,7 +31,7 @@ public final class ElectionClock implements ClusterClock {
     private final ConsensusSessions sessions;
     private final PreVoteCheck canvass;
     private final HeartbeatIntervalTracker hearing;
-    private final ElectionCourse course = new ElectionCourse(System.err);
+    private final ElectionCourse course = new ElectionCourse(LOGGER);
     private final ElectionTimeouts patience;
     private final TermGuard terms;
     private final CatchupCompletion level;
@@ -62,7 +65,7 @@ public final class ElectionClock implements ClusterClock {
         patience = new ElectionTimeouts(members, fit, context);
         terms = new TermGuard(members, context);
         level = new CatchupCompletion(members);
-        stalled = new StalledRecording(members, fit, System.err);
+        stalled = new StalledRecording(members, fit, LOGGER);
         stalledTerm = new StalledTerm(members);
         this.fit = fit;
         this.pauses = pauses;

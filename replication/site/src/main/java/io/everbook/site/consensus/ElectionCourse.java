@@ -1,9 +1,9 @@
 package io.everbook.site.consensus;
 
 import io.aeron.cluster.ElectionState;
+import io.everbook.logging.Log;
 import io.everbook.site.TimerProfile;
 
-import java.io.PrintStream;
 import java.time.Instant;
 import java.util.StringJoiner;
 
@@ -14,13 +14,13 @@ import java.util.StringJoiner;
 final class ElectionCourse {
     private static final int MOST_STATES = 40;
 
-    private final PrintStream errors;
+    private final Log errors;
     private StringJoiner course = new StringJoiner(", ");
     private int states;
     private long beganNs;
     private long enteredNs;
 
-    ElectionCourse(final PrintStream errors) {
+    ElectionCourse(final Log errors) {
         this.errors = errors;
     }
 
@@ -47,7 +47,7 @@ final class ElectionCourse {
      */
     void end(final long nowNs, final long promisedNs) {
         if (nowNs - beganNs > promisedNs) {
-            errors.println("WARN " + Instant.now() + " this site was in an election for "
+            errors.warn(Instant.now() + " this site was in an election for "
                 + TimerProfile.millis(nowNs - beganNs) + " ms: " + course
                 + (states > MOST_STATES ? " and " + (states - MOST_STATES) + " states more" : ""));
         }

@@ -1,9 +1,8 @@
 package io.everbook.site.consensus;
 
 import io.aeron.cluster.ClusterMember;
+import io.everbook.logging.Log;
 import io.everbook.site.TimerProfile;
-
-import java.io.PrintStream;
 
 /**
  * Has a leader give up its lead whose own disk records nothing, while those of enough others do.
@@ -19,12 +18,12 @@ final class StalledRecording {
 
     private final ConsensusMembers members;
     private final TimerFit fit;
-    private final PrintStream errors;
+    private final Log errors;
     private long recorded = Long.MIN_VALUE;
     private long movedNs;
     private boolean isGivenUp;
 
-    StalledRecording(final ConsensusMembers members, final TimerFit fit, final PrintStream errors) {
+    StalledRecording(final ConsensusMembers members, final TimerFit fit, final Log errors) {
         this.members = members;
         this.fit = fit;
         this.errors = errors;
@@ -51,7 +50,7 @@ final class StalledRecording {
         members.stepDown(nowNs);
         if (!isGivenUp) {
             isGivenUp = true;
-            errors.println("WARN this site's disk has recorded nothing for " + TimerProfile.millis(nowNs - movedNs)
+            errors.warn("this site's disk has recorded nothing for " + TimerProfile.millis(nowNs - movedNs)
                 + " ms while others' have: it gives up the lead");
         }
     }

@@ -1,10 +1,10 @@
 package io.everbook.site.consensus;
 
+import io.everbook.logging.Log;
 import io.everbook.site.SiteTimers;
 import io.everbook.site.TimerProfile;
 import io.everbook.site.state.SiteFigures;
 
-import java.io.PrintStream;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -30,7 +30,7 @@ public final class TimerFit {
     private static final double MARGIN = 3;
 
     private final SiteTimers[] steps;
-    private final PrintStream errors;
+    private final Log errors;
     private volatile int own;
     private volatile int others;
     private long calmNs = CALM_NS;
@@ -38,7 +38,7 @@ public final class TimerFit {
     private long narrowedNs;
 
     /** Starts with the configured timers and reports changes on {@code errors}. */
-    public TimerFit(final SiteTimers timers, final PrintStream errors) {
+    public TimerFit(final SiteTimers timers, final Log errors) {
         steps = new SiteTimers[timers.isFitted() ? STEPS.length : 1];
         for (int i = 0; i < steps.length; i++) {
             steps[i] = timers.widened(STEPS[i]);
@@ -93,7 +93,7 @@ public final class TimerFit {
     }
 
     private void change(final int step, final String why) {
-        errors.println("WARN " + why + ": from now on one counts as lost after "
+        errors.warn(why + ": from now on one counts as lost after "
             + TimerProfile.millis(steps[step].heartbeatTimeoutNs()) + " ms, no longer after "
             + TimerProfile.millis(steps[own].heartbeatTimeoutNs()));
         own = step;

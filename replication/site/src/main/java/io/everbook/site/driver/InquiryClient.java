@@ -1,6 +1,7 @@
 package io.everbook.site.driver;
 
 import io.aeron.Aeron;
+import io.everbook.logging.Log;
 import io.everbook.site.Halt;
 import io.everbook.site.SiteConfig;
 import io.everbook.site.state.DeletedLog;
@@ -10,6 +11,8 @@ import io.everbook.site.state.SiteErrors;
  * The Aeron clients of inquiries.
  */
 public final class InquiryClient {
+    private static final Log LOGGER = Log.of(InquiryClient.class);
+
     private InquiryClient() {
     }
 
@@ -27,6 +30,6 @@ public final class InquiryClient {
         return new Aeron.Context()
             .aeronDirectoryName(config.aeronDirectory())
             .clientName(name)
-            .errorHandler(new SiteErrors(name, System.err, Halt.PROCESS, new DeletedLog()));
+            .errorHandler(new SiteErrors(name, LOGGER, Halt.PROCESS, new DeletedLog()));
     }
 }

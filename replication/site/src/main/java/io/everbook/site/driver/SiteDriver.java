@@ -3,6 +3,7 @@ package io.everbook.site.driver;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
 import io.everbook.api.EverbookException;
+import io.everbook.logging.Log;
 import io.everbook.site.IpOnlyResolver;
 import io.everbook.site.SiteConfig;
 import io.everbook.site.idle.SocketSleeper;
@@ -29,6 +30,8 @@ public final class SiteDriver {
     /** Holds what a member sends while the driver is away for a moment, or a whole burst of a returning one. */
     public static final int SOCKET_BUFFER = 1 << 21;
 
+    private static final Log LOGGER = Log.of(SiteDriver.class);
+
     private SiteDriver() {
     }
 
@@ -41,7 +44,7 @@ public final class SiteDriver {
         final SocketSleeper sleeper,
         final ThreadFactory threads,
         final ErrorHandler errors) {
-        final SendFailures failures = new SendFailures(errors, System.err, SystemNanoClock.INSTANCE);
+        final SendFailures failures = new SendFailures(errors, LOGGER, SystemNanoClock.INSTANCE);
         figures.add("sendsRefused", failures::count);
         speakers.guard(config.clusterSecret()::opens, config.timers().sessionTimeoutNs());
         return HastenedClock.give(new MediaDriver.Context(), config.timers())

@@ -1,12 +1,12 @@
 package io.everbook.site.health;
 
 import io.aeron.Aeron;
+import io.everbook.logging.Log;
 import io.everbook.site.TimerProfile;
 import io.everbook.site.driver.ReceiverSigns;
 import io.everbook.site.state.ClientStream;
 import io.everbook.site.state.SiteFigures;
 
-import java.io.PrintStream;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
@@ -36,7 +36,7 @@ final class ClientWatch implements AutoCloseable {
     private final Map<ClientStream, Probe> probes = new HashMap<>();
     private final Aeron aeron;
     private final ReceiverSigns signs;
-    private final PrintStream errors;
+    private final Log errors;
     private Collection<ClientStream> clients;
     private long polledNs = System.nanoTime();
     /** The last sign of those that have left, which what a peer said a moment ago still counts. */
@@ -47,7 +47,7 @@ final class ClientWatch implements AutoCloseable {
     private record Probe(long registration, long openedNs, long sinceNs) {
     }
 
-    ClientWatch(final Aeron aeron, final ReceiverSigns signs, final SiteFigures figures, final PrintStream errors) {
+    ClientWatch(final Aeron aeron, final ReceiverSigns signs, final SiteFigures figures, final Log errors) {
         this.aeron = aeron;
         this.signs = signs;
         this.errors = errors;
@@ -86,7 +86,7 @@ final class ClientWatch implements AutoCloseable {
 
     void handedOver(final long nowNs, final int target) {
         handedOverNs = nowNs;
-        errors.println("WARN the leader hands over to member " + target + ", which hears clients: it has heard none in "
+        errors.warn("the leader hands over to member " + target + ", which hears clients: it has heard none in "
             + TimerProfile.millis(nowNs - lastSignNs()) + " ms");
     }
 

@@ -1,10 +1,10 @@
 package io.everbook.site.health;
 
+import io.everbook.logging.Log;
 import io.everbook.site.SiteConfig;
 import io.everbook.site.SiteTimers;
 import io.everbook.site.TimerProfile;
 
-import java.io.PrintStream;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -17,7 +17,7 @@ final class GrayWatch {
     private static final int BAD_WINDOWS = 5;
 
     private final SiteConfig config;
-    private final PrintStream errors;
+    private final Log errors;
     private long windowNs = System.nanoTime();
     private long warnedNs = windowNs - WARN_INTERVAL_NS;
     private long handedOverNs;
@@ -25,7 +25,7 @@ final class GrayWatch {
     private int bad;
     private String reason = "";
 
-    GrayWatch(final SiteConfig config, final PrintStream errors) {
+    GrayWatch(final SiteConfig config, final Log errors) {
         this.config = config;
         this.errors = errors;
         handedOverNs = windowNs - TimeUnit.MILLISECONDS.toNanos(config.gray().intervalMs());
@@ -63,7 +63,7 @@ final class GrayWatch {
     void handedOver(final long nowNs, final int target) {
         handedOverNs = nowNs;
         bad = 0;
-        errors.println("WARN the leader hands over to member " + target + ": " + reason);
+        errors.warn("the leader hands over to member " + target + ": " + reason);
     }
 
     private String why(final long pauseNs) {
@@ -91,7 +91,7 @@ final class GrayWatch {
         }
         warnedNs = nowNs;
         final TimerProfile safe = TimerProfile.safeFor(roundTripNs, pauseNs);
-        errors.println("WARN the timers are unsafe here: "
+        errors.warn("the timers are unsafe here: "
             + (pauseNs > maxPauseNs
                 ? "this site paused for " + TimerProfile.millis(pauseNs) + " ms, the limit is "
                     + TimerProfile.millis(maxPauseNs)

@@ -1,5 +1,6 @@
 package io.everbook.site.health;
 
+import io.everbook.logging.Log;
 import io.everbook.site.SiteConfig;
 import io.everbook.site.consensus.Nomination;
 import io.everbook.site.inquiry.SystemSession;
@@ -8,7 +9,6 @@ import io.everbook.site.service.LeaderMoves;
 import io.everbook.site.service.SwitchoverPreconnector;
 import io.everbook.site.state.SiteState;
 
-import java.io.PrintStream;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 
@@ -41,7 +41,7 @@ final class LeaderMover {
     private final Nomination nomination;
     private final LogRecording recording;
     private final SystemSession session;
-    private final PrintStream errors;
+    private final Log errors;
     private LeaderMoves.Step seen;
     /** A move may have been asked for before the watch began. */
     private long askedNs = System.nanoTime();
@@ -60,7 +60,7 @@ final class LeaderMover {
         final Nomination nomination,
         final LogRecording recording,
         final SystemSession session,
-        final PrintStream errors) {
+        final Log errors) {
         this.config = config;
         this.state = state;
         this.moves = moves;
@@ -103,7 +103,7 @@ final class LeaderMover {
             case LeaderMoves.ASKED -> askedNs = nowNs;
             case LeaderMoves.BEGUN -> onBegun(nowNs);
             case LeaderMoves.ELECT -> elect(leads ? nowNs : nowNs + AFTER_LEADER_NS);
-            default -> errors.println("WARN a move of the leadership has the unknown step " + seen.step());
+            default -> errors.warn("a move of the leadership has the unknown step " + seen.step());
         }
     }
 
@@ -119,7 +119,7 @@ final class LeaderMover {
         }
         if (nowNs - askedNs >= REFUSAL_NS) {
             granted = seen.id();
-            errors.println("WARN the leadership isn't moved to member " + seen.target() + ": " + why);
+            errors.warn("the leadership isn't moved to member " + seen.target() + ": " + why);
         }
         return 0;
     }

@@ -2,6 +2,7 @@ package io.everbook.site.health;
 
 import io.aeron.Aeron;
 import io.aeron.archive.client.AeronArchive;
+import io.everbook.logging.Log;
 import io.everbook.site.PeerStatus;
 import io.everbook.site.SiteClock;
 import io.everbook.site.SiteConfig;
@@ -39,6 +40,7 @@ import java.util.concurrent.TimeUnit;
  * clock is near its peers' (rule 5). Not being ready changes nothing but what the site says.
  */
 public final class SiteWatch implements Agent {
+    private static final Log LOGGER = Log.of(SiteWatch.class);
     private static final long ASK_INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
     private static final long ASK_SOON_NS = TimeUnit.MILLISECONDS.toNanos(200);
     private static final long ASK_AT_ONCE_NS = TimeUnit.MILLISECONDS.toNanos(50);
@@ -104,15 +106,15 @@ public final class SiteWatch implements Agent {
         recording = new LogRecording(aeron, monitored.archive());
         reach = new LogReach(state::logEndAtStart, recording::position, recording::extent);
         this.pauses = pauses;
-        gray = new GrayWatch(config, System.err);
-        clients = new ClientWatch(aeron, monitored.receivers(), state.figures(), System.err);
+        gray = new GrayWatch(config, LOGGER);
+        clients = new ClientWatch(aeron, monitored.receivers(), state.figures(), LOGGER);
         commits = new CommitWait(aeron.countersReader(), recording);
         snapshots = monitored.snapshots();
         fit = monitored.fit();
         fit.addTo(state.figures());
         state.figures().add("clockAheadUs", () -> TimeUnit.NANOSECONDS.toMicros(clockAheadNs));
         purge = new LogPurge(config, monitored.deletedLog());
-        mover = new LeaderMover(config, state, moves, nomination, recording, session, System.err);
+        mover = new LeaderMover(config, state, moves, nomination, recording, session, LOGGER);
     }
 
     @Override
@@ -155,7 +157,7 @@ public final class SiteWatch implements Agent {
             return recording.record(snapshots);
         } catch (final RuntimeException ex) {
             snapshots.pass();
-            System.err.println("WARN a snapshot of the log was not taken, the one before it stays: " + ex);
+            LOGGER.warn("a snapshot of the log was not taken, the one before it stays: " + ex);
             return 0;
         }
     }
@@ -170,7 +172,7 @@ public final class SiteWatch implements Agent {
             try {
                 state.logStart(recording.purge(purge));
             } catch (final RuntimeException ex) {
-                System.err.println("WARN the log's beginning stays until the next snapshot: " + ex);
+                LOGGER.warn("the log's beginning stays until the next snapshot: " + ex);
             }
         }
     }

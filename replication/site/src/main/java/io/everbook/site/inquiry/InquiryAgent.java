@@ -8,6 +8,7 @@ import io.aeron.logbuffer.FrameDescriptor;
 import io.aeron.logbuffer.Header;
 import io.everbook.api.EverbookException;
 import io.everbook.journal.JournalReader;
+import io.everbook.logging.Log;
 import io.everbook.protocol.EventReplayRequestDecoder;
 import io.everbook.protocol.MessageHeaderDecoder;
 import io.everbook.protocol.SiteCopyRequestDecoder;
@@ -28,7 +29,6 @@ import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.Agent;
 
-import java.io.PrintStream;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -79,13 +79,13 @@ public final class InquiryAgent implements Agent {
         final SiteClock clock,
         final Path journalDirectory,
         final SiteReporter reporter,
-        final PrintStream errors) {
+        final Log errors) {
         this.config = config;
         this.state = state;
         this.clock = clock;
         this.journalDirectory = journalDirectory;
         this.reporter = reporter;
-        refusals = new Refusals("inquiries", text -> errors.println("WARN " + text));
+        refusals = new Refusals("inquiries", errors::warn);
         door = new InquiryDoor(config, state, clock, refusals);
         orders = new AdminRequestAdapter(config, state, clock, door);
         ofSites = new InquiryPlaces(refusals);

@@ -3,6 +3,7 @@ package io.everbook.site.lifecycle;
 import io.everbook.embedded.StopPoints;
 import io.everbook.engine.EngineConfig;
 import io.everbook.engine.Genesis;
+import io.everbook.logging.Log;
 import io.everbook.site.Participants;
 import io.everbook.site.Site;
 import io.everbook.site.SiteConfig;
@@ -30,6 +31,8 @@ import java.util.concurrent.locks.LockSupport;
  * or policy with the site.
  */
 public final class JitWarmUp {
+    private static final Log LOGGER = Log.of(JitWarmUp.class);
+
     /** A term, the site's own connection, and its report. */
     private static final long RECORDS = 3;
     private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(30);
@@ -49,7 +52,7 @@ public final class JitWarmUp {
         try {
             return run(config(of, directory, secret), secret, tradingNs);
         } catch (final IOException | RuntimeException ex) {
-            System.err.println("WARN an empty exchange couldn't lead here, and the real one may fail alike: " + ex);
+            LOGGER.warn("an empty exchange couldn't lead here, and the real one may fail alike: " + ex);
             return 0;
         } finally {
             IoUtil.delete(directory.toFile(), true);

@@ -5,6 +5,7 @@ import io.aeron.archive.Archive;
 import io.aeron.archive.client.AeronArchive;
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.service.ClusteredServiceContainer;
+import io.everbook.logging.Log;
 import io.everbook.site.SiteConfig;
 import io.everbook.site.SiteDurability;
 import io.everbook.site.SiteMember;
@@ -49,6 +50,7 @@ import java.util.concurrent.locks.LockSupport;
  * leader left, and elect without waiting for it.
  */
 public final class MemberRuntime implements AutoCloseable {
+    private static final Log LOGGER = Log.of(MemberRuntime.class);
     private static final long GONE_NS = TimeUnit.SECONDS.toNanos(5);
     private static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(1);
     private static final Set<Integer> OWN_COUNTERS = Set.of(AeronCounters.ARCHIVE_CONTROL_SESSIONS_TYPE_ID,
@@ -75,7 +77,7 @@ public final class MemberRuntime implements AutoCloseable {
     private final class Divergence implements DivergenceWatch.Complaint {
         @Override
         public void about(final String what) {
-            System.err.println("WARN another site differs: " + what);
+            LOGGER.warn("another site differs: " + what);
         }
 
         @Override
@@ -249,7 +251,7 @@ public final class MemberRuntime implements AutoCloseable {
             },
             state,
             ground.parts.stopPoints(),
-            new FailureLog(directory.failures(), System.err),
+            new FailureLog(directory.failures(), LOGGER),
             new DivergenceWatch(config, roster, new Divergence(), SiteSeed.read(config.directory()).in(generation)),
             contexts.snapshots(),
             moves,

@@ -1,5 +1,6 @@
 package io.everbook.site.lifecycle;
 
+import io.everbook.logging.Log;
 import io.everbook.site.promotion.LocalJournal;
 import io.everbook.site.protocol.Beacon;
 import io.everbook.site.protocol.Ports;
@@ -10,6 +11,7 @@ import java.util.concurrent.TimeUnit;
 
 /** Puts what the state machine reports into the site's status and output. Used by the protocol thread. */
 final class ProtocolReporter implements Ports.Observer {
+    private static final Log LOGGER = Log.of(ProtocolReporter.class);
     private static final long REPEAT_NS = TimeUnit.SECONDS.toNanos(2);
 
     private final SiteResources site;
@@ -26,7 +28,7 @@ final class ProtocolReporter implements Ports.Observer {
         printedNs = System.nanoTime();
         if (to.isFinal()) {
             site.state.notReady(reason);
-            System.err.println("WARN " + reason);
+            LOGGER.warn(reason);
         } else {
             site.reporter.say("state=" + to + " was " + from + ": " + reason);
         }
@@ -51,7 +53,7 @@ final class ProtocolReporter implements Ports.Observer {
     public void onFork(final String description) {
         site.state.fork(description.isEmpty() ? "" : "FORK: " + description);
         if (!description.isEmpty()) {
-            System.err.println("WARN FORK: " + description);
+            LOGGER.warn("FORK: " + description);
         }
     }
 

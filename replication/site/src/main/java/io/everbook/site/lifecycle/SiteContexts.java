@@ -14,6 +14,7 @@ import io.aeron.cluster.service.ClusterCounters;
 import io.aeron.cluster.service.ClusteredService;
 import io.aeron.cluster.service.ClusteredServiceContainer;
 import io.aeron.security.AuthorisationService;
+import io.everbook.logging.Log;
 import io.everbook.site.Halt;
 import io.everbook.site.ParticipantAuthenticator;
 import io.everbook.site.SiteClock;
@@ -57,6 +58,7 @@ import java.util.stream.Collectors;
  * The contexts of the parts a member is made of, for a machine that shares two cores among them.
  */
 public final class SiteContexts {
+    private static final Log LOGGER = Log.of(SiteContexts.class);
     private static final int ARCHIVE_RESPONSE_STREAM = 120;
     /** One thread records the log and replays it to a returning site, whose next piece keeps the log waiting. */
     private static final int ARCHIVE_TURN = 1 << 16;
@@ -68,7 +70,7 @@ public final class SiteContexts {
     private final WakeupRules audience = new WakeupRules();
     private final ThreadWaker alarm;
     private final ParkingSleeper archiveSleeper;
-    private final Refusals strangers = new Refusals("connections", text -> System.err.println("WARN " + text));
+    private final Refusals strangers = new Refusals("connections", LOGGER::warn);
     private final ConsensusMembers members;
     private final ConsensusSessions sessions;
     private final TimerFit fit;
@@ -103,7 +105,7 @@ public final class SiteContexts {
         archiveSleeper = alarm.add(new ParkingSleeper(alarm, ThreadWaker.ARCHIVE, audience::ofArchive));
         members = new ConsensusMembers(config.member());
         sessions = new ConsensusSessions(ground.speakers, ground.state::maxConnections);
-        fit = new TimerFit(config.timers(), System.err);
+        fit = new TimerFit(config.timers(), LOGGER);
         snapshots = new LogSnapshots(config.snapshots(), directory.cluster(), directory.journal());
         ground.state.figures().add("connectionsRefused", strangers::count);
         ground.state.times().goBy(clock::readNs);
@@ -272,7 +274,7 @@ public final class SiteContexts {
     }
 
     private ErrorHandler errors(final String part) {
-        final SiteErrors errors = new SiteErrors(part, System.err, halt, deletedLog);
+        final SiteErrors errors = new SiteErrors(part, LOGGER, halt, deletedLog);
         return error -> unlessEnding(() -> errors.onError(error));
     }
 

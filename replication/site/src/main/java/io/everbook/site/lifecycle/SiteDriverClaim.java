@@ -1,5 +1,6 @@
 package io.everbook.site.lifecycle;
 
+import io.everbook.logging.Log;
 import io.everbook.site.driver.DriverDirectory;
 import io.everbook.site.service.SiteResources;
 
@@ -9,6 +10,8 @@ import java.time.Instant;
  * Ties a site to its {@code site.aeronDir}: the site starts only if it can claim it, and halts if it loses it.
  */
 public final class SiteDriverClaim implements AutoCloseable {
+    private static final Log LOGGER = Log.of(SiteDriverClaim.class);
+
     private final SiteResources resources;
     private final DriverDirectory directory;
 
@@ -22,7 +25,7 @@ public final class SiteDriverClaim implements AutoCloseable {
     public void launchDriver() {
         resources.launchDriver();
         directory.watch(cause -> {
-            System.err.println("FATAL " + Instant.now() + " " + cause + ": the site halts. Find what deleted it"
+            LOGGER.fatal(Instant.now() + " " + cause + ": the site halts. Find what deleted it"
                 + " (for example RemoveIPC in logind.conf), and start the site again");
             resources.halt.halt(1);
         });

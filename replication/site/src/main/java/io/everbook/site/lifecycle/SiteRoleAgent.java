@@ -2,6 +2,7 @@ package io.everbook.site.lifecycle;
 
 import io.aeron.Aeron;
 import io.everbook.api.EverbookException;
+import io.everbook.logging.Log;
 import io.everbook.site.Agreement;
 import io.everbook.site.PeerStatus;
 import io.everbook.site.SiteConfig;
@@ -38,6 +39,7 @@ import java.util.concurrent.locks.LockSupport;
  * protocol thread, which also applies a standby's records.
  */
 public final class SiteRoleAgent implements AutoCloseable {
+    private static final Log LOGGER = Log.of(SiteRoleAgent.class);
     private static final long URGENT_NS = TimeUnit.MILLISECONDS.toNanos(1);
     private static final long STEP_NS = TimeUnit.MILLISECONDS.toNanos(10);
     private static final long STATUS_NS = TimeUnit.MILLISECONDS.toNanos(100);
@@ -129,7 +131,7 @@ public final class SiteRoleAgent implements AutoCloseable {
         try {
             return new LocalJournal(site, aeron);
         } catch (final EverbookException ex) {
-            new FailureLog(site.directory.failures(), System.err).record("start", 0, 0, ex);
+            new FailureLog(site.directory.failures(), LOGGER).record("start", 0, 0, ex);
             site.halt.halt(1);
             throw ex;
         }
@@ -153,7 +155,7 @@ public final class SiteRoleAgent implements AutoCloseable {
             }
         } catch (final Throwable ex) {
             try {
-                new FailureLog(site.directory.failures(), System.err)
+                new FailureLog(site.directory.failures(), LOGGER)
                     .record("its duty", site.state.read().sequence(), site.state.logPosition(), ex);
             } finally {
                 site.halt.halt(1);

@@ -1,6 +1,7 @@
 package io.everbook.site.lifecycle;
 
 import io.everbook.api.EverbookException;
+import io.everbook.logging.Log;
 import io.everbook.site.IpEndpoint;
 import io.everbook.site.SiteConfig;
 import io.everbook.site.SiteMember;
@@ -8,7 +9,6 @@ import io.everbook.site.state.Roster;
 import io.everbook.site.state.SiteReporter;
 
 import java.io.IOException;
-import java.io.PrintStream;
 import java.net.BindException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -48,7 +48,7 @@ public final class TunnelCheck {
      * @param warnings told of what is none.
      * @throws EverbookException if this machine doesn't have the site's address.
      */
-    public void run(final SiteConfig config, final SiteReporter reporter, final PrintStream warnings) {
+    public void run(final SiteConfig config, final SiteReporter reporter, final Log warnings) {
         final InetSocketAddress own = address(config.self());
         if (own.getAddress().isLoopbackAddress()) {
             return;
@@ -56,7 +56,7 @@ public final class TunnelCheck {
         requireOwn(config, own.getAddress());
         final String trouble = trouble(config);
         if (trouble != null) {
-            warnings.println("WARN " + trouble);
+            warnings.warn(trouble);
             return;
         }
         final TreeSet<String> tunnels = new TreeSet<>();

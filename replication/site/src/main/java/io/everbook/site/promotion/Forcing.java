@@ -2,6 +2,7 @@ package io.everbook.site.promotion;
 
 import io.everbook.api.EverbookException;
 import io.everbook.journal.JournalForce;
+import io.everbook.logging.Log;
 import io.everbook.site.access.CredentialVerifier;
 
 import java.nio.file.Path;
@@ -14,6 +15,8 @@ import java.util.function.LongSupplier;
  * members force them while clients wait: that should be few. The thread of {@code SiteRoleAgent}.
  */
 final class Forcing {
+    private static final Log LOGGER = Log.of(Forcing.class);
+
     private final Executor disk;
     private final Path journal;
     private final LongSupplier written;
@@ -50,7 +53,7 @@ final class Forcing {
             JournalForce.all(journal);
             forced = sequence;
         } catch (final EverbookException ex) {
-            System.err.println("WARN " + ex.getMessage());
+            LOGGER.warn(ex.getMessage());
         }
     }
 }

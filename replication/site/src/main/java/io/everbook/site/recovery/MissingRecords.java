@@ -3,6 +3,7 @@ package io.everbook.site.recovery;
 import io.everbook.api.EverbookException;
 import io.everbook.embedded.SnapshotFile;
 import io.everbook.journal.JournalWriter;
+import io.everbook.logging.Log;
 import io.everbook.site.SiteConfig;
 import io.everbook.site.SiteMember;
 import io.everbook.site.log.ServiceSnapshot;
@@ -18,6 +19,8 @@ import java.util.List;
  * engine.
  */
 public final class MissingRecords {
+    private static final Log LOGGER = Log.of(MissingRecords.class);
+
     private final SiteConfig config;
     private final List<SiteMember> peers;
     private final JournalWriter journal;
@@ -54,7 +57,7 @@ public final class MissingRecords {
                 + " deleted those records, move this site's directory away and start it with --seed-from");
         }
         journal.force();
-        System.err.println("WARN the journal ended at sequence " + had + ", before the snapshot of the log; records to "
+        LOGGER.warn("the journal ended at sequence " + had + ", before the snapshot of the log; records to "
             + snapshot.sequence() + " were copied from other sites");
     }
 
@@ -92,7 +95,7 @@ public final class MissingRecords {
         }
         final SnapshotFile snapshot = SnapshotFile.adopt(copy);
         journal.beginAt(snapshot.sequence() + 1, snapshot.chain());
-        System.err.println("WARN the other sites have deleted the first records: this site's journal begins with"
+        LOGGER.warn("the other sites have deleted the first records: this site's journal begins with"
             + " sequence " + (snapshot.sequence() + 1) + ", behind a snapshot of " + peer.name());
         return true;
     }

@@ -7,6 +7,7 @@ import io.aeron.Publication;
 import io.aeron.Subscription;
 import io.aeron.logbuffer.FragmentHandler;
 import io.aeron.logbuffer.Header;
+import io.everbook.logging.Log;
 import io.everbook.protocol.MessageHeaderDecoder;
 import io.everbook.protocol.SiteBeaconDecoder;
 import io.everbook.protocol.SiteBeaconEncoder;
@@ -41,13 +42,14 @@ public final class Courier implements Agent {
     /** How many bytes of a feed may be under way: 25 MB a second where a round trip takes 80 ms. */
     public static final int WINDOW = 1 << 21;
 
+    private static final Log LOGGER = Log.of(Courier.class);
     private static final MessageShape SHAPE = MessageShape.of(SiteBeaconDecoder.class);
     private static final long INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(100);
     private static final long LOOK_NS = TimeUnit.MILLISECONDS.toNanos(5);
     private static final long GONE_NS = TimeUnit.SECONDS.toNanos(2);
     private static final int FRAGMENT_LIMIT = 16;
 
-    private final Refusals refusals = new Refusals("beacons and feeds", text -> System.err.println("WARN " + text));
+    private final Refusals refusals = new Refusals("beacons and feeds", LOGGER::warn);
     private final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer();
     private final List<Way> ways = new ArrayList<>();
     private final FragmentHandler onFragment = this::onFragment;

@@ -2,6 +2,7 @@ package io.everbook.site.service;
 
 import io.aeron.cluster.service.ClientSession;
 import io.aeron.cluster.service.Cluster;
+import io.everbook.logging.Log;
 import io.everbook.site.access.Principal;
 import io.everbook.site.access.Usage;
 import io.everbook.site.state.SiteState;
@@ -16,10 +17,11 @@ import java.util.function.LongConsumer;
  * to be the same on all sites. The service's thread.
  */
 public final class ConnectionEnforcer {
+    private static final Log LOGGER = Log.of(ConnectionEnforcer.class);
     private static final long NEVER = -1;
 
     private final Long2ObjectHashMap<Usage> usages = new Long2ObjectHashMap<>();
-    private final Refusals refusals = new Refusals("connections", text -> System.err.println("WARN " + text));
+    private final Refusals refusals = new Refusals("connections", LOGGER::warn);
     private final Cluster cluster;
     private final SiteRecords records;
     private final SiteState state;

@@ -5,6 +5,7 @@ import io.everbook.embedded.EngineFactory;
 import io.everbook.embedded.SnapshotFile;
 import io.everbook.embedded.SnapshotFollower.Finished;
 import io.everbook.engine.MatchingEngine;
+import io.everbook.logging.Log;
 import io.everbook.site.log.ServiceSnapshot;
 
 import java.nio.file.Path;
@@ -17,6 +18,8 @@ import java.nio.file.Path;
  * @param finished the snapshot it was restored from.
  */
 record EngineSnapshot(MatchingEngine engine, long chain, Finished finished) {
+    private static final Log LOGGER = Log.of(EngineSnapshot.class);
+
     /**
      * Restores the newest engine snapshot at or below the log's, passing over those that are damaged; without one, the
      * engine is that of genesis.
@@ -44,7 +47,7 @@ record EngineSnapshot(MatchingEngine engine, long chain, Finished finished) {
             return new EngineSnapshot(file.restore(engines::restore), file.chain(),
                 new Finished(file.sequence(), file.fullHash(), path));
         } catch (final EverbookException ex) {
-            System.err.println("WARN an engine snapshot is passed over: " + ex.getMessage());
+            LOGGER.warn("an engine snapshot is passed over: " + ex.getMessage());
             return null;
         }
     }

@@ -1,6 +1,7 @@
 package io.everbook.site.service;
 
 import io.everbook.api.ParticipantKey;
+import io.everbook.logging.Log;
 import io.everbook.site.SiteConfig;
 import io.everbook.site.SiteSeed;
 import io.everbook.site.access.KeyFile;
@@ -10,7 +11,6 @@ import io.everbook.site.validation.Refusals;
 import org.agrona.concurrent.Agent;
 
 import java.io.IOException;
-import java.io.PrintStream;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
@@ -27,9 +27,9 @@ public final class KeyFileAgent implements Agent {
     private long nextNs = System.nanoTime();
 
     /** The site begins with what it knew last; one that is seeded gets records before it learns of any key. */
-    KeyFileAgent(final SiteConfig config, final SiteState state, final PrintStream errors) {
+    KeyFileAgent(final SiteConfig config, final SiteState state, final Log errors) {
         this.state = state;
-        failures = new Refusals("writes of the file of keys", text -> errors.println("WARN " + text));
+        failures = new Refusals("writes of the file of keys", errors::warn);
         file = new KeyFile(config.directory());
         written = file.read();
         final boolean isSeeded = state.fresh() && !SiteSeed.Promise.NONE.equals(SiteSeed.read(config.directory()));
@@ -37,11 +37,11 @@ public final class KeyFileAgent implements Agent {
     }
 
     /** Warns of the lines of the configuration that are still in force. */
-    public static void warnOfConfigured(final SiteConfig config, final Keyring keyring, final PrintStream errors) {
+    public static void warnOfConfigured(final SiteConfig config, final Keyring keyring, final Log errors) {
         final List<Integer> open = config.participants().ids().stream()
             .filter(participant -> keyring.holds(ParticipantKey.configured(participant), 0)).toList();
         if (!open.isEmpty()) {
-            errors.println("WARN auth." + open.get(0)
+            errors.warn("auth." + open.get(0)
                 + (open.size() > 1 ? ", like " + (open.size() - 1) + " more," : "")
                 + " opens all sessions of its participant, from anywhere, for ever: give it keys with"
                 + " './everbook participants key', then revoke 'auth'");

@@ -3,6 +3,7 @@ package io.everbook.site.service;
 import io.aeron.cluster.service.Cluster;
 import io.everbook.api.EventCursor;
 import io.everbook.engine.EventBuffer;
+import io.everbook.logging.Log;
 import io.everbook.protocol.CommandAcceptedDecoder;
 import io.everbook.protocol.LeaderMoveDecoder;
 import io.everbook.protocol.LeaderMovingEncoder;
@@ -29,6 +30,7 @@ public final class LeaderMoves {
     /** Every site elects now. */
     public static final int ELECT = 3;
 
+    private static final Log LOGGER = Log.of(LeaderMoves.class);
     private static final int MOVING_LENGTH = MessageHeaderEncoder.ENCODED_LENGTH + LeaderMovingEncoder.BLOCK_LENGTH;
     private static final long LATE_NS = TimeUnit.SECONDS.toNanos(1);
 
@@ -79,7 +81,7 @@ public final class LeaderMoves {
         }
         move.wrapAndApplyHeader(buffer, offset, messageHeader);
         if (isInTime(timestamp) && takesTwo && move.step() == ASKED) {
-            System.err.println("WARN the leadership isn't moved: that takes the keys of two persons");
+            LOGGER.warn("the leadership isn't moved: that takes the keys of two persons");
         } else if (isInTime(timestamp)) {
             if (move.step() == BEGUN && cluster.role() == Cluster.Role.LEADER) {
                 cluster.forEachClientSession(session -> tellToHold(egress, session.id()));

@@ -14,6 +14,7 @@ import io.everbook.journal.JournalConfig;
 import io.everbook.journal.JournalReader;
 import io.everbook.journal.JournalWriter;
 import io.everbook.journal.RecordView;
+import io.everbook.logging.Log;
 import io.everbook.site.SiteConfig;
 import io.everbook.site.SiteMember;
 import io.everbook.site.log.ServiceSnapshot;
@@ -41,6 +42,7 @@ import java.util.concurrent.CompletableFuture;
  * held to the snapshot's chain (rule 10). One thread at a time: the service's, or a standby's.
  */
 public final class SiteRecords implements AutoCloseable {
+    private static final Log LOGGER = Log.of(SiteRecords.class);
     private static final int LONGEST_OF_LOG = 256;
     /** The follower deletes no snapshot; {@link SiteRetention} does. */
     private static final int KEEP_ALL = 0;
@@ -49,7 +51,7 @@ public final class SiteRecords implements AutoCloseable {
     private final JournalWriter journal;
     private final CommandPipeline pipeline;
     private final PolicyComplaints complaints =
-        new PolicyComplaints(what -> System.err.println("WARN " + what));
+        new PolicyComplaints(LOGGER::warn);
     private final LogCommands commands;
     private final SnapshotFollower follower;
     private final SiteState state;
@@ -66,12 +68,12 @@ public final class SiteRecords implements AutoCloseable {
         partition = config.engine().partition();
         follower = new SnapshotFollower(new FollowerSettings(journal.directory(), snapshots,
             parts.engines().apply(config.engine()), config.quarantine()::contains, KEEP_ALL,
-            parts.stopPoints(), what -> System.err.println(what.startsWith("FATAL ") ? what : "WARN " + what)));
+            parts.stopPoints(), LOGGER::warn));
         this.state = state;
         commands = new LogCommands(new UnsafeBuffer(new byte[LONGEST_OF_LOG]), partition);
         engine = start.engine();
         retention = new SiteRetention(config, new Retainer(config.retention(), journal, snapshots, engine,
-            what -> System.err.println("WARN " + what)), journal.directory(), snapshots);
+            LOGGER::warn), journal.directory(), snapshots);
         pipeline = new CommandPipeline(engine, start.chain(), journal, state.times().at(parts.stopPoints()),
             config.quarantine()::contains);
         follower.restored(start.finished());

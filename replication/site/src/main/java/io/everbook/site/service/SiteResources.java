@@ -1,6 +1,7 @@
 package io.everbook.site.service;
 
 import io.aeron.driver.MediaDriver;
+import io.everbook.logging.Log;
 import io.everbook.site.Halt;
 import io.everbook.site.SiteClock;
 import io.everbook.site.SiteConfig;
@@ -35,6 +36,8 @@ import java.time.Instant;
  * records, and the thread that answers for it.
  */
 public final class SiteResources implements AutoCloseable {
+    private static final Log LOGGER = Log.of(SiteResources.class);
+
     public final SiteState state = new SiteState();
     public final ReceiverSigns receivers = new ReceiverSigns();
     public final Speakers speakers = new Speakers();
@@ -117,8 +120,8 @@ public final class SiteResources implements AutoCloseable {
         if (inquiry == null) {
             inquiry = new AgentRunner(alarm.add(new ParkingSleeper(alarm, ThreadWaker.WATCH, () -> ThreadWaker.DRIVER)),
                 errors("inquiry agent"), null,
-                new CompositeAgent(new KeyFileAgent(config, state, System.err), watch,
-                    new InquiryAgent(config, state, clock, directory.journal(), reporter, System.err)));
+                new CompositeAgent(new KeyFileAgent(config, state, LOGGER), watch,
+                    new InquiryAgent(config, state, clock, directory.journal(), reporter, LOGGER)));
             AgentRunner.startOnThread(inquiry);
         }
     }
@@ -160,7 +163,7 @@ public final class SiteResources implements AutoCloseable {
 
     /** Creates the error handler of the named component. */
     public SiteErrors errors(final String part) {
-        return new SiteErrors(part, System.err, halt, new DeletedLog());
+        return new SiteErrors(part, LOGGER, halt, new DeletedLog());
     }
 
     /** Records that the site has terminated and notifies its owner. */
@@ -172,7 +175,7 @@ public final class SiteResources implements AutoCloseable {
     /** Treats the end of a component as fatal, unless the site is stopping. */
     public void partEnded(final String part) {
         if (!closing && !isTerminated) {
-            System.err.println("FATAL " + Instant.now() + " the " + part + " ended, for the reason before this line:"
+            LOGGER.fatal(Instant.now() + " the " + part + " ended, for the reason before this line:"
                 + " the site halts. If its files are damaged, move its directory away, as evidence, and start it with"
                 + " --seed-from");
             halt.halt(1);

@@ -5,6 +5,7 @@ import io.aeron.cluster.RecordingLog;
 import io.everbook.embedded.Retainer;
 import io.everbook.embedded.SnapshotFile;
 import io.everbook.journal.JournalReader;
+import io.everbook.logging.Log;
 import io.everbook.site.SiteConfig;
 
 import java.io.IOException;
@@ -20,6 +21,8 @@ import java.util.List;
  * member unable to start. Called after each engine snapshot, by one thread at a time.
  */
 final class SiteRetention {
+    private static final Log LOGGER = Log.of(SiteRetention.class);
+
     private final Retainer retainer;
     private final Path snapshots;
     private final Path journal;
@@ -46,11 +49,11 @@ final class SiteRetention {
                 }
                 retainer.apply(timeNs);
             } else if (newestFirst.size() > keep + 1) {
-                System.err.println("WARN retention is suspended until a log snapshot succeeds: " + newestFirst.size()
+                LOGGER.warn("retention is suspended until a log snapshot succeeds: " + newestFirst.size()
                     + " engine snapshots are kept, snapshot.keep is " + keep + "; see the earlier warnings");
             }
         } catch (final IOException | RuntimeException ex) {
-            System.err.println("WARN old snapshots and journal files stay until the next snapshot: " + ex);
+            LOGGER.warn("old snapshots and journal files stay until the next snapshot: " + ex);
         }
     }
 

@@ -1,7 +1,8 @@
 package io.everbook.site.state;
 
+import io.everbook.logging.Log;
+
 import java.io.IOException;
-import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
@@ -10,7 +11,7 @@ import java.nio.file.StandardOpenOption;
 import java.time.Instant;
 
 /**
- * Records why a site halted, on the error stream and in a file of the site's directory. Safe for several threads.
+ * Records why a site halted, through the logger and in a file of the site's directory. Safe for several threads.
  */
 public final class FailureLog {
     /** In a restart loop, the first reports name the original cause. */
@@ -18,21 +19,20 @@ public final class FailureLog {
     private static final int NEWEST_KEPT = 90;
 
     private final Path directory;
-    private final PrintStream stream;
+    private final Log log;
 
-    /** Creates a log that writes each failure to the stream and to a file in the directory. */
-    public FailureLog(final Path directory, final PrintStream stream) {
+    /** Creates a log that writes each failure to the logger and to a file in the directory. */
+    public FailureLog(final Path directory, final Log log) {
         this.directory = directory;
-        this.stream = stream;
+        this.log = log;
     }
 
     /** Reports a fatal failure with the position at which it occurred. */
     public void record(final String where, final long sequence, final long logPosition, final Throwable cause) {
-        final String text = "FATAL " + Instant.now() + " in " + where + ", sequence=" + sequence + " logPosition="
-            + logPosition + ": the site halts" + System.lineSeparator() + stackTrace(cause);
-        stream.print(text);
-        stream.flush();
-        write(text);
+        final String text = Instant.now() + " in " + where + ", sequence=" + sequence + " logPosition="
+            + logPosition + ": the site halts";
+        log.fatal(text, cause);
+        write("FATAL " + text + System.lineSeparator() + stackTrace(cause));
         NumberedFiles.prune(directory, "failure-[0-9]{1,18}[.]txt", OLDEST_KEPT, NEWEST_KEPT);
     }
 
@@ -41,7 +41,7 @@ public final class FailureLog {
         try {
             Files.writeString(file, text, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
         } catch (final IOException ex) {
-            stream.println("and it could not be written to " + file + ": " + ex);
+            log.warn("the failure report could not be written to " + file + ": " + ex);
         }
     }
 

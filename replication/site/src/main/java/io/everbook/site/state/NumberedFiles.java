@@ -1,5 +1,7 @@
 package io.everbook.site.state;
 
+import io.everbook.logging.Log;
+
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -12,6 +14,8 @@ import java.util.stream.Stream;
  * Bounds the number of files or directories whose names differ in a number. Stateless.
  */
 final class NumberedFiles {
+    private static final Log LOGGER = Log.of(NumberedFiles.class);
+
     private NumberedFiles() {
     }
 
@@ -28,7 +32,7 @@ final class NumberedFiles {
                 delete(sorted.get(i));
             }
         } catch (final IOException | UncheckedIOException ex) {
-            System.err.println("WARN old files in " + directory + " were not deleted: " + ex);
+            LOGGER.warn("old files in " + directory + " were not deleted: " + ex);
         }
     }
 

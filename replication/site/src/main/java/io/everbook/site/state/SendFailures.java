@@ -1,11 +1,11 @@
 package io.everbook.site.state;
 
 import io.aeron.exceptions.AeronEvent;
+import io.everbook.logging.Log;
 import io.everbook.site.aeron.AeronTexts;
 import org.agrona.ErrorHandler;
 import org.agrona.concurrent.NanoClock;
 
-import java.io.PrintStream;
 import java.net.InetSocketAddress;
 import java.time.Instant;
 import java.util.HashMap;
@@ -28,12 +28,12 @@ public final class SendFailures implements ErrorHandler {
 
     private final Map<String, Outage> outages = new HashMap<>();
     private final ErrorHandler others;
-    private final PrintStream log;
+    private final Log log;
     private final NanoClock clock;
     private volatile long count;
 
     /** Reports failed sends on {@code log} and passes other errors to {@code others}. */
-    public SendFailures(final ErrorHandler others, final PrintStream log, final NanoClock clock) {
+    public SendFailures(final ErrorHandler others, final Log log, final NanoClock clock) {
         this.others = others;
         this.log = log;
         this.clock = clock;
@@ -86,7 +86,7 @@ public final class SendFailures implements ErrorHandler {
     }
 
     private void say(final String what) {
-        log.println("WARN " + Instant.now() + " driver: " + what);
+        log.warn(Instant.now() + " driver: " + what);
     }
 
     private static final class Outage {

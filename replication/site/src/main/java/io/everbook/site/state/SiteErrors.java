@@ -2,6 +2,7 @@ package io.everbook.site.state;
 
 import io.aeron.cluster.service.ClusterTerminationException;
 import io.aeron.exceptions.AeronException;
+import io.everbook.logging.Log;
 import io.everbook.site.Halt;
 import io.everbook.site.aeron.AeronTexts;
 import io.everbook.site.validation.PlainText;
@@ -10,7 +11,6 @@ import org.agrona.ErrorHandler;
 import org.agrona.concurrent.AgentTerminationException;
 
 import java.io.IOException;
-import java.io.PrintStream;
 import java.net.BindException;
 import java.nio.channels.ClosedByInterruptException;
 import java.time.Instant;
@@ -18,6 +18,7 @@ import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.Objects;
 import java.util.Set;
+import java.util.StringJoiner;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -47,16 +48,16 @@ public final class SiteErrors implements ErrorHandler {
     private static final Pattern EPHEMERAL_PORT = Pattern.compile("endpoint=[^|]+:0(\\||$)");
 
     private final String part;
-    private final PrintStream stream;
+    private final Log log;
     private final Halt halt;
     private final DeletedLog deleted;
     private final TokenBucket told = new TokenBucket(TOLD_AT_ONCE, TOLD_PER_SECOND);
     private long untold;
 
     /** Creates the error handler of the named component; fatal errors call {@code halt}. */
-    public SiteErrors(final String part, final PrintStream stream, final Halt halt, final DeletedLog deleted) {
+    public SiteErrors(final String part, final Log log, final Halt halt, final DeletedLog deleted) {
         this.part = part;
-        this.stream = stream;
+        this.log = log;
         this.halt = halt;
         this.deleted = deleted;
     }
@@ -69,19 +70,19 @@ public final class SiteErrors implements ErrorHandler {
         final String when = Instant.now() + " " + part + ": ";
         if (isWarning(error)) {
             if (mayBeTold()) {
-                stream.println("WARN " + when + PlainText.of(error.getMessage()));
+                log.warn(when + PlainText.of(error.getMessage()));
             }
             return;
         }
         final String why = whyFatal(error);
         final boolean isEnd = why != null || error instanceof Error || error instanceof AgentTerminationException;
         if (isEnd || mayBeTold()) {
-            stream.println("ERROR " + when + PlainText.of(error));
-            printStack("", error, Collections.newSetFromMap(new IdentityHashMap<>()));
-            stream.flush();
+            final StringJoiner lines = new StringJoiner(System.lineSeparator()).add(when + PlainText.of(error));
+            addStack(lines, "", error, Collections.newSetFromMap(new IdentityHashMap<>()));
+            log.error(lines.toString());
         }
         if (why != null) {
-            stream.println("FATAL " + when + why + ": " + PlainText.of(error.getMessage()));
+            log.fatal(when + why + ": " + PlainText.of(error.getMessage()));
         }
         if (isEnd) {
             halt.halt(1);
@@ -89,13 +90,14 @@ public final class SiteErrors implements ErrorHandler {
     }
 
     /** As the error itself would, but for what its message holds; each once, since causes may go in a circle. */
-    private void printStack(final String caption, final Throwable error, final Set<Throwable> printed) {
-        stream.println(caption + PlainText.of(error));
+    private static void addStack(
+        final StringJoiner lines, final String caption, final Throwable error, final Set<Throwable> printed) {
+        lines.add(caption + PlainText.of(error));
         if (printed.add(error)) {
-            Stream.of(error.getStackTrace()).forEach(frame -> stream.println("\tat " + frame));
-            Stream.of(error.getSuppressed()).forEach(each -> printStack("\tSuppressed: ", each, printed));
+            Stream.of(error.getStackTrace()).forEach(frame -> lines.add("\tat " + frame));
+            Stream.of(error.getSuppressed()).forEach(each -> addStack(lines, "\tSuppressed: ", each, printed));
             if (error.getCause() != null) {
-                printStack("Caused by: ", error.getCause(), printed);
+                addStack(lines, "Caused by: ", error.getCause(), printed);
             }
         }
     }
@@ -106,7 +108,7 @@ public final class SiteErrors implements ErrorHandler {
             return false;
         }
         if (untold > 0) {
-            stream.println("WARN " + part + ": " + untold + " more warnings and errors came too fast to be told");
+            log.warn(part + ": " + untold + " more warnings and errors came too fast to be told");
             untold = 0;
         }
         return true;

@@ -1,6 +1,7 @@
 package io.everbook.site.validation;
 
 import com.sun.management.UnixOperatingSystemMXBean;
+import io.everbook.logging.Log;
 
 import java.lang.management.ManagementFactory;
 import java.net.InetAddress;
@@ -20,6 +21,8 @@ import java.util.function.LongSupplier;
  * than are free. Used by the driver's thread.
  */
 final class LogonBudget {
+    private static final Log LOGGER = Log.of(LogonBudget.class);
+
     /** Each logon also takes about eight of the driver's 65,536 counters. */
     private static final int PLACES_MAX = 6_144;
     private static final int DESCRIPTORS_PER_PLACE = 4;
@@ -27,7 +30,7 @@ final class LogonBudget {
 
     private final Deque<Place> places = new ArrayDeque<>();
     private final Map<InetAddress, Integer> held = new HashMap<>();
-    private final Refusals refusals = new Refusals("logons", text -> System.err.println("WARN " + text));
+    private final Refusals refusals = new Refusals("logons", LOGGER::warn);
     private final LongSupplier descriptorLimit;
     private final long holdNs;
 

@@ -4,6 +4,7 @@ import io.aeron.Counter;
 import io.aeron.cluster.ClusterMember;
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.ElectionState;
+import io.everbook.logging.Log;
 import io.everbook.site.Deadline;
 import io.everbook.site.SiteClock;
 import io.everbook.site.SiteConfig;
@@ -161,7 +162,7 @@ class ElectionClockTest {
         return new ElectionClock(
             new SiteClock(), new Nomination(Roster.of(config), config.timers(), () -> -1), conductor.members(0),
             new ConsensusSessions(new Speakers(), () -> 0),
-            new TimerFit(config.timers(), System.err), new Pauses(),
+            new TimerFit(config.timers(), Log.to(System.err)), new Pauses(),
             new LogSnapshots(new SnapshotRule(0, 2), Path.of("/x"), Path.of("/x")), context);
     }
 }

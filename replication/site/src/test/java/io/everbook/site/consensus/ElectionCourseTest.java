@@ -1,6 +1,7 @@
 package io.everbook.site.consensus;
 
 import io.aeron.cluster.ElectionState;
+import io.everbook.logging.Log;
 import org.junit.jupiter.api.Test;
 
 import java.io.ByteArrayOutputStream;
@@ -12,7 +13,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 class ElectionCourseTest {
     private static final long MS = 1_000_000;
     private final ByteArrayOutputStream errors = new ByteArrayOutputStream();
-    private final ElectionCourse course = new ElectionCourse(new PrintStream(errors, true, StandardCharsets.UTF_8));
+    private final ElectionCourse course =
+        new ElectionCourse(Log.to(new PrintStream(errors, true, StandardCharsets.UTF_8)));
 
     @Test
     void shouldNameTheStatesOfALongElection() {

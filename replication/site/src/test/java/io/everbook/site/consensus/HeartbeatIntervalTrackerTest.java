@@ -1,5 +1,6 @@
 package io.everbook.site.consensus;
 
+import io.everbook.logging.Log;
 import io.everbook.site.SiteTimers;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -13,7 +14,7 @@ class HeartbeatIntervalTrackerTest {
     private static final long MS = 1_000_000;
 
     private final FakeConductor conductor = new FakeConductor(0);
-    private final TimerFit fit = new TimerFit(SiteTimers.of(Map.of()), System.err);
+    private final TimerFit fit = new TimerFit(SiteTimers.of(Map.of()), Log.to(System.err));
     private final HeartbeatIntervalTracker hearing = new HeartbeatIntervalTracker(conductor.members(0), fit);
     private long nowNs = System.currentTimeMillis() * MS;
 

@@ -5,6 +5,7 @@ import io.aeron.cluster.RecordingLog;
 import io.aeron.cluster.codecs.BooleanType;
 import io.aeron.cluster.codecs.MessageHeaderEncoder;
 import io.aeron.cluster.codecs.NewLeadershipTermEncoder;
+import io.everbook.logging.Log;
 import io.everbook.site.Impostor;
 import io.everbook.site.Journals;
 import io.everbook.site.TestCluster;
@@ -34,7 +35,7 @@ class LateTermTest {
     private final FakeConductor conductor = new FakeConductor(0);
     private final ByteArrayOutputStream errors = new ByteArrayOutputStream();
     private final CutGuard guard = new CutGuard(
-        conductor.members(1), (buffer, offset, length, header) -> this.passed++, new PrintStream(errors));
+        conductor.members(1), (buffer, offset, length, header) -> this.passed++, Log.to(new PrintStream(errors)));
     private int passed;
 
     @Test

@@ -24,6 +24,7 @@ import io.aeron.cluster.service.ClusteredService;
 import io.aeron.cluster.service.ClusteredServiceContainer;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
+import io.everbook.logging.Log;
 import io.everbook.site.Deadline;
 import io.everbook.site.SiteClock;
 import io.everbook.site.SiteConfig;
@@ -113,7 +114,8 @@ final class ScriptedCluster implements AutoCloseable {
         final ConsensusMembers members = new ConsensusMembers(0);
         final ConsensusSessions sessions = new ConsensusSessions(new Speakers(), () -> 0);
         return members.launch(context.clusterClock(new ElectionClock(new SiteClock(),
-            new Nomination(Roster.of(config), timers, () -> -1), members, sessions, new TimerFit(timers, System.err),
+            new Nomination(Roster.of(config), timers, () -> -1), members, sessions,
+                new TimerFit(timers, Log.to(System.err)),
             new Pauses(), new LogSnapshots(new SnapshotRule(0, 2), context.clusterDir().toPath(), directory),
             context)), sessions);
     }

@@ -1,6 +1,7 @@
 package io.everbook.site.consensus;
 
 import io.aeron.cluster.ClusterMember;
+import io.everbook.logging.Log;
 import io.everbook.site.SiteConfigTest;
 import io.everbook.site.SiteTimers;
 import org.junit.jupiter.api.Test;
@@ -19,7 +20,7 @@ class StalledRecordingTest {
     private final ClusterMember[] members = conductor.activeMembers;
     private final SiteTimers timers = SiteConfigTest.load("site.dir", "/x").timers();
     private final StalledRecording stalled =
-        new StalledRecording(conductor.members(0), new TimerFit(timers, System.err), System.err);
+        new StalledRecording(conductor.members(0), new TimerFit(timers, Log.to(System.err)), Log.to(System.err));
     private long nowNs = TimeUnit.DAYS.toNanos(1);
 
     @ParameterizedTest

@@ -1,5 +1,6 @@
 package io.everbook.site.consensus;
 
+import io.everbook.logging.Log;
 import io.everbook.site.SiteTimers;
 import io.everbook.site.TimerProfile;
 import io.everbook.site.state.SiteFigures;
@@ -91,7 +92,7 @@ class TimerFitTest {
     }
 
     private TimerFit fit(final TimerProfile profile) {
-        return new TimerFit(SiteTimers.of(profile, Map.of()), new PrintStream(said));
+        return new TimerFit(SiteTimers.of(profile, Map.of()), Log.to(new PrintStream(said)));
     }
 
     private long minutesUntil(final long limitMs) {

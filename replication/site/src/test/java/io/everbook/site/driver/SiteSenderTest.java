@@ -7,6 +7,7 @@ import io.aeron.Subscription;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
 import io.aeron.driver.status.SystemCounterDescriptor;
+import io.everbook.logging.Log;
 import io.everbook.site.Deadline;
 import io.everbook.site.SiteTimers;
 import io.everbook.site.replication.Courier;
@@ -38,7 +39,7 @@ class SiteSenderTest {
     private final ByteArrayOutputStream log = new ByteArrayOutputStream();
     private final SendFailures failures = new SendFailures(error -> {
         throw new AssertionError("an error that is no failure to send", error);
-    }, new PrintStream(log, true), SystemNanoClock.INSTANCE);
+    }, Log.to(new PrintStream(log, true)), SystemNanoClock.INSTANCE);
 
     @Test
     void shouldReachOnePlaceWhileSendsToAnotherFail() {

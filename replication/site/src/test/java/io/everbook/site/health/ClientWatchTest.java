@@ -10,6 +10,7 @@ import io.aeron.driver.media.ReceiveChannelEndpoint;
 import io.aeron.driver.media.UdpChannel;
 import io.aeron.protocol.DataHeaderFlyweight;
 import io.aeron.protocol.SetupFlyweight;
+import io.everbook.logging.Log;
 import io.everbook.site.Deadline;
 import io.everbook.site.PeerStatus;
 import io.everbook.site.SiteTimers;
@@ -48,7 +49,7 @@ class ClientWatchTest {
     private final ReceiverSigns signs = new ReceiverSigns();
     private final MediaDriver site = MediaDriver.launch(site());
     private final Aeron siteClient = client(site);
-    private final ClientWatch watch = new ClientWatch(siteClient, signs, figures, new PrintStream(said));
+    private final ClientWatch watch = new ClientWatch(siteClient, signs, figures, Log.to(new PrintStream(said)));
     private final MediaDriver customer = MediaDriver.launch(customer());
     private final Aeron customerClient = client(customer);
     private final Subscription egress =
@@ -137,7 +138,8 @@ class ClientWatchTest {
     }
 
     private MediaDriver.Context site() {
-        final SendFailures failures = new SendFailures(error -> { }, new PrintStream(said), SystemNanoClock.INSTANCE);
+        final SendFailures failures =
+            new SendFailures(error -> { }, Log.to(new PrintStream(said)), SystemNanoClock.INSTANCE);
         return HastenedClock.give(context(), SiteTimers.of(Map.of()))
             .sendChannelEndpointSupplier((channel, status, context) ->
                 new SiteSender(failures, signs, channel, status, context));

@@ -1,5 +1,6 @@
 package io.everbook.site.health;
 
+import io.everbook.logging.Log;
 import io.everbook.site.GrayLimits;
 import io.everbook.site.SiteConfig;
 import io.everbook.site.SiteTimers;
@@ -82,7 +83,7 @@ class GrayWatchTest {
 
     private GrayWatch watch(final TimerProfile profile) {
         return new GrayWatch(new SiteConfig().gray(new GrayLimits(100, 500, 60_000))
-            .timers(SiteTimers.of(profile, Map.of())), new PrintStream(said));
+            .timers(SiteTimers.of(profile, Map.of())), Log.to(new PrintStream(said)));
     }
 
     private boolean judge(final boolean leads, final long pauseMs) {

@@ -7,6 +7,7 @@ import io.aeron.ExclusivePublication;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
 import io.aeron.driver.status.StreamCounter;
+import io.everbook.logging.Log;
 import io.everbook.protocol.MessageHeaderEncoder;
 import io.everbook.protocol.SiteStatusRequestEncoder;
 import io.everbook.site.Deadline;
@@ -63,7 +64,7 @@ class InquiryAgentTest {
             .aeronDirectoryName(CommonContext.generateRandomDirName()).dirDeleteOnShutdown(true));
         config = config(directory);
         agent = new InquiryAgent(config, new SiteState(), new SiteClock(), directory,
-            new SiteReporter(config, new PrintStream(printed)), new PrintStream(printed));
+            new SiteReporter(config, new PrintStream(printed)), Log.to(new PrintStream(printed)));
         aeron = Aeron.connect(new Aeron.Context().aeronDirectoryName(driver.aeronDirectoryName()));
         inquiry = new StatusInquiry(aeron, HOST, ANSWERS, config.members(), answers::add);
         stranger = aeron.addExclusivePublication(

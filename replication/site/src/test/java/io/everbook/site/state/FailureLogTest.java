@@ -1,5 +1,6 @@
 package io.everbook.site.state;
 
+import io.everbook.logging.Log;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -19,7 +20,7 @@ class FailureLogTest {
         }
         Files.createFile(directory.resolve("notes.txt"));
 
-        new FailureLog(directory, new PrintStream(OutputStream.nullOutputStream()))
+        new FailureLog(directory, Log.to(new PrintStream(OutputStream.nullOutputStream())))
             .record("the engine", 1, 0, new IllegalStateException());
 
         assertThat(directory.toFile().list()).hasSize(101)

@@ -1,6 +1,7 @@
 package io.everbook.site.state;
 
 import io.aeron.exceptions.AeronEvent;
+import io.everbook.logging.Log;
 import org.junit.jupiter.api.Test;
 
 import java.io.ByteArrayOutputStream;
@@ -19,7 +20,8 @@ class SendFailuresTest {
     private final ByteArrayOutputStream log = new ByteArrayOutputStream();
     private final List<Throwable> others = new ArrayList<>();
     private long nowNs;
-    private final SendFailures failures = new SendFailures(others::add, new PrintStream(log, true), () -> nowNs);
+    private final SendFailures failures =
+        new SendFailures(others::add, Log.to(new PrintStream(log, true)), () -> nowNs);
 
     @Test
     void shouldTellOfAHostOnceWhenItBeginsAndOnceWhenItEnds() {

@@ -3,6 +3,7 @@ package io.everbook.site.state;
 import io.aeron.archive.client.ArchiveException;
 import io.aeron.cluster.client.ClusterException;
 import io.aeron.exceptions.AeronException;
+import io.everbook.logging.Log;
 import org.junit.jupiter.api.Test;
 
 import java.io.ByteArrayOutputStream;
@@ -22,7 +23,7 @@ class SiteErrorsTest {
     private final List<Integer> halts = new ArrayList<>();
     private final DeletedLog deleted = new DeletedLog();
     private final SiteErrors errors =
-        new SiteErrors("consensus module", new PrintStream(printed), halts::add, deleted);
+        new SiteErrors("consensus module", Log.to(new PrintStream(printed)), halts::add, deleted);
 
     @Test
     void shouldLetNobodyWriteLinesOfHisOwnIntoTheLog() {
