@@ -1,22 +1,37 @@
 package io.everbook.embedded;
 
 import io.everbook.api.EverbookException;
+import io.everbook.api.internal.Internal;
 import io.everbook.engine.EngineConfig;
 import io.everbook.engine.MatchingEngine;
+import io.everbook.engine.policy.PolicyRegister;
+import io.everbook.logging.Log;
+import io.everbook.protocol.PolicyKind;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.util.Arrays;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
 
 /**
  * Keeps the engine's settings in an exchange's directory, where they stay what they were when it began. The rules that
  * it began with are among them: a new one begins with the newest.
  */
-final class EngineFile {
-    private static final String NAME = "engine.config";
+@Internal
+public final class EngineFile {
+    /** The file's name. */
+    public static final String NAME = "engine.config";
+
+    /** Later policies have a file of their own, because their list grows while the settings never change. */
+    private static final String LATER_NAME = "engine.policies";
     private static final Pattern LOGIC_VERSION = Pattern.compile("(?m)^logicVersion=(\\d{1,9})$");
 
     private EngineFile() {
@@ -30,6 +45,7 @@ final class EngineFile {
      * @return the settings, with the rules that the exchange began with.
      */
     static EngineConfig keep(final EmbeddedConfig config, final long lastSequence) {
+        config.engine().requirePolicies();
         final Path file = config.directory().resolve(NAME);
         try {
             if (!Files.exists(file)) {
@@ -62,6 +78,55 @@ final class EngineFile {
     /** One with the rules of sites begins as they do, so that they can go on from its journal. */
     private static String text(final EngineConfig engine) {
         return engine.canonical() + (engine.isAmongSites() ? "amongSites=1\n" : "");
+    }
+
+    /**
+     * Records the settings and later policies of a running engine, for the tools that replay its journal. A failure is
+     * only logged, because the engine does not depend on it.
+     *
+     * @param directory of the exchange or the site.
+     * @param engine    its configuration.
+     */
+    public static void record(final Path directory, final EngineConfig engine) {
+        final String later = Stream.of(PolicyKind.RISK, PolicyKind.FEES, PolicyKind.ALLOCATION)
+            .filter(kind -> !engine.laterPolicies(kind).isEmpty())
+            .map(kind -> PolicyRegister.laterKey(kind) + '=' + String.join(",", engine.laterPolicies(kind)) + '\n')
+            .collect(Collectors.joining());
+        try {
+            replace(directory.resolve(NAME), text(engine));
+            if (!later.isEmpty()) {
+                replace(directory.resolve(LATER_NAME), later);
+            }
+        } catch (final IOException e) {
+            Log.of(EngineFile.class).warn("cannot record the engine's settings in " + directory
+                + ", so the journal tools need --config: " + e);
+        }
+    }
+
+    private static void replace(final Path file, final String text) throws IOException {
+        final byte[] bytes = text.getBytes(UTF_8);
+        if (Files.notExists(file) || !Arrays.equals(Files.readAllBytes(file), bytes)) {
+            final Path draft = Files.write(file.resolveSibling(file.getFileName() + ".new"), bytes,
+                StandardOpenOption.CREATE, StandardOpenOption.TRUNCATE_EXISTING, StandardOpenOption.DSYNC);
+            Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
+        }
+    }
+
+    /**
+     * {@return the recorded settings; unless the file lists later policies, with those recorded alongside it}
+     *
+     * @param file an {@code engine.config}.
+     */
+    public static EngineConfig read(final Path file) {
+        final Path later = file.resolveSibling(LATER_NAME);
+        try {
+            final String text = Files.readString(file);
+            final boolean isComplete =
+                Files.notExists(later) || text.lines().anyMatch(line -> line.startsWith("later"));
+            return EngineConfig.ofCanonical(isComplete ? text : text + '\n' + Files.readString(later));
+        } catch (final IOException e) {
+            throw new EverbookException("cannot read " + file + ": " + e, e);
+        }
     }
 
     private static EngineConfig begunBy(final EngineConfig given, final String kept) {

@@ -1,9 +1,13 @@
 package io.everbook.embedded;
 
 import io.everbook.api.EverbookException;
+import io.everbook.api.JournalRecord;
+import io.everbook.api.internal.Internal;
 import io.everbook.engine.EngineConfig;
 import io.everbook.engine.MatchingEngine;
 import io.everbook.journal.JournalReader;
+import io.everbook.protocol.ChangePolicyDecoder;
+import io.everbook.protocol.MessageHeaderDecoder;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -26,6 +30,7 @@ public final class EngineStart {
      * @param snapshots directory of its snapshots; one that isn't there has none.
      */
     public EngineStart(final EngineConfig config, final Path snapshots) {
+        config.requirePolicies();
         this.config = EngineFile.begun(config, snapshots);
         this.snapshots = snapshots;
     }
@@ -68,6 +73,23 @@ public final class EngineStart {
      */
     public List<String> passedOver() {
         return passedOver;
+    }
+
+    /**
+     * Checks whether a record that could not be reproduced changes to a policy that the configuration lacks.
+     *
+     * @param record that diverged.
+     * @throws io.everbook.api.MissingPolicyException if it does.
+     */
+    @Internal
+    public void requirePolicyOf(final JournalRecord record) {
+        final MessageHeaderDecoder header = new MessageHeaderDecoder().wrap(record.buffer(), record.commandOffset());
+        if (record.commandLength() >= MessageHeaderDecoder.ENCODED_LENGTH + ChangePolicyDecoder.BLOCK_LENGTH
+            && header.templateId() == ChangePolicyDecoder.TEMPLATE_ID) {
+            final ChangePolicyDecoder change =
+                new ChangePolicyDecoder().wrapAndApplyHeader(record.buffer(), record.commandOffset(), header);
+            config.requirePolicy(change.policy(), change.name());
+        }
     }
 
     private List<Path> usable(final long minSequence, final long maxSequence) {

@@ -62,6 +62,7 @@ final class ExchangeCore implements AutoCloseable {
      */
     void recover() {
         pipeline.replay();
+        EngineFile.record(config.directory(), config.engine());
         while (engine.connections() > 0) {
             decide(logCommands.closed(engine.connectionAt(0), CloseReason.TIMEOUT));
         }

@@ -1,5 +1,7 @@
 package io.everbook.embedded;
 
+import io.everbook.api.MissingPolicyException;
+import io.everbook.api.internal.Internal;
 import io.everbook.engine.MatchingEngine;
 import io.everbook.journal.JournalException;
 import io.everbook.journal.JournalReader;
@@ -29,6 +31,7 @@ public final class JournalVerification implements AutoCloseable {
     private SnapshotHashes hashes;
     private JournalFault fault;
     private boolean computed;
+    private boolean isReplayFault;
     private long records;
 
     /**
@@ -115,6 +118,7 @@ public final class JournalVerification implements AutoCloseable {
             readWhereItLies(replay.engine().sequence() + 1);
         }
         fault = compute();
+        isReplayFault = fault != null;
         return fault == null ? ControlledMessageHandler.Action.CONTINUE : ControlledMessageHandler.Action.BREAK;
     }
 
@@ -143,7 +147,10 @@ public final class JournalVerification implements AutoCloseable {
             replay.compute(record);
             records++;
             return sequence == hashes.next() ? hashes.compare(replay.engine(), record.checksum()) : null;
+        } catch (final MissingPolicyException e) {
+            throw e;
         } catch (final DivergenceException e) {
+            start.requirePolicyOf(record);
             computed = true;
             return JournalFault.of(readWhereItLies(sequence).fault("computed anew it differs: " + e.difference()));
         } catch (final RuntimeException e) {
@@ -212,6 +219,12 @@ public final class JournalVerification implements AutoCloseable {
      */
     public RecordView recorded() {
         return record;
+    }
+
+    /** {@return whether the record at fault is intact but was not reproduced, which wrong settings also cause} */
+    @Internal
+    public boolean isReplayFault() {
+        return isReplayFault;
     }
 
     @Override

@@ -132,12 +132,20 @@ public final class EngineConfig {
         return builder.conclude();
     }
 
+    /** {@return the same configuration without the rules of sites} */
+    public EngineConfig standalone() {
+        final Builder builder = copy();
+        builder.amongSites = false;
+        return builder.conclude();
+    }
+
     /** {@return whether it has the rules of sites, in which keys are set by commands} */
     public boolean isAmongSites() {
         return bounds.amongSites();
     }
 
     Bounds bounds() {
+        requirePolicies();
         return bounds;
     }
 
@@ -161,6 +169,24 @@ public final class EngineConfig {
      */
     public void requirePolicy(final PolicyKind kind, final String name) {
         bounds.policies().require(kind, name);
+    }
+
+    /**
+     * Requires the code of every policy that was set by name. Creating an engine does the same.
+     *
+     * @throws io.everbook.api.MissingPolicyException naming the policy and the remedy.
+     */
+    public void requirePolicies() {
+        bounds.policies().requireInstalled();
+    }
+
+    /**
+     * {@return the names of the policies that are registered for later}
+     *
+     * @param kind of the policies.
+     */
+    public List<String> laterPolicies(final PolicyKind kind) {
+        return List.copyOf(bounds.policies().of(kind).names());
     }
 
     /**
@@ -191,7 +217,7 @@ public final class EngineConfig {
     }
 
     /**
-     * Reads the settings that {@link #canonical()} wrote.
+     * Reads the settings that {@link #canonical()} wrote, and those of {@link Builder#namedPolicy}.
      *
      * @param canonical lines of {@code key=value}; a key that is not there has its default.
      * @return the configuration.
@@ -208,18 +234,10 @@ public final class EngineConfig {
     }
 
     private static void set(final Builder builder, final String line, final int equals) {
-        if (line.equals("risk=" + RegisteredPolicies.SPOT)) {
-            builder.spotRisk();
-            return;
-        }
-        if (line.equals("risk=" + RegisteredPolicies.POSITION)) {
-            builder.positionRisk();
-            return;
-        }
-        if (line.startsWith("risk=") || line.startsWith("fees=") || line.startsWith("allocation=")) {
-            throw new EverbookException("the engine ran with a policy that only the program has which set it: " + line);
-        }
         final String key = line.substring(0, Math.max(0, equals));
+        if (PolicySettings.set(builder, key, line.substring(equals + 1))) {
+            return;
+        }
         final int value = valueOf(line, equals);
         switch (key) {
             case "partition" -> builder.partition(value);
@@ -449,6 +467,22 @@ public final class EngineConfig {
          */
         public Builder laterAllocation(final String name, final AllocationPolicy policy) {
             allocation = allocation.andLater(name, policy);
+            return this;
+        }
+
+        /**
+         * Sets policies by the names of their {@link io.everbook.api.PolicyProvider}s, as a site's file does. A policy
+         * that is not installed is reported by {@link EngineConfig#requirePolicies()}.
+         *
+         * @param key   risk, fees, allocation, laterRisk, laterFees or laterAllocation.
+         * @param value a name; for later policies, names separated by commas.
+         * @return this.
+         * @throws EverbookException if the key is unknown or a name is malformed.
+         */
+        public Builder namedPolicy(final String key, final String value) {
+            if (!PolicySettings.set(this, key, value)) {
+                throw new EverbookException("the configuration has an unknown key, engine." + key);
+            }
             return this;
         }
 

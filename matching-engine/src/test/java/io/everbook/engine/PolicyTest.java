@@ -5,6 +5,7 @@ import io.everbook.api.AllocationPolicy;
 import io.everbook.api.BustTrade;
 import io.everbook.api.ChangeInstrumentRules;
 import io.everbook.api.EverbookException;
+import io.everbook.api.MissingPolicyException;
 import io.everbook.engine.rules.Rule;
 import io.everbook.protocol.Allocation;
 import org.junit.jupiter.api.Test;
@@ -77,8 +78,8 @@ class PolicyTest {
         assertThat(spot.canonical()).endsWith("maxAccounts=9\nrisk=SPOT\n");
         assertThat(EngineConfig.ofCanonical(spot.canonical()).canonical()).isEqualTo(spot.canonical());
         final String own = config().fees("MINE", (rate, notional) -> 0).conclude().canonical();
-        assertThatThrownBy(() -> EngineConfig.ofCanonical(own)).isInstanceOf(EverbookException.class)
-            .hasMessageContaining("fees=MINE");
+        assertThatThrownBy(() -> new MatchingEngine(EngineConfig.ofCanonical(own)))
+            .isInstanceOf(MissingPolicyException.class).hasMessageContaining("FEES policy 'MINE'");
         assertThatThrownBy(() -> config().fees("a b", (rate, notional) -> 0)).isInstanceOf(EverbookException.class);
     }
 }

@@ -36,7 +36,7 @@ class SignaturesTest {
     @CsvSource({
         "api, io.everbook.api",
         "matching-engine, io.everbook.embedded io.everbook.engine io.everbook.feed io.everbook.journal "
-            + "io.everbook.outcome",
+            + "io.everbook.outcome io.everbook.testkit",
         "replication/client, io.everbook.client",
         "replication/console, io.everbook.console",
         "replication/gateway, io.everbook.gateway",

@@ -2,8 +2,8 @@ package io.everbook.engine.policy;
 
 import io.everbook.api.AllocationPolicy;
 import io.everbook.api.Balances;
-import io.everbook.api.EverbookException;
 import io.everbook.api.FeePolicy;
+import io.everbook.api.MissingPolicyException;
 import io.everbook.api.RiskPolicy;
 import io.everbook.protocol.PolicyKind;
 
@@ -28,7 +28,8 @@ public record PolicyRegister(
         allocation.requireFirst("allocation");
     }
 
-    RegisteredPolicies<?> of(final PolicyKind kind) {
+    /** {@return the policies of one kind} */
+    public RegisteredPolicies<?> of(final PolicyKind kind) {
         return switch (kind) {
             case RISK -> risk;
             case FEES -> fees;
@@ -40,9 +41,26 @@ public record PolicyRegister(
     public void require(final PolicyKind kind, final String name) {
         final RegisteredPolicies<?> registered = of(kind);
         if (!registered.has(name)) {
-            throw new EverbookException("the configuration registers no " + kind + " policy '" + name + "': it has '"
-                + registered.name() + "', and for later " + registered.names());
+            throw new MissingPolicyException("the configuration registers no " + kind + " policy '" + name
+                + "': it has '" + registered.name() + "', and for later " + registered.names()
+                + ". Add the name to engine." + laterKey(kind) + ", or register the policy in the program", null);
         }
+    }
+
+    /** Throws if the code of a named policy was not found. */
+    public void requireInstalled() {
+        risk.requireInstalled();
+        fees.requireInstalled();
+        allocation.requireInstalled();
+    }
+
+    /** {@return the key of the setting that lists the later policies of a kind} */
+    public static String laterKey(final PolicyKind kind) {
+        return switch (kind) {
+            case RISK -> "laterRisk";
+            case FEES -> "laterFees";
+            default -> "laterAllocation";
+        };
     }
 
     /** {@return a hash of kind and name of each one that a command can put in force; empty: there is no such} */

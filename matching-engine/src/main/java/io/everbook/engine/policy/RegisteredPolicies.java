@@ -1,6 +1,7 @@
 package io.everbook.engine.policy;
 
 import io.everbook.api.EverbookException;
+import io.everbook.api.MissingPolicyException;
 import io.everbook.engine.risk.PositionRisk;
 import io.everbook.engine.state.Hasher;
 import io.everbook.protocol.ChangePolicyDecoder;
@@ -36,7 +37,13 @@ public record RegisteredPolicies<T>(String name, T first, List<String> names, Li
 
     /** {@return the same with one more for later, whose name none of them has} */
     public RegisteredPolicies<T> andLater(final String newName, final T policy) {
-        if (named(newName).length() > ChangePolicyDecoder.nameLength() || names.contains(newName)) {
+        final int place = names.indexOf(newName);
+        if (place >= 0 && later.get(place) instanceof MissingPolicy) {
+            final List<T> supplied = new ArrayList<>(later);
+            supplied.set(place, policy);
+            return new RegisteredPolicies<>(name, first, names, supplied);
+        }
+        if (named(newName).length() > ChangePolicyDecoder.nameLength() || place >= 0) {
             throw new EverbookException("a policy for later has a name of its own, of up to "
                 + ChangePolicyDecoder.nameLength() + " characters: '" + newName + "'");
         }
@@ -61,6 +68,17 @@ public record RegisteredPolicies<T>(String name, T first, List<String> names, Li
         if (first == null && !later.isEmpty()) {
             throw new EverbookException("the " + kind + " policies " + names + " are for later: the exchange"
                 + " needs one to begin with");
+        }
+    }
+
+    void requireInstalled() {
+        requireInstalled(first);
+        later.forEach(RegisteredPolicies::requireInstalled);
+    }
+
+    private static void requireInstalled(final Object policy) {
+        if (policy instanceof MissingPolicy missing) {
+            throw new MissingPolicyException(missing.reason().getMessage(), missing.reason());
         }
     }
 

@@ -35,6 +35,7 @@ public final class Gateway implements AutoCloseable {
      */
     public static Gateway launch(final GatewayConfig config) {
         GatewayConfig.require(config.sites != null, "no sites are given");
+        config.engine.requirePolicies();
         return new Gateway(config, config.engine.partition(),
             venue -> new SitesLink(venue, config.sites, config.engine, config.directory, config.messages));
     }

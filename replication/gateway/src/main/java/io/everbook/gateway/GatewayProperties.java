@@ -69,7 +69,6 @@ final class GatewayProperties {
     }
 
     private EngineConfig engine() {
-        unread.remove("engine.risk", "NONE");
         return EngineConfig.ofCanonical(all("engine.").entrySet().stream()
             .map(setting -> setting.getKey() + '=' + setting.getValue()).collect(Collectors.joining("\n")));
     }

@@ -1,6 +1,7 @@
 package io.everbook.site;
 
 import io.everbook.api.EverbookException;
+import io.everbook.api.JvmFlags;
 import io.everbook.api.internal.Internal;
 import io.everbook.embedded.StopPoints;
 import io.everbook.logging.Log;
@@ -40,7 +41,9 @@ public final class Site implements AutoCloseable {
     private SiteDriverClaim claim;
 
     private Site(final SiteConfig config, final SiteParts parts) {
+        JvmFlags.require();
         AeronRelease.require();
+        config.engine().requirePolicies();
         ground = new SiteResources(config, parts, ended::countDown);
         duties = new SiteRoleAgent(ground);
     }

@@ -31,6 +31,7 @@ public final class SiteBeginning {
      * @throws EverbookException if either isn't so, or the engines differ.
      */
     public static void prepare(final SiteConfig config, final Path exchange) {
+        config.engine().requirePolicies();
         try {
             requireSameEngine(config.engine(), exchange.resolve("engine.config"));
             SiteSeed.requireEmpty(config.directory());

@@ -60,7 +60,7 @@ public final class SiteConfig {
     }
 
     /**
-     * Reads a configuration whose engine has policies of the caller's own, which no file can name.
+     * Reads a configuration whose engine has policies that the caller supplies in code.
      *
      * @param file   with the keys that {@link SiteProperties} lists.
      * @param engine registers them, after what the file sets.

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Properties;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /**
@@ -31,7 +32,9 @@ import java.util.function.Consumer;
  * divergence.interval   milliseconds between a site's reports to the log (default 1000); 0: none while connected
  * durability            MEMORY_QUORUM (default) or DISK_QUORUM
  * engine.NAME           partition, maxOrders, maxParticipants, maxSessions, maxConnections, maxInstruments, maxAccounts
- * engine.risk           NONE (default); SPOT: accounts trade what they own; POSITION: without owning
+ * engine.risk           NONE (default); SPOT: accounts trade what they own; POSITION: without owning; or a provider
+ * engine.fees, engine.allocation   the name of a {@link io.everbook.api.PolicyProvider}
+ * engine.laterRisk, engine.laterFees, engine.laterAllocation   names that ChangePolicy can put in force
  * timers.profile        AUTO (default), LAN, METRO or WAN, see {@link TimerProfile}
  * snapshot.interval, snapshot.keep   when snapshots are taken and how many stay, see {@link SnapshotRule}
  * journal.cycle         DAILY (default), HOURLY or MINUTELY: the time that a file of a new journal spans
@@ -53,6 +56,8 @@ public final class SiteProperties {
     private static final String SECRET_FILE = "cluster.secretFile";
     private static final String SECRET_ALSO = "cluster.secretAlso";
     private static final String SECRET_ALSO_FILE = "cluster.secretAlsoFile";
+    private static final Set<String> POLICY_KEYS = Set.of("engine.risk", "engine.fees", "engine.allocation",
+        "engine.laterRisk", "engine.laterFees", "engine.laterAllocation");
 
     private final SiteConfig config = new SiteConfig();
     private final EngineConfig.Builder engine = EngineConfig.builder();
@@ -111,8 +116,8 @@ public final class SiteProperties {
     private void set(final String key, final String value) {
         if (key.startsWith("auth.")) {
             config.participant(number(key, key.substring("auth.".length())), value);
-        } else if (key.equals("engine.risk")) {
-            setRisk(value);
+        } else if (POLICY_KEYS.contains(key)) {
+            engine.namedPolicy(key.substring("engine.".length()), value);
         } else if (key.startsWith("engine.")) {
             setEngine(key, number(key, value));
         } else if (ReaderSettings.isKey(key)) {
@@ -186,16 +191,6 @@ public final class SiteProperties {
             case "engine.maxInstruments" -> engine.maxInstruments(value);
             case "engine.maxAccounts" -> engine.maxAccounts(value);
             default -> throw unknown(key);
-        }
-    }
-
-    private void setRisk(final String value) {
-        switch (value) {
-            case "NONE" -> {
-            }
-            case "SPOT" -> engine.spotRisk();
-            case "POSITION" -> engine.positionRisk();
-            default -> throw new EverbookException("engine.risk=" + value + " is neither NONE nor SPOT nor POSITION");
         }
     }
 

@@ -90,6 +90,7 @@ public final class SiteSeed {
      * @throws EverbookException if the directory isn't empty, or the peer isn't ready.
      */
     public static void prepare(final SiteConfig config, final String peer) {
+        config.engine().requirePolicies();
         final SiteMember from = Roster.of(config).others().stream().filter(each -> each.name().equals(peer))
             .findFirst()
             .orElseThrow(() -> new EverbookException("--seed-from " + peer + ": there is no other site of that name"));

@@ -88,6 +88,7 @@ public final class Drill {
      * @throws EverbookException if the copy didn't come to decide commands.
      */
     public Proof run() {
+        config.engine().requirePolicies();
         if (!Files.isDirectory(config.directory().resolve("journal"))) {
             throw new EverbookException(
                 "there is no journal in " + config.directory() + ": run it where the standby is");

@@ -80,6 +80,7 @@ class ConfigurePageTest {
     @ParameterizedTest
     @CsvSource({"site.idleUs, 5", "snapshot.keep, 5", "gray.pauseMs, 5", "durability, DISK_QUORUM",
         "divergence.interval, 5", "log.termLength, 65536", "timers.profile, WAN", "cluster.secretAlso, next",
+        "engine.fees, MINE", "engine.allocation, MINE", "engine.laterFees, MINE",
         "engine.partition, 5", "engine.maxOrders, 5", "engine.risk, SPOT", "cluster.members, aws=0@10.0.0.2:1"})
     void shouldNameTheKinds(final String key, final String value) throws IOException {
         final Properties file = new Properties();

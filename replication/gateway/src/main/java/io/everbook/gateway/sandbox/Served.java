@@ -4,6 +4,7 @@ import io.everbook.api.Command;
 import io.everbook.embedded.EmbeddedConfig;
 import io.everbook.embedded.EmbeddedExchange;
 import io.everbook.embedded.Submitter;
+import io.everbook.engine.EngineConfig;
 import io.everbook.gateway.Gateway;
 import io.everbook.gateway.GatewayConfig;
 import io.everbook.site.access.NewKey;
@@ -22,7 +23,13 @@ public final class Served implements AutoCloseable {
 
     /** Opens or creates the exchange in the directory, and waits until its gateway is ready. */
     public Served(final Path directory, final GatewayConfig doors, final Consumer<String> warnings) {
-        exchange = EmbeddedExchange.open(EmbeddedConfig.builder().directory(directory).engine(Practice.engine())
+        this(directory, Practice.engine(), doors, warnings);
+    }
+
+    /** The same with other engine settings, which must have the rules of sites. */
+    public Served(
+        final Path directory, final EngineConfig engine, final GatewayConfig doors, final Consumer<String> warnings) {
+        exchange = EmbeddedExchange.open(EmbeddedConfig.builder().directory(directory).engine(engine)
             .messages(warnings).conclude());
         Gateway started = null;
         try {

@@ -1,5 +1,6 @@
 package io.everbook.cli.doctor;
 
+import io.everbook.api.MissingPolicyException;
 import io.everbook.cli.ExitCode;
 import io.everbook.cli.OptionRange;
 import io.everbook.cli.Report;
@@ -56,6 +57,12 @@ public final class DoctorCommand implements Callable<Integer> {
         host.run(file, isRunning);
         host.compiler(site.readers().inProcess().contains(ReaderKind.OUTCOMES));
         new DiskChecks(site, machine, findings).run(isRunning);
+        try {
+            site.engine().requirePolicies();
+            findings.add("policies", true, "every policy that the file names is installed", null);
+        } catch (final MissingPolicyException ex) {
+            findings.wrong("policies", ex.getMessage(), "install the plug-in, or correct the name");
+        }
         return findings;
     }
 

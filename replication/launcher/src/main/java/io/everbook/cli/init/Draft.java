@@ -72,7 +72,9 @@ final class Draft {
     SiteConfig check() throws IOException {
         final Path trial = Files.createTempFile("everbook", ".properties");
         try {
-            return SiteConfig.load(Files.writeString(trial, text()));
+            final SiteConfig config = SiteConfig.load(Files.writeString(trial, text()));
+            config.engine().requirePolicies();
+            return config;
         } catch (final EverbookException ex) {
             throw new EverbookException(ex.getMessage().replace(trial.toString(), "of " + site), ex);
         } finally {

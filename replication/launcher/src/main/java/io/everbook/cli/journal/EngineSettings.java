@@ -1,6 +1,7 @@
 package io.everbook.cli.journal;
 
 import io.everbook.api.EverbookException;
+import io.everbook.embedded.EngineFile;
 import io.everbook.embedded.EngineStart;
 import io.everbook.engine.EngineConfig;
 import io.everbook.site.SiteConfig;
@@ -9,6 +10,7 @@ import picocli.CommandLine.Option;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.function.LongPredicate;
 
 /**
@@ -16,7 +18,7 @@ import java.util.function.LongPredicate;
  * anew. Unless told, they are looked for beside the journal, where an exchange keeps them.
  */
 final class EngineSettings {
-    private static final String BESIDE = "engine.config";
+    private static final String DEFAULTS = "defaults";
     private static final String SITE_KEY = "site.";
 
     @Option(names = "--config", paramLabel = "FILE",
@@ -29,7 +31,7 @@ final class EngineSettings {
     private Path snapshots;
 
     private SiteConfig site;
-    private String source = "defaults";
+    private String source = DEFAULTS;
 
     /**
      * Where an engine can start.
@@ -42,19 +44,45 @@ final class EngineSettings {
     }
 
     private EngineConfig engine(final Path journal) {
-        final Path beside = journal.toAbsolutePath().resolveSibling(BESIDE);
+        final Path beside = journal.toAbsolutePath().resolveSibling(EngineFile.NAME);
         if (config != null) {
-            return read(config);
+            final EngineConfig given = read(config);
+            if (Files.exists(beside)) {
+                requireSamePolicies(given, beside);
+            }
+            return given;
         }
         return Files.exists(beside) ? read(beside) : EngineConfig.defaults().amongSites();
+    }
+
+    private void requireSamePolicies(final EngineConfig given, final Path recorded) {
+        final List<String> expected = policies(EngineFile.read(recorded));
+        if (!expected.equals(policies(given))) {
+            throw new EverbookException("the journal began with the policies " + expected + ", according to "
+                + recorded + ", but " + config + " names " + policies(given) + ". Name the same, or omit --config");
+        }
+    }
+
+    private static List<String> policies(final EngineConfig engine) {
+        return engine.canonical().lines().filter(line -> line.matches("(risk|fees|allocation)=.*"))
+            .map(line -> "engine." + line).toList();
+    }
+
+    /** A replay that differs under guessed settings proves nothing about the journal. */
+    void requireKnown(final long sequence) {
+        if (source.equals(DEFAULTS)) {
+            throw new EverbookException("cannot check sequence " + sequence + ": its checksum is right, but the"
+                + " default settings do not reproduce it, and no " + EngineFile.NAME + " is alongside the journal."
+                + " Pass --config with the file that has the exchange's engine settings and policies");
+        }
     }
 
     private EngineConfig read(final Path file) {
         source = file.toString();
         try {
             final String text = Files.readString(file);
-            if (text.lines().noneMatch(line -> line.startsWith(SITE_KEY))) {
-                return EngineConfig.ofCanonical(text);
+            if (text.lines().noneMatch(line -> line.strip().startsWith(SITE_KEY))) {
+                return EngineFile.read(file);
             }
         } catch (final IOException e) {
             throw new EverbookException("cannot read " + file + ": " + e, e);

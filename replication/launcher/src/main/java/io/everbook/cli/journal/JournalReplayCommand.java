@@ -4,18 +4,20 @@ import io.everbook.api.EverbookException;
 import io.everbook.cli.ExitCode;
 import io.everbook.cli.Progress;
 import io.everbook.cli.Report;
+import io.everbook.embedded.DivergenceException;
 import io.everbook.embedded.EngineStart;
 import io.everbook.embedded.JournalReplay;
 import io.everbook.engine.MatchingEngine;
 import io.everbook.journal.JournalReader;
 import io.everbook.journal.RecordView;
-import java.nio.file.Path;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.TypeConversionException;
+
+import java.nio.file.Path;
+import java.util.concurrent.Callable;
 
 /**
  * {@code everbook journal replay}: the state at any moment of a journal, computed from the newest snapshot before it,
@@ -66,7 +68,7 @@ public final class JournalReplayCommand implements Callable<Integer> {
             final MatchingEngine engine = start.latest(reader, target);
             start.passedOver().forEach(snapshot -> report.line("Passed over: %s", snapshot));
             report.field("startedFrom", engine.sequence());
-            replay(new JournalReplay(engine, reader, settings.skipped()), target);
+            replay(new JournalReplay(engine, reader, settings.skipped()), start, target);
             tell(engine, reader.chain());
         }
         report.end();
@@ -97,7 +99,7 @@ public final class JournalReplayCommand implements Callable<Integer> {
         }
     }
 
-    private void replay(final JournalReplay replay, final long target) {
+    private void replay(final JournalReplay replay, final EngineStart start, final long target) {
         final RecordView record = new RecordView();
         try (Progress progress = report.progress("replay", Math.max(1, target))) {
             while (replay.engine().sequence() < target && replay.next(record)) {
@@ -105,6 +107,10 @@ public final class JournalReplayCommand implements Callable<Integer> {
                     progress.at(record.sequence());
                 }
             }
+        } catch (final DivergenceException e) {
+            start.requirePolicyOf(record);
+            settings.requireKnown(record.sequence());
+            throw e;
         }
     }
 

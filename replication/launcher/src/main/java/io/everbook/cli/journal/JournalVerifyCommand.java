@@ -8,15 +8,16 @@ import io.everbook.embedded.EngineStart;
 import io.everbook.embedded.JournalFault;
 import io.everbook.embedded.JournalVerification;
 import io.everbook.journal.JournalException;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 
 /**
  * {@code everbook journal verify}: walks the chain, computes every record anew from its command, and compares the
@@ -83,6 +84,9 @@ public final class JournalVerifyCommand implements Callable<Integer> {
             final long startNs = System.nanoTime();
             final JournalFault fault =
                 verification.run(from, settings.skipped(), settings.snapshots(directory), progress::at);
+            if (verification.isReplayFault()) {
+                settings.requireKnown(fault.sequence());
+            }
             tell(verification, System.nanoTime() - startNs);
             return fault == null ? null : Verified.of(fault, differences(verification));
         }

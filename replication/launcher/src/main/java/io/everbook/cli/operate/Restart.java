@@ -1,5 +1,6 @@
 package io.everbook.cli.operate;
 
+import io.everbook.api.MissingPolicyException;
 import io.everbook.site.Difference;
 import io.everbook.site.PeerStatus;
 import io.everbook.site.SiteConfig;
@@ -29,6 +30,11 @@ record Restart(SiteConfig config, Map<Integer, PeerStatus> answers) {
     /** Empty if it would be let in, and nothing would stop. */
     List<String> obstacles() {
         final List<String> obstacles = new ArrayList<>();
+        try {
+            config.engine().requirePolicies();
+        } catch (final MissingPolicyException ex) {
+            obstacles.add(ex.getMessage());
+        }
         final Set<String> told = new HashSet<>();
         differences().stream().filter(each -> !each.isAllowed() && told.add(each.refusal()))
             .forEach(each -> obstacles.add(each.what() + ". " + each.refusal()));

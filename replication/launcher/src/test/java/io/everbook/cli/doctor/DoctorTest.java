@@ -121,6 +121,7 @@ class DoctorTest {
             it -> it.kernel.put("sys/net/core/wmem_max", 212_992L)),
         new Fault("memory", "1024 MiB", it -> it.kernel.put("meminfo", 500_000L)),
         new Fault("jdk", "add to java: --add-opens=x", it -> it.flags = List.of("--add-opens=x")),
+        new Fault("policies", "install the plug-in", it -> it.more = "engine.laterFees=ABSENT"),
         new Fault("compiler", "install a JDK", it -> it.more = "readers=outcomes"),
         new Fault("secret", "chmod o-r", it -> it.mode = "rw-r--r--"),
         new Fault("driver-directory", "site.aeronDir=/dev/shm/", it -> it.more = "site.aeronDir=HOME/aeron"),

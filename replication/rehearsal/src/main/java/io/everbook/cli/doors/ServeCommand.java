@@ -4,6 +4,8 @@ import io.everbook.cli.ExitCode;
 import io.everbook.cli.OptionRange;
 import io.everbook.cli.Report;
 import io.everbook.cli.replay.OrderRow;
+import io.everbook.embedded.EngineFile;
+import io.everbook.engine.EngineConfig;
 import io.everbook.gateway.Gateway;
 import io.everbook.gateway.sandbox.Practice;
 import io.everbook.gateway.sandbox.Served;
@@ -19,7 +21,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
 
 /**
  * {@code everbook serve}: a whole exchange in one process, to try the doors.
@@ -55,6 +60,11 @@ public final class ServeCommand implements Callable<Integer> {
     @Option(names = "--rate", defaultValue = "200", description = "Of those, a second (${DEFAULT-VALUE}).")
     private int rate;
 
+    @Option(names = "--engine", paramLabel = "KEY=VALUE",
+        description = "An engine setting as in a site's file, such as fees=NAME; may be repeated. Without any, the"
+            + " directory's recorded settings apply.")
+    private Map<String, String> settings = new TreeMap<>();
+
     /**
      * For picocli.
      */
@@ -65,8 +75,8 @@ public final class ServeCommand implements Callable<Integer> {
     public Integer call() throws IOException {
         OptionRange.positive(spec, "--rate");
         final List<OrderRow> rows = recorded == null ? List.of() : OrderRow.read(recorded);
-        try (Served served = new Served(directory, Practice.doors(directory.resolve("gateway"), fixPort, jsonPort),
-            ServeCommand::warn)) {
+        try (Served served = new Served(directory, engine(),
+            Practice.doors(directory.resolve("gateway"), fixPort, jsonPort), ServeCommand::warn)) {
             Runtime.getRuntime().addShutdownHook(new Thread(served::close, "serve-close"));
             if (Files.notExists(keys())) {
                 addTraders(served);
@@ -78,6 +88,18 @@ public final class ServeCommand implements Callable<Integer> {
             served.gateway().awaitEnd();
             return ExitCode.DONE;
         }
+    }
+
+    private EngineConfig engine() {
+        final Path recordedSettings = directory.resolve(EngineFile.NAME);
+        if (settings.isEmpty()) {
+            return Files.exists(recordedSettings) ? EngineFile.read(recordedSettings).amongSites() : Practice.engine();
+        }
+        final Map<String, String> all = new TreeMap<>(Map.of("risk", "SPOT"));
+        settings.forEach((key, value) -> all.put(key.replaceFirst("^engine\\.", ""), value));
+        return EngineConfig.ofCanonical(all.entrySet().stream()
+            .map(setting -> setting.getKey() + '=' + setting.getValue()).collect(
+                Collectors.joining("\n"))).amongSites();
     }
 
     private Path keys() {

@@ -1,6 +1,7 @@
 package io.everbook.cli.trial;
 
 import io.everbook.api.JvmFlags;
+import io.everbook.api.PolicyProviders;
 import org.agrona.concurrent.UnsafeBuffer;
 
 import java.io.File;
@@ -25,6 +26,10 @@ public final class JavaCommand {
     public JavaCommand() {
         flags.add("-Dchronicle.analytics.disable=true");
         flags.add("-Dchronicle.announcer.disable=true");
+        final String plugins = System.getProperty(PolicyProviders.DIRECTORY_PROPERTY);
+        if (plugins != null) {
+            flags.add("-D" + PolicyProviders.DIRECTORY_PROPERTY + "=" + plugins);
+        }
         if (Boolean.getBoolean(BOUNDS_CHECKS_OFF)) {
             flags.add("-D" + BOUNDS_CHECKS_OFF + "=true");
         }

@@ -87,7 +87,8 @@ public final class Comparison {
             return "Run the same 'everbook quarantine' on every site";
         }
         return key.matches("engine\\.(risk|fees|allocation)")
-            ? "The file says what the exchange began with: put that back, and send ChangePolicy"
+            ? "The file must name the policy that the exchange began with, even if a program supplies it;"
+                + " ChangePolicy puts another in force"
             : "That can't change. Make them equal and start again";
     }
 

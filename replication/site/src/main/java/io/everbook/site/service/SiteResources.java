@@ -1,6 +1,7 @@
 package io.everbook.site.service;
 
 import io.aeron.driver.MediaDriver;
+import io.everbook.embedded.EngineFile;
 import io.everbook.logging.Log;
 import io.everbook.site.Halt;
 import io.everbook.site.SiteClock;
@@ -86,10 +87,18 @@ public final class SiteResources implements AutoCloseable {
         this.onTermination = onTermination;
         halt = this::haltUnlessClosing;
         clock = new SiteClock(parts.wall(), SystemNanoClock.INSTANCE);
-        reporter = new SiteReporter(config, parts.out());
+        reporter = new SiteReporter(config, parts.out(), this::recordEngine);
         alarm = new ThreadWaker(SystemNanoClock.INSTANCE, config.idleNs());
         directory = SiteDirectory.open(config.directory());
         state.fresh(directory.isFresh());
+        if (!directory.hasJournal()) {
+            recordEngine();
+        }
+    }
+
+    /** Not at every start: the settings of a start that is refused must not replace those of the journal. */
+    private void recordEngine() {
+        EngineFile.record(config.directory(), config.engine());
     }
 
     /** Not after a crash: the others may be waiting for its vote. */

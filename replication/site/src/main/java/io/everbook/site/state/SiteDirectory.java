@@ -28,6 +28,7 @@ import java.util.stream.Stream;
  *   history          the exchange's id and the ancestry of the generation
  *   original*        reveal whether the directory is a copy
  *   lost-tail-spent  the sites that were in service with site.acceptLostTail still set
+ *   engine.*      the engine's settings and later policies, for the journal tools
  *   seed          what a peer had when the site was seeded from it
  *   quarantine    the commands that the site skips
  *   generation    who votes since the last promotion or planned move; absent before the first

@@ -6,6 +6,7 @@ import io.everbook.embedded.StopPoints;
 import io.everbook.engine.EngineConfig;
 import io.everbook.journal.JournalConfig;
 import io.everbook.journal.JournalWriter;
+import io.everbook.logging.Log;
 import io.everbook.site.Halt;
 import io.everbook.site.protocol.Safeguard;
 import org.agrona.concurrent.EpochNanoClock;
@@ -29,11 +30,16 @@ import java.util.function.UnaryOperator;
  * @param disabled   the safeguards of the protocol that a test leaves out.
  */
 public record SiteParts(
-    StopPoints stopPoints, Halt halt, PrintStream out, Function<EngineConfig, EngineFactory> engines,
+    StopPoints stopPoints, Halt halt, Log out, Function<EngineConfig, EngineFactory> engines,
     EpochNanoClock wall, Function<JournalConfig, JournalWriter> journals, UnaryOperator<ClusteredService> services,
     Set<Safeguard> disabled) {
     /** The production components. */
     public static SiteParts real(final StopPoints stopPoints, final Halt halt, final PrintStream out) {
+        return real(stopPoints, halt, Log.to(out));
+    }
+
+    /** The production components, with status lines that go to a log. */
+    public static SiteParts real(final StopPoints stopPoints, final Halt halt, final Log out) {
         return new SiteParts(stopPoints, halt, out, EngineFactory::of, SystemEpochNanoClock.INSTANCE,
             JournalWriter::open, UnaryOperator.identity(), Set.of());
     }

@@ -1,8 +1,7 @@
 package io.everbook.site.state;
 
+import io.everbook.logging.Log;
 import io.everbook.site.SiteConfig;
-
-import java.io.PrintStream;
 
 /**
  * Prints one line for every change of a site's state, for people and for harnesses that follow it:
@@ -20,23 +19,24 @@ import java.io.PrintStream;
  */
 public final class SiteReporter {
     private final SiteConfig config;
-    private final PrintStream out;
+    private final Log out;
+    private final Runnable onReady;
     private int role = RoleProbe.STARTING;
     private long epoch = -1;
     private String notReady = "starting";
     private boolean ready;
     private boolean caughtUp;
 
-    /** Creates a reporter that prints to {@code out}. */
-    public SiteReporter(final SiteConfig config, final PrintStream out) {
+    /** Creates a reporter that logs to {@code out}, and runs {@code onReady} before its READY line. */
+    public SiteReporter(final SiteConfig config, final Log out, final Runnable onReady) {
         this.config = config;
         this.out = out;
+        this.onReady = onReady;
     }
 
-    /** Prints and flushes one {@code SITE} line. */
+    /** Logs one {@code SITE} line. */
     public void say(final String text) {
-        out.println("SITE " + config.name() + " member=" + config.member() + ' ' + text);
-        out.flush();
+        out.info("SITE " + config.name() + " member=" + config.member() + ' ' + text);
     }
 
     /** Prints changes of role and readiness, and returns the amount of work done. */
@@ -52,6 +52,7 @@ public final class SiteReporter {
         }
         if (settled && !ready) {
             ready = true;
+            onReady.run();
             once("READY", moment);
         }
         if (ready && !caughtUp && state.caughtUp()) {
@@ -62,8 +63,7 @@ public final class SiteReporter {
     }
 
     private void once(final String what, final SiteState.Moment moment) {
-        out.println(what + ' ' + config.name() + " member=" + config.member() + ' ' + line(moment));
-        out.flush();
+        out.info(what + ' ' + config.name() + " member=" + config.member() + ' ' + line(moment));
     }
 
     private String line(final SiteState.Moment moment) {

@@ -64,7 +64,7 @@ class InquiryAgentTest {
             .aeronDirectoryName(CommonContext.generateRandomDirName()).dirDeleteOnShutdown(true));
         config = config(directory);
         agent = new InquiryAgent(config, new SiteState(), new SiteClock(), directory,
-            new SiteReporter(config, new PrintStream(printed)), Log.to(new PrintStream(printed)));
+            new SiteReporter(config, Log.to(new PrintStream(printed)), () -> { }), Log.to(new PrintStream(printed)));
         aeron = Aeron.connect(new Aeron.Context().aeronDirectoryName(driver.aeronDirectoryName()));
         inquiry = new StatusInquiry(aeron, HOST, ANSWERS, config.members(), answers::add);
         stranger = aeron.addExclusivePublication(

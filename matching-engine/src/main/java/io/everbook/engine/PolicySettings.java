@@ -1,0 +1,42 @@
+package io.everbook.engine;
+
+import io.everbook.api.EverbookException;
+import io.everbook.engine.policy.NamedPolicies;
+
+import java.util.function.Consumer;
+
+/** The settings that name policies, in the files of sites and gateways and in an exchange's directory. Stateless. */
+final class PolicySettings {
+    private PolicySettings() {
+    }
+
+    /** Returns false if the key does not name policies. An empty value leaves the default. */
+    static boolean set(final EngineConfig.Builder builder, final String key, final String value) {
+        final Consumer<String> setter = setter(builder, key);
+        if (setter == null) {
+            return false;
+        }
+        try {
+            for (final String name : key.startsWith("later") ? value.split("[,;]") : new String[] {value}) {
+                if (!name.isBlank() && !(key.equals("risk") && name.strip().equals("NONE"))) {
+                    setter.accept(name.strip());
+                }
+            }
+            return true;
+        } catch (final EverbookException ex) {
+            throw new EverbookException("engine." + key + "=" + value + ": " + ex.getMessage(), ex);
+        }
+    }
+
+    private static Consumer<String> setter(final EngineConfig.Builder builder, final String key) {
+        return switch (key) {
+            case "risk" -> name -> builder.risk(name, NamedPolicies.risk(name));
+            case "fees" -> name -> builder.fees(name, NamedPolicies.fees(name));
+            case "allocation" -> name -> builder.allocation(name, NamedPolicies.allocation(name));
+            case "laterRisk" -> name -> builder.laterRisk(name, NamedPolicies.risk(name));
+            case "laterFees" -> name -> builder.laterFees(name, NamedPolicies.fees(name));
+            case "laterAllocation" -> name -> builder.laterAllocation(name, NamedPolicies.allocation(name));
+            default -> null;
+        };
+    }
+}
