@@ -31,6 +31,7 @@
   </scm>
 
   <modules>
+    <module>bom</module>
     <module>testing</module>
     <module>api</module>
     <module>matching-engine</module>
@@ -200,6 +201,11 @@
           <exclusion>
             <groupId>com.zaxxer</groupId>
             <artifactId>HikariCP</artifactId>
+          </exclusion>
+          <!-- The core jar contains the same classes, and the module path refuses a package that is in two jars. -->
+          <exclusion>
+            <groupId>org.quickfixj</groupId>
+            <artifactId>quickfixj-base</artifactId>
           </exclusion>
         </exclusions>
       </dependency>

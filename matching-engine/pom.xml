@@ -87,6 +87,23 @@
 
   <build>
     <plugins>
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>exec-maven-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>value-classes</id>
+            <phase>compile</phase>
+            <goals>
+              <goal>exec</goal>
+            </goals>
+            <configuration>
+              <executable>${java.home}/bin/java</executable>
+              <commandlineArgs>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Dslf4j.internal.verbosity=ERROR ${jvm.flags.opens} ${jvm.flags.exports} ${jvm.other} ${jvm.flags.newer} -classpath %classpath src/build/GenerateValueClasses.java target/value-classes target/classes/io/everbook/outcome/generated ${maven.compiler.release}</commandlineArgs>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <!-- What the tests of sites use too. -->
       <plugin>
         <groupId>org.codehaus.mojo</groupId>

@@ -1,5 +1,8 @@
 package io.everbook.api;
 
+import io.everbook.api.internal.Internal;
+import io.everbook.api.internal.Libraries;
+
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
@@ -7,13 +10,26 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.function.BiPredicate;
+import java.util.stream.Collectors;
 
 /**
  * The flags that the JVM must be started with, for the libraries below: Agrona and Chronicle reach into packages of the
- * JDK. The list is the build's own. Thread safe.
+ * JDK. The list is the build's own. On the module path the flags name those libraries' modules.
+ * Thread safe.
  */
 public final class JvmFlags {
+    /** Automatic modules cannot declare what they need, so the JVM must be told to load it. */
+    @Internal
+    public static final String ADD_MODULES = "--add-modules=ALL-MODULE-PATH,ALL-DEFAULT";
+
     private static final String LIST = "jvm-flags.properties";
+    private static final String CHRONICLE = "net.openhft.chronicle.core.Jvm";
+    /** One class of each library that uses the JDK's internals. */
+    private static final List<String> LIBRARIES = List.of("org.agrona.DirectBuffer", CHRONICLE,
+        "net.openhft.chronicle.bytes.Byteable", "net.openhft.chronicle.map.MapEntry",
+        "net.openhft.compiler.CompilerUtils");
+    /** One class of each explicit module that Chronicle needs. */
+    private static final List<String> CHRONICLE_NEEDS = List.of("org.slf4j.Logger", "sun.misc.Unsafe", "java.sql.Date");
 
     private JvmFlags() {
     }
@@ -24,7 +40,11 @@ public final class JvmFlags {
      * @return the flags, opens before exports.
      */
     public static List<String> required() {
-        return flags((module, name) -> true, (module, name) -> true);
+        final List<String> flags = flags((module, name) -> true, (module, name) -> true);
+        if (isOnModulePath()) {
+            flags.add(ADD_MODULES);
+        }
+        return flags;
     }
 
     /**
@@ -34,10 +54,16 @@ public final class JvmFlags {
      * @return the flags, empty if none is missing.
      */
     public static List<String> missing() {
-        final Module here = JvmFlags.class.getModule();
-        return flags(
-            (module, name) -> find(module).filter(m -> !m.isOpen(name, here)).isPresent(),
-            (module, name) -> find(module).filter(m -> !m.isExported(name, here)).isPresent());
+        final List<Module> users = users();
+        final List<String> flags = flags(
+            (module, name) -> find(module).filter(m -> !users.stream().allMatch(u -> m.isOpen(name, u))).isPresent(),
+            (module, name) ->
+                find(module).filter(m -> !users.stream().allMatch(u -> m.isExported(name, u))).isPresent());
+        if (isOnModulePath() && moduleOf(CHRONICLE).isPresent()
+            && CHRONICLE_NEEDS.stream().anyMatch(name -> moduleOf(name).isEmpty())) {
+            flags.add(ADD_MODULES);
+        }
+        return flags;
     }
 
     /**
@@ -50,7 +76,8 @@ public final class JvmFlags {
         if (!missing.isEmpty()) {
             throw new EverbookException(EverbookException.Category.FATAL,
                 "start the JVM with " + String.join(" ", missing)
-                + " (a jar's manifest can say the same by Add-Opens and Add-Exports, if it is run by java -jar)");
+                + (isOnModulePath() ? " (on the module path, ALL-UNNAMED does not cover libraries that are modules)"
+                : " (a jar's manifest can say the same by Add-Opens and Add-Exports, if it is run by java -jar)"));
         }
     }
 
@@ -68,12 +95,26 @@ public final class JvmFlags {
         final String option,
         final String packages,
         final BiPredicate<String, String> wanted) {
+        final String targets = users().stream().map(user -> user.isNamed() ? user.getName() : "ALL-UNNAMED")
+            .distinct().collect(Collectors.joining(","));
         for (final String entry : packages.split(" ")) {
             final int slash = entry.indexOf('/');
             if (wanted.test(entry.substring(0, slash), entry.substring(slash + 1))) {
-                flags.add(option + entry + "=ALL-UNNAMED");
+                flags.add(option + entry + '=' + targets);
             }
         }
+    }
+
+    private static boolean isOnModulePath() {
+        return JvmFlags.class.getModule().isNamed();
+    }
+
+    private static List<Module> users() {
+        return LIBRARIES.stream().flatMap(name -> moduleOf(name).stream()).toList();
+    }
+
+    private static Optional<Module> moduleOf(final String className) {
+        return Libraries.moduleOf(className, JvmFlags.class);
     }
 
     private static Optional<Module> find(final String module) {
