@@ -271,6 +271,11 @@ public final class CommandPipeline implements AutoCloseable {
         return death == null;
     }
 
+    /** Null while it is alive. */
+    Throwable failure() {
+        return death;
+    }
+
     private void requireAlive() {
         if (death != null) {
             throw new EverbookException(Category.FATAL, "no more commands are taken since the one after sequence "

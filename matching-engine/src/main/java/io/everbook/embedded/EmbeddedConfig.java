@@ -3,10 +3,12 @@ package io.everbook.embedded;
 import io.everbook.api.Durability;
 import io.everbook.api.EventListener;
 import io.everbook.api.EverbookException;
+import io.everbook.api.FatalErrorHandler;
 import io.everbook.engine.EngineConfig;
 import io.everbook.journal.BootId;
 import io.everbook.journal.JournalConfig;
 import io.everbook.journal.JournalCycle;
+import io.everbook.logging.Log;
 
 import java.nio.file.Path;
 import java.util.Objects;
@@ -135,6 +137,10 @@ public final class EmbeddedConfig {
         return settings.listener;
     }
 
+    FatalErrorHandler fatalErrorHandler() {
+        return settings.fatalErrorHandler;
+    }
+
     Consumer<String> messages() {
         return settings.messages;
     }
@@ -158,14 +164,14 @@ public final class EmbeddedConfig {
         public static final int MAX_WAITING_DEFAULT = 4096;
 
         private static final int MAX_WAITING_LIMIT = 1 << 24;
-        private static final System.Logger LOGGER = System.getLogger(EmbeddedExchange.class.getName());
 
         private Path directory;
         private EngineConfig engine = EngineConfig.defaults();
         private Durability durability = Durability.PROCESS;
         private LongSupplier clock = new SteadyClock()::nanoTime;
         private EventListener listener = NOBODY;
-        private Consumer<String> messages = message -> LOGGER.log(System.Logger.Level.WARNING, message);
+        private Consumer<String> messages = Log.of(EmbeddedExchange.class)::warn;
+        private FatalErrorHandler fatalErrorHandler = FatalErrorHandler.KEEP_RUNNING;
         private StopPoints stopPoints = StopPoints.NONE;
         private JournalCycle cycle = JournalCycle.DAILY;
         private long blockSize = JournalConfig.BLOCK_SIZE_DEFAULT;
@@ -248,6 +254,18 @@ public final class EmbeddedConfig {
          */
         public Builder messages(final Consumer<String> messages) {
             this.messages = messages;
+            return this;
+        }
+
+        /**
+         * Sets what happens after the engine, the journal or the disk has failed. Unless set, the JVM keeps running.
+         * The failing call and all later commands throw in either case.
+         *
+         * @param handler is called once, on a new thread.
+         * @return this.
+         */
+        public Builder onFatalError(final FatalErrorHandler handler) {
+            fatalErrorHandler = Objects.requireNonNull(handler, "handler");
             return this;
         }
 

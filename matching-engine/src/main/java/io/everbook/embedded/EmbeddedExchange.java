@@ -65,12 +65,14 @@ public final class EmbeddedExchange implements AutoCloseable {
     private final SpaceGuard space;
     private final EntryGuard guard = new EntryGuard();
     private final ExchangeThread thread;
+    private final FailureReporter failures;
     private EverbookException stop;
     private volatile boolean closed;
 
     private EmbeddedExchange(final EmbeddedConfig config, final JournalWriter journal) {
         this.config = config;
         this.journal = journal;
+        failures = new FailureReporter(config, guard);
         space = new SpaceGuard(config);
         core = new ExchangeCore(config, journal);
         desk = new LogonDesk(this, core);
@@ -139,7 +141,7 @@ public final class EmbeddedExchange implements AutoCloseable {
             core.throwIfAnyListenerThrew();
             return logged;
         } finally {
-            guard.leave();
+            leave();
         }
     }
 
@@ -149,7 +151,7 @@ public final class EmbeddedExchange implements AutoCloseable {
             final long refusal = refusal(session, command.templateId());
             return refusal < 0 ? refusal : decided(core.decide(session, command));
         } finally {
-            guard.leave();
+            leave();
         }
     }
 
@@ -159,7 +161,7 @@ public final class EmbeddedExchange implements AutoCloseable {
             final long refusal = refusal(session, command.templateId());
             return refusal < 0 ? refusal : decided(core.decide(session, command));
         } finally {
-            guard.leave();
+            leave();
         }
     }
 
@@ -204,7 +206,7 @@ public final class EmbeddedExchange implements AutoCloseable {
             core.throwIfAnyListenerThrew();
             return isWorkDue ? commands + 1 : commands;
         } finally {
-            guard.leave();
+            leave();
         }
     }
 
@@ -215,7 +217,7 @@ public final class EmbeddedExchange implements AutoCloseable {
             core.disconnect(session);
             core.throwIfAnyListenerThrew();
         } finally {
-            guard.leave();
+            leave();
         }
     }
 
@@ -230,6 +232,10 @@ public final class EmbeddedExchange implements AutoCloseable {
             closeNow();
             throw stop;
         }
+    }
+
+    private void leave() {
+        failures.leave(stop == null ? core.failure() : stop);
     }
 
     private void enter() {
@@ -251,7 +257,7 @@ public final class EmbeddedExchange implements AutoCloseable {
             core.commit();
             core.throwIfAnyListenerThrew();
         } finally {
-            guard.leave();
+            leave();
         }
     }
 
@@ -433,7 +439,7 @@ public final class EmbeddedExchange implements AutoCloseable {
             core.throwIfAnyListenerThrew();
             return file;
         } finally {
-            guard.leave();
+            leave();
         }
     }
 

@@ -214,7 +214,11 @@ final class ExchangeCore implements AutoCloseable {
     }
 
     boolean isAlive() {
-        return pipeline.isAlive() && commits.isAlive();
+        return failure() == null;
+    }
+
+    Throwable failure() {
+        return pipeline.isAlive() ? commits.failure() : pipeline.failure();
     }
 
     void throwIfAnyListenerThrew() {

@@ -24,7 +24,7 @@ final class GroupCommit {
     private final EmbeddedSession[] senders;
     private final int[] ends;
     private UnsafeBuffer held = new UnsafeBuffer(ByteBuffer.allocateDirect(INITIAL_CAPACITY));
-    private boolean alive = true;
+    private Throwable failure;
     private int count;
     private long firstNs;
 
@@ -120,15 +120,16 @@ final class GroupCommit {
     }
 
     private void forceJournal() {
-        alive = false;
-        journal.force();
-        alive = true;
+        try {
+            journal.force();
+        } catch (final Throwable t) {
+            failure = t;
+            throw t;
+        }
     }
 
-    /**
-     * Whether everything could be forced.
-     */
-    boolean isAlive() {
-        return alive;
+    /** Why the journal could not be forced, or null. */
+    Throwable failure() {
+        return failure;
     }
 }

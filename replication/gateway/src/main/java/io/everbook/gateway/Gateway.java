@@ -1,11 +1,14 @@
 package io.everbook.gateway;
 
 import io.everbook.api.EverbookException;
+import io.everbook.api.FatalErrorHandler;
 import io.everbook.embedded.EmbeddedExchange;
 import io.everbook.gateway.link.EmbeddedLink;
 import io.everbook.gateway.link.Link;
 import io.everbook.gateway.link.SitesLink;
 import io.everbook.gateway.venue.Venue;
+import io.everbook.logging.FatalErrors;
+import io.everbook.logging.Log;
 
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -22,6 +25,7 @@ public final class Gateway implements AutoCloseable {
 
     private Gateway(final GatewayConfig config, final int partition, final Function<Venue, Link> link) {
         config.check();
+        GatewayLibraries.require();
         new Thread(() -> run(config, partition, link), "gateway").start();
         join(started);
     }
@@ -62,10 +66,21 @@ public final class Gateway implements AutoCloseable {
                 agent.cycle();
             }
         } catch (final Throwable ex) {
-            started.completeExceptionally(ex);
+            if (!started.completeExceptionally(ex) && !isClosing) {
+                fail(config.fatalErrorHandler, ex);
+            }
             ended.completeExceptionally(ex);
         }
         ended.complete(null);
+    }
+
+    private void fail(final FatalErrorHandler handler, final Throwable cause) {
+        try {
+            Log.of(Gateway.class).fatal("the gateway has stopped", cause);
+        } finally {
+            ended.completeExceptionally(cause);
+            FatalErrors.deliver(handler, cause);
+        }
     }
 
     /** {@return the port of its FIX door; 0 if it has none} */

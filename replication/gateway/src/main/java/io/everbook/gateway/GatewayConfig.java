@@ -1,6 +1,7 @@
 package io.everbook.gateway;
 
 import io.everbook.api.EverbookException;
+import io.everbook.api.FatalErrorHandler;
 import io.everbook.api.ParticipantKey;
 import io.everbook.client.ClientConfig;
 import io.everbook.engine.EngineConfig;
@@ -13,6 +14,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
@@ -39,6 +41,7 @@ public final class GatewayConfig {
     int weightLimit = 6_000;
     int orderLimit = 1_000;
     boolean spins;
+    FatalErrorHandler fatalErrorHandler = FatalErrorHandler.KEEP_RUNNING;
     Consumer<String> messages = Log.of(Gateway.class)::warn;
 
     /**
@@ -229,6 +232,18 @@ public final class GatewayConfig {
      */
     public GatewayConfig messages(final Consumer<String> messages) {
         this.messages = messages;
+        return this;
+    }
+
+    /**
+     * Sets what happens after the gateway has failed and closed its ports. Unless set, the JVM keeps running.
+     * {@link Gateway#awaitEnd()} throws in either case.
+     *
+     * @param handler is called once, on a new thread.
+     * @return this.
+     */
+    public GatewayConfig onFatalError(final FatalErrorHandler handler) {
+        fatalErrorHandler = Objects.requireNonNull(handler);
         return this;
     }
 

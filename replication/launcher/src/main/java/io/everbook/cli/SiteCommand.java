@@ -1,13 +1,10 @@
 package io.everbook.cli;
 
 import io.everbook.api.EverbookException;
-import io.everbook.cli.feed.ReadersCommand;
-import io.everbook.publish.Readers;
 import io.everbook.site.Site;
 import io.everbook.site.SiteBeginning;
 import io.everbook.site.SiteConfig;
 import io.everbook.site.SiteSeed;
-import org.agrona.CloseHelper;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -63,13 +60,8 @@ public final class SiteCommand implements Callable<Integer> {
 
     /** Sets {@link #peer} if the site has ended because an operator has chosen another branch of the history. */
     private int run() {
-        final Readers readers = readers(SiteConfig.load(config));
         peer = null;
-        try {
-            return Site.runUntilAbandoned(config, chosen -> peer = chosen);
-        } finally {
-            CloseHelper.close(readers);
-        }
+        return Site.runUntilAbandoned(config, chosen -> peer = chosen);
     }
 
     private void seedAfterFork() {
@@ -77,21 +69,6 @@ public final class SiteCommand implements Callable<Integer> {
             SiteSeed.prepare(SiteConfig.load(config), peer);
         } catch (final EverbookException ex) {
             System.err.println("WARN the site stays superseded: " + ex.getMessage());
-        }
-    }
-
-    /** What befalls the readers is no reason for a site not to run. */
-    private static Readers readers(final SiteConfig site) {
-        if (site.readers().inProcess().isEmpty()) {
-            return null;
-        }
-        try {
-            final Readers readers = ReadersCommand.launch(site, site.readers().inProcess());
-            Runtime.getRuntime().addShutdownHook(new Thread(readers::close, "readers-close"));
-            return readers;
-        } catch (final RuntimeException e) {
-            System.err.println("WARN the site runs without readers: " + e.getMessage());
-            return null;
         }
     }
 }

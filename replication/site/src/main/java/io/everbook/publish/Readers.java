@@ -17,8 +17,11 @@ import org.agrona.concurrent.AgentRunner;
 import org.agrona.concurrent.BackoffIdleStrategy;
 import org.agrona.concurrent.IdleStrategy;
 
+import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
@@ -40,23 +43,44 @@ public final class Readers implements AutoCloseable {
     private static final int TERM_LENGTH = 1 << 20;
     private static final long TIMER_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(50);
     private static final long IDLE_MAX_NS = TimeUnit.MILLISECONDS.toNanos(1);
+    /** The readers of this process, by directory. */
+    private static final Map<Path, Readers> RUNNING = new ConcurrentHashMap<>();
 
     private final Deque<AutoCloseable> running = new ArrayDeque<>();
     private final ReadersConfig config;
+    private final boolean isOwnedBySite;
 
-    private Readers(final ReadersConfig config) {
+    private Readers(final ReadersConfig config, final boolean isOwnedBySite) {
+        this.isOwnedBySite = isOwnedBySite;
         this.config = config;
     }
 
     /**
-     * Starts them; what is not there yet, such as the journal, they wait for.
+     * Starts them; what is not there yet, such as the journal, they wait for. They replace readers that a site in this
+     * process has started in the same directory.
      *
      * @param config the settings.
      * @return the running readers, to be closed.
      * @throws EverbookException if another process runs readers in the directory.
      */
     public static Readers launch(final ReadersConfig config) {
-        final Readers readers = new Readers(config);
+        final Readers present = RUNNING.get(key(config));
+        if (present != null && present.isOwnedBySite) {
+            present.close();
+        }
+        return launch(new Readers(config, false));
+    }
+
+    /** Returns null if the application has already started readers in the directory. */
+    static Readers launchForSite(final ReadersConfig config) {
+        return RUNNING.containsKey(key(config)) ? null : launch(new Readers(config, true));
+    }
+
+    private static Path key(final ReadersConfig config) {
+        return config.directory().toAbsolutePath().normalize();
+    }
+
+    private static Readers launch(final Readers readers) {
         try {
             synchronized (readers.running) {
                 readers.start();
@@ -70,6 +94,8 @@ public final class Readers implements AutoCloseable {
 
     private void start() {
         running.push(ReadersLock.acquire(config.directory()));
+        RUNNING.put(key(config), this);
+        running.push(() -> RUNNING.remove(key(config)));
         if (config.hasDriver()) {
             AeronRelease.require();
             final DriverDirectory directory = DriverDirectory.claim("readers.aeronDir", config.aeronDirectory());

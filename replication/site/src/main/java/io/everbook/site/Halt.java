@@ -1,5 +1,7 @@
 package io.everbook.site;
 
+import io.everbook.api.internal.Internal;
+
 /**
  * Ends the process on the spot, without hooks or handlers: what a site does rather than go on with a state that its
  * journal or its peers may not share.
@@ -10,9 +12,20 @@ public interface Halt {
     Halt PROCESS = status -> Runtime.getRuntime().halt(status);
 
     /**
-     * Ends the process; doesn't return, except in a test.
+     * Ends the process; if it returns instead, the site closes itself.
      *
      * @param status for the process to end with.
      */
     void halt(int status);
+
+    /**
+     * The same, with the reason.
+     *
+     * @param status for the process.
+     * @param cause  the fatal error.
+     */
+    @Internal
+    default void halt(final int status, final Throwable cause) {
+        halt(status);
+    }
 }

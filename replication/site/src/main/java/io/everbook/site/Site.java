@@ -1,19 +1,23 @@
 package io.everbook.site;
 
 import io.everbook.api.EverbookException;
+import io.everbook.api.FatalErrorHandler;
 import io.everbook.api.JvmFlags;
 import io.everbook.api.internal.Internal;
 import io.everbook.embedded.StopPoints;
+import io.everbook.logging.FatalErrors;
 import io.everbook.logging.Log;
 import io.everbook.site.aeron.AeronRelease;
 import io.everbook.site.lifecycle.JitWarmUp;
 import io.everbook.site.lifecycle.MemberRuntime;
+import io.everbook.site.lifecycle.ReaderLauncher;
 import io.everbook.site.lifecycle.SiteDriverClaim;
 import io.everbook.site.lifecycle.SiteRoleAgent;
 import io.everbook.site.lifecycle.TunnelCheck;
 import io.everbook.site.protocol.GenerationState;
 import io.everbook.site.service.KeyFileAgent;
 import io.everbook.site.service.SiteResources;
+import io.everbook.site.state.FatalSiteError;
 import io.everbook.site.state.SiteParts;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.EpochNanoClock;
@@ -23,6 +27,7 @@ import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;
+import java.util.Objects;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -31,14 +36,17 @@ import java.util.function.Consumer;
  * One site in one process. A member has a media driver, an archive, a consensus module, the exchange as the clustered
  * service, and the inquiry agent, each on a thread of its own. A standby has the driver, the inquiry agent and the
  * exchange. A promotion or a planned move makes one of the other while the process runs.
+ * The readers that its configuration lists start and end with it.
  */
 public final class Site implements AutoCloseable {
     private static final Log LOGGER = Log.of(Site.class);
+    private static final long CLOSE_TIMEOUT_SECONDS = 60;
 
     private final CountDownLatch ended = new CountDownLatch(1);
     private final SiteResources ground;
     private final SiteRoleAgent duties;
     private SiteDriverClaim claim;
+    private AutoCloseable readers;
 
     private Site(final SiteConfig config, final SiteParts parts) {
         JvmFlags.require();
@@ -58,6 +66,22 @@ public final class Site implements AutoCloseable {
      */
     public static Site launch(final SiteConfig config) {
         return launch(config, StopPoints.NONE, Halt.PROCESS, System.out);
+    }
+
+    /**
+     * Starts a site inside an application, like {@link #launch(SiteConfig)}, but logs its status lines at INFO and lets
+     * the application handle a fatal error. Unless the handler is {@link FatalErrorHandler#HALT}, the failed site is
+     * closed first, which releases its ports and its directory. If that takes over a minute, the handler is called
+     * anyway.
+     *
+     * @param config  concluded.
+     * @param handler is called if the site fails after this method has returned.
+     * @return the running site.
+     * @throws EverbookException if it must not run, or fails while it starts.
+     */
+    public static Site launch(final SiteConfig config, final FatalErrorHandler handler) {
+        final Halt halt = Objects.requireNonNull(handler) == FatalErrorHandler.HALT ? Halt.PROCESS : status -> { };
+        return launch(config, SiteParts.real(StopPoints.NONE, halt, LOGGER), handler);
     }
 
     /**
@@ -96,14 +120,37 @@ public final class Site implements AutoCloseable {
     }
 
     static Site launch(final SiteConfig config, final SiteParts parts) {
+        return launch(config, parts, FatalErrorHandler.KEEP_RUNNING);
+    }
+
+    static Site launch(final SiteConfig config, final SiteParts parts, final FatalErrorHandler handler) {
         final Site site = new Site(config, parts);
         try {
             site.start();
-            return site;
+        } catch (final FatalSiteError ex) {
+            try (site) {
+                site.ground.halt.report(1, ex.getCause());
+                throw new EverbookException(EverbookException.Category.FATAL, ex.getMessage(), ex.getCause());
+            }
         } catch (final Throwable ex) {
             site.close();
             throw ex;
         }
+        site.ground.halt.failure().thenAccept(cause -> site.closeAfterFailure(handler, cause));
+        return site;
+    }
+
+    private void closeAfterFailure(final FatalErrorHandler handler, final Throwable cause) {
+        final Thread closer = new Thread(this::close, "site-close");
+        closer.start();
+        FatalErrors.deliver(failure -> {
+            CloseHelper.quietClose(() -> TimeUnit.SECONDS.timedJoin(closer, CLOSE_TIMEOUT_SECONDS));
+            if (closer.isAlive()) {
+                LOGGER.error("the failed site did not close in " + CLOSE_TIMEOUT_SECONDS + " s: end this process");
+            }
+            ended.countDown();
+            handler.onFatalError(failure);
+        }, cause);
     }
 
     /**
@@ -183,7 +230,7 @@ public final class Site implements AutoCloseable {
     }
 
     /**
-     * Waits until the site ends: closed, or shut down by an operator's cluster tool.
+     * Waits until the site ends: closed, failed, or shut down by an operator's cluster tool.
      */
     public void awaitEnd() {
         try {
@@ -198,7 +245,7 @@ public final class Site implements AutoCloseable {
         synchronized (ended) {
             if (!ground.isClosing()) {
                 ground.beginClosing();
-                CloseHelper.closeAll(duties, ground, claim);
+                CloseHelper.closeAll(duties, readers, ground, claim);
             }
         }
         ended.countDown();
@@ -222,6 +269,7 @@ public final class Site implements AutoCloseable {
     private void start() {
         new TunnelCheck().run(ground.config, ground.reporter, LOGGER);
         claim = new SiteDriverClaim(ground);
+        readers = ReaderLauncher.launchConfigured(ground.config);
         warmUp();
         claim.launchDriver();
         duties.start();

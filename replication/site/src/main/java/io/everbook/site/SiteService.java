@@ -479,7 +479,7 @@ public final class SiteService implements ClusteredService {
         try {
             failures.record(where, sequence, cluster.logPosition(), cause);
         } finally {
-            halt.halt(1);
+            halt.halt(1, cause);
         }
     }
 

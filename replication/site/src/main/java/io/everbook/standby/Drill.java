@@ -10,7 +10,6 @@ import io.everbook.journal.JournalReader;
 import io.everbook.journal.JournalWriter;
 import io.everbook.journal.RecordView;
 import io.everbook.journal.StreamedRecords;
-import io.everbook.site.Halt;
 import io.everbook.site.Participants;
 import io.everbook.site.Site;
 import io.everbook.site.SiteConfig;
@@ -20,7 +19,6 @@ import io.everbook.site.generation.Generation;
 import io.everbook.site.generation.Loopback;
 import io.everbook.site.generation.Proven;
 import org.agrona.IoUtil;
-import org.agrona.concurrent.AgentTerminationException;
 
 import java.io.IOException;
 import java.io.OutputStream;
@@ -108,10 +106,8 @@ public final class Drill {
     }
 
     private Proof prove(final SiteConfig copy) {
-        final Halt halt = status -> {
-            throw new AgentTerminationException("the drill's copy halts");
-        };
-        try (Site site = Site.launch(copy, StopPoints.NONE, halt, new PrintStream(OutputStream.nullOutputStream()))) {
+        try (Site site = Site.launch(copy, StopPoints.NONE, status -> { },
+            new PrintStream(OutputStream.nullOutputStream()))) {
             final long sequence = site.sequence();
             final PromotionReport report = new Standby(copy).promote(new Promotion("drill").force(true));
             final String notTraded = new TestTrade(copy, secret).run(session, operatorsSecret);

@@ -1,7 +1,6 @@
 package io.everbook.cli.trial;
 
 import io.everbook.api.EverbookException;
-import io.everbook.cli.feed.ReadersCommand;
 import io.everbook.embedded.StopPoint;
 import io.everbook.site.Halt;
 import io.everbook.site.Site;
@@ -98,9 +97,6 @@ public final class ControlledSite {
         final Thread listener = new Thread(this::listen, "control");
         listener.setDaemon(true);
         listener.start();
-        if (!config.readers().inProcess().isEmpty()) {
-            ReadersCommand.launch(config, config.readers().inProcess());
-        }
         site = launcher.launch(config, gate, clock);
         Runtime.getRuntime().addShutdownHook(new Thread(site::close, "site-close"));
         site.awaitEnd();

@@ -1,10 +1,12 @@
 package io.everbook.site.driver;
 
 import io.aeron.Aeron;
+import io.everbook.api.EverbookException;
 import io.everbook.logging.Log;
 import io.everbook.site.Halt;
 import io.everbook.site.SiteConfig;
 import io.everbook.site.state.DeletedLog;
+import io.everbook.site.state.FatalSiteError;
 import io.everbook.site.state.SiteErrors;
 
 /**
@@ -16,20 +18,28 @@ public final class InquiryClient {
     private InquiryClient() {
     }
 
-    /** One that its owner's duty cycle drives. */
+    /** A short-lived client that the caller drives, and that throws a fatal error to the caller. */
     public static Aeron connect(final SiteConfig config, final String name) {
-        return Aeron.connect(context(config, name).useConductorAgentInvoker(true));
+        return connect(config, name, status -> {
+            throw new FatalSiteError(new EverbookException(
+                EverbookException.Category.FATAL, "the Aeron client '" + name + "' failed; the reason was logged"));
+        });
+    }
+
+    /** One that its owner's duty cycle drives. */
+    public static Aeron connect(final SiteConfig config, final String name, final Halt halt) {
+        return Aeron.connect(context(config, name, halt).useConductorAgentInvoker(true));
     }
 
     /** One with a thread of its own, whose owner may be busy for longer than the driver waits for a sign of life. */
-    public static Aeron connectUnattended(final SiteConfig config, final String name) {
-        return Aeron.connect(context(config, name));
+    public static Aeron connectUnattended(final SiteConfig config, final String name, final Halt halt) {
+        return Aeron.connect(context(config, name, halt));
     }
 
-    private static Aeron.Context context(final SiteConfig config, final String name) {
+    private static Aeron.Context context(final SiteConfig config, final String name, final Halt halt) {
         return new Aeron.Context()
             .aeronDirectoryName(config.aeronDirectory())
             .clientName(name)
-            .errorHandler(new SiteErrors(name, LOGGER, Halt.PROCESS, new DeletedLog()));
+            .errorHandler(new SiteErrors(name, LOGGER, halt, new DeletedLog()));
     }
 }

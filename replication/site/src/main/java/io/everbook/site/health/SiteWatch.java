@@ -3,6 +3,7 @@ package io.everbook.site.health;
 import io.aeron.Aeron;
 import io.aeron.archive.client.AeronArchive;
 import io.everbook.logging.Log;
+import io.everbook.site.Halt;
 import io.everbook.site.PeerStatus;
 import io.everbook.site.SiteClock;
 import io.everbook.site.SiteConfig;
@@ -92,13 +93,14 @@ public final class SiteWatch implements Agent {
         final LeaderMoves moves,
         final Nomination nomination,
         final Pauses pauses,
-        final Monitored monitored) {
+        final Monitored monitored,
+        final Halt halt) {
         this.config = config;
         this.state = state;
         this.clock = clock;
         final Roster roster = Roster.of(config, state.standing().generation());
         others = roster.peers();
-        aeron = InquiryClient.connect(config, "watch");
+        aeron = InquiryClient.connect(config, "watch", halt);
         probe = new RoleProbe(aeron.countersReader());
         peers = new StatusInquiry(aeron, config.self().inquiryHost(), StreamIds.PEER_STATUS, others, this::onAnswer);
         session = new SystemSession(config, roster, aeron);

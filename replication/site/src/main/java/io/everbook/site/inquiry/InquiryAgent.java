@@ -13,6 +13,7 @@ import io.everbook.protocol.EventReplayRequestDecoder;
 import io.everbook.protocol.MessageHeaderDecoder;
 import io.everbook.protocol.SiteCopyRequestDecoder;
 import io.everbook.protocol.SiteStatusRequestDecoder;
+import io.everbook.site.Halt;
 import io.everbook.site.SiteClock;
 import io.everbook.site.SiteConfig;
 import io.everbook.site.SiteMember;
@@ -79,7 +80,8 @@ public final class InquiryAgent implements Agent {
         final SiteClock clock,
         final Path journalDirectory,
         final SiteReporter reporter,
-        final Log errors) {
+        final Log errors,
+        final Halt halt) {
         this.config = config;
         this.state = state;
         this.clock = clock;
@@ -90,7 +92,7 @@ public final class InquiryAgent implements Agent {
         orders = new AdminRequestAdapter(config, state, clock, door);
         ofSites = new InquiryPlaces(refusals);
         ofOthers = new InquiryPlaces(refusals);
-        aeron = InquiryClient.connect(config, "inquiry");
+        aeron = InquiryClient.connect(config, "inquiry", halt);
         subscription = aeron.addSubscription("aeron:udp?endpoint=" + config.self().inquiry(), StreamIds.INQUIRY);
         probe = new RoleProbe(aeron.countersReader());
     }

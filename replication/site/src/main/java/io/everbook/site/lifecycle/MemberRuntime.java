@@ -178,7 +178,7 @@ public final class MemberRuntime implements AutoCloseable {
         ground.watch(
             new SiteWatch(config, state, ground.clock, moves, nomination, pauses,
                 new SiteWatch.Monitored(contexts.watchArchive(), contexts.receivers(), contexts.snapshots(),
-                    contexts.fit(), contexts.deletedLog())));
+                    contexts.fit(), contexts.deletedLog()), ground.halt));
         ground.answer();
     }
 

@@ -1,17 +1,12 @@
 package io.everbook.site.lifecycle;
 
-import io.everbook.logging.Log;
 import io.everbook.site.driver.DriverDirectory;
 import io.everbook.site.service.SiteResources;
-
-import java.time.Instant;
 
 /**
  * Ties a site to its {@code site.aeronDir}: the site starts only if it can claim it, and halts if it loses it.
  */
 public final class SiteDriverClaim implements AutoCloseable {
-    private static final Log LOGGER = Log.of(SiteDriverClaim.class);
-
     private final SiteResources resources;
     private final DriverDirectory directory;
 
@@ -24,11 +19,8 @@ public final class SiteDriverClaim implements AutoCloseable {
     /** Starts the site's media driver in the claimed directory. */
     public void launchDriver() {
         resources.launchDriver();
-        directory.watch(cause -> {
-            LOGGER.fatal(Instant.now() + " " + cause + ": the site halts. Find what deleted it"
-                + " (for example RemoveIPC in logind.conf), and start the site again");
-            resources.halt.halt(1);
-        });
+        directory.watch(cause -> resources.fail(cause + ": the site halts. Find what deleted it"
+            + " (for example RemoveIPC in logind.conf), and start the site again"));
     }
 
     @Override

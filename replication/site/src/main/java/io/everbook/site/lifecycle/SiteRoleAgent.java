@@ -104,7 +104,7 @@ public final class SiteRoleAgent implements AutoCloseable {
     }
 
     private void assemble() {
-        aeron = InquiryClient.connectUnattended(config, "protocol");
+        aeron = InquiryClient.connectUnattended(config, "protocol", site.halt);
         journal = openJournal();
         log = new ClusterLog(site, aeron, peers, journal);
         final ProtocolSettings settings = new ProtocolSettings(config.member(),
@@ -132,7 +132,7 @@ public final class SiteRoleAgent implements AutoCloseable {
             return new LocalJournal(site, aeron);
         } catch (final EverbookException ex) {
             new FailureLog(site.directory.failures(), LOGGER).record("start", 0, 0, ex);
-            site.halt.halt(1);
+            site.halt.halt(1, ex);
             throw ex;
         }
     }
@@ -158,12 +158,13 @@ public final class SiteRoleAgent implements AutoCloseable {
                 new FailureLog(site.directory.failures(), LOGGER)
                     .record("its duty", site.state.read().sequence(), site.state.logPosition(), ex);
             } finally {
-                site.halt.halt(1);
+                site.halt.halt(1, ex);
             }
         }
     }
 
     private int step() {
+        site.halt.check();
         final int workCount = journal.poll(System.nanoTime());
         final long nowNs = System.nanoTime();
         if (nowNs - steppedNs >= (protocol.isUrgent() ? URGENT_NS : STEP_NS)) {

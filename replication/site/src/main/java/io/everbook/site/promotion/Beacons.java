@@ -26,7 +26,7 @@ public final class Beacons {
     /** Sends the state machine's beacons and receives those of the other sites until the result is closed. */
     public static AutoCloseable start(final SiteResources site, final SiteProtocol protocol, final Peers peers) {
         final SiteConfig config = site.config;
-        final Courier courier = new Courier(InquiryClient.connectUnattended(config, "courier"),
+        final Courier courier = new Courier(InquiryClient.connectUnattended(config, "courier", site.halt),
             config.self().consensus(), config.known(), site.directory.journal(), config.standbys().catchUp(),
             config.clusterSecret().stamp(), peers, protocol, () -> site.state.read().sequence());
         final AgentRunner runner = new AgentRunner(idling(site.alarm, courier), site.errors("courier"), null, courier);

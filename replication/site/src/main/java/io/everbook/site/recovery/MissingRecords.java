@@ -89,7 +89,7 @@ public final class MissingRecords {
 
     private boolean beginAfterSnapshot(final SiteMember peer, final long maxSequence) {
         final Path copy = PeerCopy.snapshot(config, peer, snapshots, maxSequence,
-            text -> System.err.println("WARN " + peer.name() + ": " + text));
+            text -> LOGGER.warn(peer.name() + ": " + text));
         if (copy == null) {
             return false;
         }

@@ -1,9 +1,9 @@
 package io.everbook.site.service;
 
 import io.aeron.driver.MediaDriver;
+import io.everbook.api.EverbookException;
 import io.everbook.embedded.EngineFile;
 import io.everbook.logging.Log;
-import io.everbook.site.Halt;
 import io.everbook.site.SiteClock;
 import io.everbook.site.SiteConfig;
 import io.everbook.site.driver.DriverFigures;
@@ -15,6 +15,8 @@ import io.everbook.site.idle.ThreadWaker;
 import io.everbook.site.inquiry.InquiryAgent;
 import io.everbook.site.log.ServiceSnapshot;
 import io.everbook.site.state.DeletedLog;
+import io.everbook.site.state.FailStop;
+import io.everbook.site.state.FatalSiteError;
 import io.everbook.site.state.PartThreads;
 import io.everbook.site.state.Roster;
 import io.everbook.site.state.SiteDirectory;
@@ -24,6 +26,7 @@ import io.everbook.site.state.SiteReporter;
 import io.everbook.site.state.SiteState;
 import io.everbook.site.validation.Speakers;
 import org.agrona.CloseHelper;
+import org.agrona.ErrorHandler;
 import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.AgentRunner;
 import org.agrona.concurrent.CompositeAgent;
@@ -31,6 +34,7 @@ import org.agrona.concurrent.SystemNanoClock;
 import org.agrona.concurrent.status.CountersReader;
 
 import java.time.Instant;
+import java.util.concurrent.CompletableFuture;
 
 /**
  * What a site has for as long as its process runs, whether it votes or follows: its directory, its media driver, its
@@ -44,17 +48,17 @@ public final class SiteResources implements AutoCloseable {
     public final Speakers speakers = new Speakers();
     public final SiteConfig config;
     public final SiteParts parts;
-    public final Halt halt;
+    public final FailStop halt;
     public final SiteClock clock;
     public final SiteReporter reporter;
     public final SiteDirectory directory;
     public final ThreadWaker alarm;
     private final Runnable onTermination;
     private final Slot watch = new Slot();
-    private volatile boolean closing;
+    private final CompletableFuture<Void> driverUnused = new CompletableFuture<>();
     private volatile boolean isTerminated;
     private SocketSleeper driverSleeper;
-    private MediaDriver driver;
+    private volatile MediaDriver driver;
     private AgentRunner inquiry;
     private volatile SiteRecords records;
 
@@ -85,7 +89,7 @@ public final class SiteResources implements AutoCloseable {
         this.config = config;
         this.parts = parts;
         this.onTermination = onTermination;
-        halt = this::haltUnlessClosing;
+        halt = new FailStop(parts.halt());
         clock = new SiteClock(parts.wall(), SystemNanoClock.INSTANCE);
         reporter = new SiteReporter(config, parts.out(), this::recordEngine);
         alarm = new ThreadWaker(SystemNanoClock.INSTANCE, config.idleNs());
@@ -110,8 +114,23 @@ public final class SiteResources implements AutoCloseable {
     public void launchDriver() {
         driverSleeper = alarm.add(new SocketSleeper(alarm));
         driver = MediaDriver.launch(SiteDriver.context(config, state.figures(), receivers, speakers, driverSleeper,
-            new PartThreads(() -> partEnded("driver")), errors("driver")));
+            new PartThreads(() -> partEnded("driver")), driverErrors()));
         DriverFigures.add(state.figures(), driver);
+    }
+
+    /** A failed driver unmaps its counters when its thread ends, so it waits until no other thread reads them. */
+    private ErrorHandler driverErrors() {
+        final ErrorHandler errors = errors("driver");
+        return error -> {
+            try {
+                errors.onError(error);
+            } catch (final FatalSiteError ex) {
+                if (driver != null) {
+                    driverUnused.join();
+                }
+                throw ex;
+            }
+        };
     }
 
     /** The idle strategy of the driver's thread. */
@@ -130,7 +149,7 @@ public final class SiteResources implements AutoCloseable {
             inquiry = new AgentRunner(alarm.add(new ParkingSleeper(alarm, ThreadWaker.WATCH, () -> ThreadWaker.DRIVER)),
                 errors("inquiry agent"), null,
                 new CompositeAgent(new KeyFileAgent(config, state, LOGGER), watch,
-                    new InquiryAgent(config, state, clock, directory.journal(), reporter, LOGGER)));
+                    new InquiryAgent(config, state, clock, directory.journal(), reporter, LOGGER, halt)));
             AgentRunner.startOnThread(inquiry);
         }
     }
@@ -183,37 +202,41 @@ public final class SiteResources implements AutoCloseable {
 
     /** Treats the end of a component as fatal, unless the site is stopping. */
     public void partEnded(final String part) {
-        if (!closing && !isTerminated) {
-            LOGGER.fatal(Instant.now() + " the " + part + " ended, for the reason before this line:"
-                + " the site halts. If its files are damaged, move its directory away, as evidence, and start it with"
-                + " --seed-from");
-            halt.halt(1);
+        if (!isTerminated) {
+            fail("the " + part + " ended, for the reason before this line: the site halts. If its files are damaged,"
+                + " move its directory away, as evidence, and start it with --seed-from");
         }
     }
 
-    public boolean isClosing() {
-        return closing;
-    }
-
-    /** From now on no part's end is a failure. */
-    public void beginClosing() {
-        closing = true;
-    }
-
-    @Override
-    public void close() {
-        closing = true;
-        CloseHelper.quietCloseAll(records, inquiry, driver);
-        try (directory) {
-            if (directory.hasRun()) {
-                directory.markStopped();
+    /** Stops the site from a thread that has nothing more to do, unless the site is already stopping. */
+    public void fail(final String reason) {
+        if (!halt.isClosing() && !halt.hasFailed()) {
+            try {
+                LOGGER.fatal(Instant.now() + " " + reason);
+            } finally {
+                halt.report(1, new EverbookException(EverbookException.Category.FATAL, reason));
             }
         }
     }
 
-    private void haltUnlessClosing(final int status) {
-        if (!closing) {
-            parts.halt().halt(status);
+    /** Whether the site is being closed, or is closed. */
+    public boolean isClosing() {
+        return halt.isClosing();
+    }
+
+    /** From now on no part's end is a failure. */
+    public void beginClosing() {
+        halt.beginClosing();
+    }
+
+    @Override
+    public void close() {
+        halt.beginClosing();
+        CloseHelper.quietCloseAll(records, inquiry, () -> driverUnused.complete(null), driver);
+        try (directory) {
+            if (directory.hasRun() && !halt.hasFailed()) {
+                directory.markStopped();
+            }
         }
     }
 }

@@ -29,6 +29,9 @@ public final class FailureLog {
 
     /** Reports a fatal failure with the position at which it occurred. */
     public void record(final String where, final long sequence, final long logPosition, final Throwable cause) {
+        if (cause instanceof FatalSiteError) {
+            return;
+        }
         final String text = Instant.now() + " in " + where + ", sequence=" + sequence + " logPosition="
             + logPosition + ": the site halts";
         log.fatal(text, cause);

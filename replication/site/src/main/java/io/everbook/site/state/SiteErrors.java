@@ -67,6 +67,10 @@ public final class SiteErrors implements ErrorHandler {
         if (error instanceof ClusterTerminationException end && end.isExpected()) {
             return;
         }
+        if (error instanceof FatalSiteError) {
+            halt.halt(1, error);
+            return;
+        }
         final String when = Instant.now() + " " + part + ": ";
         if (isWarning(error)) {
             if (mayBeTold()) {
@@ -76,16 +80,19 @@ public final class SiteErrors implements ErrorHandler {
         }
         final String why = whyFatal(error);
         final boolean isEnd = why != null || error instanceof Error || error instanceof AgentTerminationException;
-        if (isEnd || mayBeTold()) {
-            final StringJoiner lines = new StringJoiner(System.lineSeparator()).add(when + PlainText.of(error));
-            addStack(lines, "", error, Collections.newSetFromMap(new IdentityHashMap<>()));
-            log.error(lines.toString());
-        }
-        if (why != null) {
-            log.fatal(when + why + ": " + PlainText.of(error.getMessage()));
-        }
-        if (isEnd) {
-            halt.halt(1);
+        try {
+            if (isEnd || mayBeTold()) {
+                final StringJoiner lines = new StringJoiner(System.lineSeparator()).add(when + PlainText.of(error));
+                addStack(lines, "", error, Collections.newSetFromMap(new IdentityHashMap<>()));
+                log.error(lines.toString());
+            }
+            if (why != null) {
+                log.fatal(when + why + ": " + PlainText.of(error.getMessage()));
+            }
+        } finally {
+            if (isEnd) {
+                halt.halt(1, error);
+            }
         }
     }
 

@@ -11,6 +11,7 @@ import io.everbook.logging.Log;
 import io.everbook.protocol.MessageHeaderEncoder;
 import io.everbook.protocol.SiteStatusRequestEncoder;
 import io.everbook.site.Deadline;
+import io.everbook.site.Halt;
 import io.everbook.site.Participants;
 import io.everbook.site.PeerStatus;
 import io.everbook.site.SiteClock;
@@ -64,7 +65,8 @@ class InquiryAgentTest {
             .aeronDirectoryName(CommonContext.generateRandomDirName()).dirDeleteOnShutdown(true));
         config = config(directory);
         agent = new InquiryAgent(config, new SiteState(), new SiteClock(), directory,
-            new SiteReporter(config, Log.to(new PrintStream(printed)), () -> { }), Log.to(new PrintStream(printed)));
+            new SiteReporter(config, Log.to(new PrintStream(printed)), () -> { }), Log.to(new PrintStream(printed)),
+                Halt.PROCESS);
         aeron = Aeron.connect(new Aeron.Context().aeronDirectoryName(driver.aeronDirectoryName()));
         inquiry = new StatusInquiry(aeron, HOST, ANSWERS, config.members(), answers::add);
         stranger = aeron.addExclusivePublication(

@@ -1,0 +1,77 @@
+package io.everbook.site.state;
+
+import io.everbook.api.EverbookException;
+import io.everbook.site.Halt;
+
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+/**
+ * Stops a site at its first fatal error. Normally the owner's {@link Halt} ends the process. If it returns, the
+ * failing thread is unwound and the failure is published, so that the site can be closed. Thread safe.
+ */
+public final class FailStop implements Halt {
+    private final CompletableFuture<Throwable> failure = new CompletableFuture<>();
+    private final Thread launcher = Thread.currentThread();
+    private final Halt owner;
+    private volatile Thread closer;
+
+    /** Call it on the thread that launches the site. */
+    public FailStop(final Halt owner) {
+        this.owner = owner;
+    }
+
+    @Override
+    public void halt(final int status) {
+        halt(status, new EverbookException(EverbookException.Category.FATAL, "the site halts with status " + status));
+    }
+
+    @Override
+    public void halt(final int status, final Throwable cause) {
+        report(status, cause instanceof FatalSiteError ? cause.getCause() : cause);
+        if (hasFailed() && Thread.currentThread() != closer) {
+            if (Thread.currentThread() != launcher) {
+                Thread.currentThread().setUncaughtExceptionHandler((thread, alreadyLogged) -> { });
+            }
+            throw new FatalSiteError(failure.join());
+        }
+    }
+
+    /** Like {@link #halt(int, Throwable)}, but leaves the calling thread running. */
+    public void report(final int status, final Throwable cause) {
+        if (!isClosing() && !hasFailed()) {
+            try {
+                owner.halt(status);
+            } finally {
+                failure.complete(cause);
+            }
+        }
+    }
+
+    /** Unwinds the calling thread if another thread has failed. */
+    public void check() {
+        if (hasFailed()) {
+            throw new FatalSiteError(failure.join());
+        }
+    }
+
+    /** Completes with the first fatal error. */
+    public CompletionStage<Throwable> failure() {
+        return failure;
+    }
+
+    /** Whether a fatal error has occurred. */
+    public boolean hasFailed() {
+        return failure.isDone();
+    }
+
+    /** The calling thread closes the site. From now on a new error is not fatal. */
+    public void beginClosing() {
+        closer = Thread.currentThread();
+    }
+
+    /** Whether the site is being closed, or is closed. */
+    public boolean isClosing() {
+        return closer != null;
+    }
+}
