@@ -9,7 +9,10 @@ import java.util.function.IntConsumer;
  * not depend on the layout. Allocates only when it grows.
  */
 final class ClientOrderIndex {
-    private static final int INITIAL_BUCKETS = 256;
+    private static final int INITIAL_BUCKETS = 512;
+    private static final int ORDERS_PER_BUCKET = 4;
+    /** In a small index memory does not matter, and fewer full buckets mean fewer mispredicted branches. */
+    private static final int ORDERS_PER_BUCKET_WHILE_SMALL = 2;
     /** The lowest bits of a hash select the bucket, and the next ones select the segment. */
     private static final int BUCKET_BITS = 12;
     /** Enough for four times the largest number of orders. Only colliding hashes make a segment double beyond it. */
@@ -77,7 +80,8 @@ final class ClientOrderIndex {
             directory = Arrays.copyOf(directory, 2 * length);
             System.arraycopy(directory, 0, directory, length, length);
         }
-        final ClientOrderSegment segment = new ClientOrderSegment(orders, buckets, depth);
+        final int load = buckets < 1 << BUCKET_BITS ? ORDERS_PER_BUCKET_WHILE_SMALL : ORDERS_PER_BUCKET;
+        final ClientOrderSegment segment = new ClientOrderSegment(orders, buckets, load * buckets, depth);
         only = depth == 0 ? segment : null;
         for (int entry = firstEntry; entry < directory.length; entry += 1 << depth) {
             directory[entry] = segment;

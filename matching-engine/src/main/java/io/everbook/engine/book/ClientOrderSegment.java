@@ -14,7 +14,6 @@ import java.util.function.IntConsumer;
  */
 final class ClientOrderSegment {
     private static final int PLACES = 7;
-    private static final int MEAN_ORDERS = 4;
     private static final long LOW_BITS = 0x0001_0101_0101_0101L;
     /** Set in the byte of a place that is taken. */
     private static final long TAKEN = LOW_BITS << 7;
@@ -25,9 +24,11 @@ final class ClientOrderSegment {
     private final long[] words;
     private final int[] slots;
     private final int depth;
+    private final int capacity;
     private int size;
 
-    ClientOrderSegment(final OrderSlab orders, final int buckets, final int depth) {
+    ClientOrderSegment(final OrderSlab orders, final int buckets, final int capacity, final int depth) {
+        this.capacity = capacity;
         this.orders = orders;
         this.depth = depth;
         words = new long[buckets];
@@ -44,7 +45,7 @@ final class ClientOrderSegment {
     }
 
     boolean isFull() {
-        return size >= MEAN_ORDERS * words.length;
+        return size >= capacity;
     }
 
     int find(final int hash, final int session, final long high, final long low) {
