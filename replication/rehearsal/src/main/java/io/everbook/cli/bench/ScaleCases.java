@@ -1,6 +1,8 @@
 package io.everbook.cli.bench;
 
 import io.everbook.api.ChangeAccount;
+import io.everbook.api.ChangeInstrument;
+import io.everbook.api.DefineInstrument;
 import io.everbook.api.DefineKey;
 import io.everbook.api.EverbookException;
 import io.everbook.api.MassCancel;
@@ -56,6 +58,10 @@ final class ScaleCases {
             new ScaleCase("openOrders", 10_000, "order", spot, ScaleCases::openOrders),
             new ScaleCase("idleSessions", 10_000, "order", spot, ScaleCases::idleSessions),
             new ScaleCase("farLevels", 10_000, "order", spot, ScaleCases::farLevels),
+            new ScaleCase("hiddenOrders", 10_000, "order", spot, ScaleCases::hiddenOrders),
+            new ScaleCase("hiddenLevels", 10_000, "order", spot, ScaleCases::hiddenLevels),
+            new ScaleCase("finerTick", 100_000, "order", spot, ScaleCases::finerTick),
+            new ScaleCase("trailingStart", 10_000, "stop", spot, ScaleCases::trailingStart),
             new ScaleCase("massCancel", 20_000, "order", spot, ScaleCases::massCancel),
             new ScaleCase("emptyMassCancel", 20_000, "command", spot, ScaleCases::emptyMassCancel),
             new ScaleCase("killSwitch", 20_000, "command", spot, ScaleCases::killSwitch),
@@ -173,6 +179,46 @@ final class ScaleCases {
             exchange.send(exchange.order(SELL, 1).limit(PRICE));
             exchange.cancelLast(ScaleExchange.INSTRUMENT);
         });
+    }
+
+    private static LongSupplier hiddenOrders(final ScaleExchange exchange, final int size) {
+        times(size, i -> exchange.send(exchange.special(BUY, 1).limit(PRICE).hidden()));
+        return passingBids(exchange, PRICE);
+    }
+
+    private static LongSupplier hiddenLevels(final ScaleExchange exchange, final int size) {
+        times(size, i -> exchange.send(exchange.special(BUY, 1).limit(PRICE + i).hidden()));
+        exchange.send(exchange.order(BUY, 1).limit(PRICE - 2));
+        exchange.send(exchange.special(BUY, 1).pegged(PegPrice.PRIMARY, 0).following());
+        return passingBids(exchange, PRICE - 1);
+    }
+
+    private static LongSupplier finerTick(final ScaleExchange exchange, final int size) {
+        exchange.operate(new DefineInstrument().instrument(OTHER_INSTRUMENT).tickSize(2).lotSize(1));
+        exchange.operate(exchange.rules(OTHER_INSTRUMENT));
+        times(size, i -> exchange.send(exchange.order(SELL, 1).instrument(OTHER_INSTRUMENT).limit(PRICE + 2L * i)));
+        exchange.operate(new ChangeInstrument().instrument(OTHER_INSTRUMENT).tickSize(1).lotSize(1));
+        return repeated(i -> {
+            exchange.send(exchange.order(SELL, 1).instrument(OTHER_INSTRUMENT).limit(PRICE + 1));
+            exchange.cancelLast(OTHER_INSTRUMENT);
+        });
+    }
+
+    private static LongSupplier passingBids(final ScaleExchange exchange, final long price) {
+        return repeated(i -> {
+            exchange.send(exchange.order(BUY, 1).limit(price));
+            exchange.cancelLast(ScaleExchange.INSTRUMENT);
+        });
+    }
+
+    private static LongSupplier trailingStart(final ScaleExchange exchange, final int size) {
+        exchange.trade(PRICE);
+        times(size, i -> exchange.send(exchange.special(SELL, 1).trailing(500 + (int) exchange.random(500))
+            .followFrom(PRICE + 1 + exchange.random(LEVELS))));
+        return () -> {
+            exchange.trade(PRICE + LEVELS);
+            return size;
+        };
     }
 
     private static LongSupplier massCancel(final ScaleExchange exchange, final int size) {
