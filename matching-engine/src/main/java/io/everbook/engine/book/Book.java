@@ -10,16 +10,16 @@ public final class Book {
     private static final int BUY = Side.BUY.value();
 
     private final OrderSlab orders;
-    private final BookSide bids;
-    private final BookSide asks;
+    /** Bids, then asks. A branch on the side would often be mispredicted. */
+    private final BookSide[] sides;
     private final OrderQueue marketBuys;
     private final OrderQueue marketSells;
     private final OrderQueue parked;
 
     Book(final long tickSize, final OrderSlab orders, final LevelSlab levels) {
         this.orders = orders;
-        bids = new BookSide(Side.BUY, tickSize, orders, levels);
-        asks = new BookSide(Side.SELL, tickSize, orders, levels);
+        sides = new BookSide[] {
+            new BookSide(Side.BUY, tickSize, orders, levels), new BookSide(Side.SELL, tickSize, orders, levels)};
         marketBuys = new OrderQueue(orders, levels);
         marketSells = new OrderQueue(orders, levels);
         parked = new OrderQueue(orders, levels);
@@ -32,7 +32,7 @@ public final class Book {
      * @return bids or asks.
      */
     public BookSide side(final int side) {
-        return side == BUY ? bids : asks;
+        return sides[(side ^ BUY) & 1];
     }
 
     /**
@@ -42,7 +42,7 @@ public final class Book {
      * @return asks or bids.
      */
     public BookSide opposite(final int side) {
-        return side == BUY ? asks : bids;
+        return sides[~(side ^ BUY) & 1];
     }
 
     /**
@@ -66,7 +66,7 @@ public final class Book {
 
     /** {@return whether it holds no order at all} */
     public boolean isEmpty() {
-        return (bids.depth() | asks.depth() | marketBuys.count() | marketSells.count() | parked.count()) == 0;
+        return (sides[0].depth() | sides[1].depth() | marketBuys.count() | marketSells.count() | parked.count()) == 0;
     }
 
     /**

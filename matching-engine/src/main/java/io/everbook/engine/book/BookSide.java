@@ -13,7 +13,8 @@ public final class BookSide {
     /** No level. */
     public static final int NONE = LevelSlab.NONE;
 
-    private final boolean bids;
+    /** 0 for bids and -1 for offers. A branch on the side would often be mispredicted. */
+    private final long mask;
     private final OrderSlab orders;
     private final LevelSlab levels;
     private final LevelMap map;
@@ -27,7 +28,7 @@ public final class BookSide {
     private long top;
 
     BookSide(final Side side, final long tickSize, final OrderSlab orders, final LevelSlab levels) {
-        this.bids = side == Side.BUY;
+        this.mask = side == Side.BUY ? 0 : -1;
         this.orders = orders;
         this.levels = levels;
         this.map = new LevelMap(levels, tickSize);
@@ -59,7 +60,7 @@ public final class BookSide {
      * @return the larger, the better.
      */
     public long key(final long price) {
-        return bids ? price : ~price;
+        return price ^ mask;
     }
 
     /**
@@ -208,7 +209,7 @@ public final class BookSide {
 
     void append(final int order) {
         final long price = orders.price(order);
-        final long rank = bids ? price : -price;
+        final long rank = key(price) - mask;
         if (!map.isOnGrid(rank)) {
             map.refine(rank, best, depth);
         }

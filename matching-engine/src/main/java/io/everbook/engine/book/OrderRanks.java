@@ -6,8 +6,8 @@ package io.everbook.engine.book;
  */
 final class OrderRanks {
     static final int FIELDS = 2;
-    /** Below every rank. */
-    static final long UNRANKED = 0;
+
+    private static final long UNRANKED = 0;
 
     private final SlotRows rows;
     private long last;
@@ -31,7 +31,7 @@ final class OrderRanks {
         return ranked > 0 && of(order) != UNRANKED;
     }
 
-    long of(final int order) {
+    private long of(final int order) {
         return (long) rows.get(order, 1) << SlotRows.FIELD_BITS | rows.get(order, 0);
     }
 

@@ -50,6 +50,11 @@ public final class OrderSelection {
         nextSell = sells ? groups.first(session, account, instrument, OrderGroups.SELL) : NONE;
     }
 
+    void end() {
+        nextBuy = NONE;
+        nextSell = NONE;
+    }
+
     /** Moves past an order if it is the next of its side. */
     void skip(final int order) {
         if (order == nextBuy) {

@@ -1,10 +1,10 @@
 package io.everbook.engine.book;
 
-import io.everbook.engine.state.IntTable;
+import java.util.function.IntBinaryOperator;
 
 /**
- * Finds and counts orders by session, account, instrument and side, in 42 bytes per order. It is derived from the
- * orders and is not part of the state.
+ * Finds and counts orders by session, account, instrument and side, in 36 bytes per order plus its groups. It is
+ * derived from the orders and is not part of the state.
  *
  * <p>Most orders end before anyone asks, so indexing is deferred. A bounded number of orders wait in a backlog, which
  * every query empties first. No answer depends on when an order was indexed.
@@ -13,27 +13,27 @@ final class OwnerIndex {
     /** Bounds the work that a query may have to catch up on. */
     static final int MAX_BACKLOG = 8_192;
 
+    /** An order with an account costs several times as much to index. */
+    private static final int MAX_BACKLOG_WITH_ACCOUNTS = 1_024;
     private static final int RINGS = OrderRanks.FIELDS;
-    private static final int TREES = RINGS + 2 * SlotRings.FIELDS;
+    private static final int ACCOUNT_RINGS = RINGS + 2 * SlotRings.FIELDS;
 
     private final OrderSlab slab;
-    private final SlotRows rows = new SlotRows(TREES + 2 * SlotTrees.FIELDS);
+    private final SlotRows rows = new SlotRows(ACCOUNT_RINGS + AccountIndex.FIELDS);
     private final OrderRanks ranks = new OrderRanks(rows);
     private final OrderSelection selection = new OrderSelection(ranks);
     private final IndexBacklog backlog;
-    private final SessionGroups bySide;
-    private final SessionGroups byInstrument;
-    private final AccountGroups byAccount;
-    private final AccountGroups byAccountAndInstrument;
+    private final LinkedGroups bySide;
+    private final LinkedGroups byInstrument;
+    private final AccountIndex byAccount;
 
     OwnerIndex(final OrderSlab slab, final SessionOrders bySession) {
         this.slab = slab;
         backlog = new IndexBacklog(bySession);
-        bySide = new SessionGroups(slab, new SlotRings(rows, RINGS), false);
-        byInstrument = new SessionGroups(slab, new SlotRings(rows, RINGS + SlotRings.FIELDS), true);
-        final IntTable roots = new IntTable();
-        byAccount = new AccountGroups(slab, ranks, rows, TREES, roots, false);
-        byAccountAndInstrument = new AccountGroups(slab, ranks, rows, TREES + SlotTrees.FIELDS, roots, true);
+        final IntBinaryOperator sessions = (session, account) -> session;
+        bySide = new LinkedGroups(slab, new SlotRings(rows, RINGS), sessions, false);
+        byInstrument = new LinkedGroups(slab, new SlotRings(rows, RINGS + SlotRings.FIELDS), sessions, true);
+        byAccount = new AccountIndex(slab, rows, ACCOUNT_RINGS);
     }
 
     void reserve(final int order) {
@@ -42,51 +42,58 @@ final class OwnerIndex {
 
     /** Notes that an order was appended to its session's. */
     void entered(final int session, final int order) {
-        if (slab.account(order) != 0) {
-            byAccount.reserve(slab.account(order));
-        }
         backlog.entered(session);
-        if (backlog.steps() > MAX_BACKLOG) {
+        final int account = slab.account(order);
+        if (account != 0) {
+            enteredWithAccount(account);
+        } else if (backlog.steps() > MAX_BACKLOG) {
             catchUp(MAX_BACKLOG);
         }
+    }
+
+    private void enteredWithAccount(final int account) {
+        // An unfinished pass must not go on scanning an account that becomes large.
+        selection.end();
+        byAccount.entered(account);
+        catchUp(MAX_BACKLOG_WITH_ACCOUNTS);
     }
 
     /** Must be called while the order is still among its session's. */
     void ended(final int session, final int order) {
         if (ranks.has(order)) {
-            remove(order);
-            ranks.clear(order);
-            backlog.endedIndexed(session, order);
+            remove(session, order);
         } else {
             backlog.endedUnindexed();
+        }
+        if (slab.account(order) != 0) {
+            byAccount.ended(slab.account(order));
         }
     }
 
     void withdraw(final int order) {
-        final boolean indexed = ranks.has(order);
-        if (indexed) {
-            remove(order);
+        if (ranks.has(order)) {
+            removeFromGroups(slab.session(order), order);
+            if (slab.account(order) != 0) {
+                byAccount.withdraw(order);
+            }
         }
         slab.set(order, OrderSlab.WITHDRAWN);
-        if (indexed) {
-            add(order);
-        }
     }
 
     int firstOfAccount(final int account) {
         catchUp(0);
-        return byAccount.nextOnAnySide(account, 0, OrderRanks.UNRANKED);
+        return byAccount.all().firstOfAccount(account);
     }
 
     int nextOfAccount(final int order) {
         catchUp(0);
-        return byAccount.nextOnAnySide(slab.account(order), slab.session(order), ranks.of(order));
+        return byAccount.all().nextOfAccount(order);
     }
 
     int countOpen(final int session, final int account, final int instrument) {
         catchUp(0);
         return account != 0
-            ? byAccountAndInstrument.countInInstrument(account, instrument)
+            ? byAccount.countOpen(account, instrument)
             : byInstrument.countWithoutAccount(session, instrument, OrderGroups.BUY)
                 + byInstrument.countWithoutAccount(session, instrument, OrderGroups.SELL);
     }
@@ -101,45 +108,43 @@ final class OwnerIndex {
         if (account == OrderSelection.ANY) {
             return instrument == OrderSelection.ANY ? bySide : byInstrument;
         }
-        return instrument == OrderSelection.ANY ? byAccount : byAccountAndInstrument;
+        return byAccount.groups(account, instrument != OrderSelection.ANY);
     }
 
     private void catchUp(final int stepsLeft) {
         while (backlog.steps() > stepsLeft) {
             final int order = backlog.step();
             if (order != OrderSlab.NONE) {
-                ranks.assign(order);
                 add(order);
             }
         }
     }
 
     private void add(final int order) {
-        final boolean hasAccount = slab.account(order) != 0;
-        if (hasAccount) {
-            byAccount.addOrder(order);
-        }
+        ranks.assign(order);
         if (!slab.isAnyOf(order, OrderSlab.WITHDRAWN)) {
-            bySide.addOrder(order);
-            byInstrument.addOrder(order);
-            if (hasAccount) {
-                byAccountAndInstrument.addOrder(order);
-            }
+            bySide.addOrder(slab.session(order), order);
+            byInstrument.addOrder(slab.session(order), order);
+        }
+        if (slab.account(order) != 0) {
+            byAccount.add(order);
         }
     }
 
-    private void remove(final int order) {
-        selection.skip(order);
-        final boolean hasAccount = slab.account(order) != 0;
-        if (hasAccount) {
-            byAccount.removeOrder(order);
+    private void remove(final int session, final int order) {
+        removeFromGroups(session, order);
+        if (slab.account(order) != 0) {
+            byAccount.remove(order);
         }
+        ranks.clear(order);
+        backlog.endedIndexed(session, order);
+    }
+
+    private void removeFromGroups(final int session, final int order) {
         if (!slab.isAnyOf(order, OrderSlab.WITHDRAWN)) {
-            bySide.removeOrder(order);
-            byInstrument.removeOrder(order);
-            if (hasAccount) {
-                byAccountAndInstrument.removeOrder(order);
-            }
+            selection.skip(order);
+            bySide.removeOrder(session, order);
+            byInstrument.removeOrder(session, order);
         }
     }
 }

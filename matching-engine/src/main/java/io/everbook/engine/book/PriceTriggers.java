@@ -8,7 +8,7 @@ final class PriceTriggers extends SlotTrees {
     private int first = NONE;
 
     PriceTriggers(final SpecialTerms specials, final boolean rising) {
-        super(specials.stopNodes().rows(), 0);
+        super(specials.stopNodes().rows());
         this.specials = specials;
         this.rising = rising;
     }

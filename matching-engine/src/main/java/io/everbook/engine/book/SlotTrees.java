@@ -1,8 +1,8 @@
 package io.everbook.engine.book;
 
 /**
- * Weight-balanced search trees of rows, with their links in four fields of a {@link SlotRows}. The caller keeps the
- * root of each tree, which is {@link #NONE} for an empty one. Every operation takes O(log n) in the worst case and
+ * Weight-balanced search trees of rows, with their links in the first fields of a {@link SlotRows}. The caller keeps
+ * the root of each tree, which is {@link #NONE} for an empty one. Every operation takes O(log n) in the worst case and
  * allocates nothing.
  *
  * <p>Nodes are sorted by {@link #key}, then by {@link #tieBreaker}, so no result depends on the shape of a tree.
@@ -20,11 +20,9 @@ abstract class SlotTrees {
     private static final int DOUBLE_ROTATION_RATIO = 2;
 
     private final SlotRows rows;
-    private final int firstField;
 
-    SlotTrees(final SlotRows rows, final int firstField) {
+    SlotTrees(final SlotRows rows) {
         this.rows = rows;
-        this.firstField = firstField;
     }
 
     /** Must not change while the node is in a tree. */
@@ -39,6 +37,10 @@ abstract class SlotTrees {
 
     /** Called towards the root for each node whose set of descendants has changed. */
     void afterChange(final int node) {
+    }
+
+    /** Called instead of {@link #afterChange} if the only change is a new node in the subtree of one child. */
+    void afterGrowth(final int node, final int child) {
     }
 
     /** Adds a node and returns the root. */
@@ -81,21 +83,16 @@ abstract class SlotTrees {
         return first;
     }
 
-    /** Returns the first node that is not before a key and a tie-breaker, or NONE. */
-    final int ceiling(final int root, final long key, final long tieBreaker) {
+    /** Returns the first node whose key is at least the given one, or NONE. */
+    final int ceiling(final int root, final long key) {
         int found = NONE;
         int at = root;
         while (at != NONE) {
-            final boolean before = isBefore(at, key, tieBreaker);
+            final boolean before = key(at) < key;
             found = before ? found : at;
             at = link(at, before ? RIGHT : LEFT);
         }
         return found;
-    }
-
-    /** Counts the nodes whose key is at least {@code from} and below {@code to}. */
-    final int count(final int root, final long from, final long to) {
-        return countBelow(root, to) - countBelow(root, from);
     }
 
     final int parent(final int node) {
@@ -104,24 +101,12 @@ abstract class SlotTrees {
 
     /** Every 24-bit value is a slot, so a link to the node itself stands for NONE. */
     final int link(final int node, final int field) {
-        final int target = rows.get(node, firstField + field);
+        final int target = rows.get(node, field);
         return target == node ? NONE : target;
     }
 
     private void link(final int node, final int field, final int target) {
-        rows.set(node, firstField + field, target == NONE ? node : target);
-    }
-
-    private int countBelow(final int root, final long key) {
-        int count = 0;
-        int at = root;
-        while (at != NONE) {
-            final boolean below = key(at) < key;
-            final int child = link(at, below ? RIGHT : LEFT);
-            count += below ? size(at) - size(child) : 0;
-            at = child;
-        }
-        return count;
+        rows.set(node, field, target == NONE ? node : target);
     }
 
     private boolean isBefore(final int node, final long key, final long tieBreaker) {
@@ -152,7 +137,12 @@ abstract class SlotTrees {
             final int size = size(node) + change;
             final int weight = childSize + 1;
             final int siblingWeight = size - childSize;
-            resize(node, size);
+            rows.set(node, DESCENDANTS, size - 1);
+            if (change > 0) {
+                afterGrowth(node, child);
+            } else {
+                afterChange(node);
+            }
             if (weight > MAX_RATIO * siblingWeight) {
                 child = lighten(node, sideOf(node, child));
             } else if (siblingWeight > MAX_RATIO * weight) {
@@ -211,11 +201,11 @@ abstract class SlotTrees {
     }
 
     private int size(final int node) {
-        return node == NONE ? 0 : rows.get(node, firstField + DESCENDANTS) + 1;
+        return node == NONE ? 0 : rows.get(node, DESCENDANTS) + 1;
     }
 
     private void resize(final int node, final int size) {
-        rows.set(node, firstField + DESCENDANTS, size - 1);
+        rows.set(node, DESCENDANTS, size - 1);
         afterChange(node);
     }
 }

@@ -28,7 +28,7 @@ final class TrailingStops extends SlotTrees {
     private final int sign;
 
     TrailingStops(final SpecialTerms specials, final StopNodes nodes, final boolean sells) {
-        super(nodes.rows(), 0);
+        super(nodes.rows());
         this.specials = specials;
         this.nodes = nodes;
         sign = sells ? 1 : -1;
@@ -41,14 +41,15 @@ final class TrailingStops extends SlotTrees {
 
     /** Adds a stop that has an extreme and returns the root. */
     int addStop(final int root, final int order) {
-        nodes.trails(specials.row(order), true);
+        nodes.distance(specials.row(order), (int) specials.get(order, SpecialTerms.TRAILING));
         return add(root, specials.row(order));
     }
 
     /** Removes a stop, whose stored extreme is then up to date, and returns the root. */
     int removeStop(final int order) {
-        nodes.trails(specials.row(order), false);
-        return remove(specials.row(order));
+        final int root = remove(specials.row(order));
+        nodes.distance(specials.row(order), 0);
+        return root;
     }
 
     void follow(final int root, final long price) {
@@ -82,7 +83,7 @@ final class TrailingStops extends SlotTrees {
 
     @Override
     long key(final int node) {
-        return specials.getOfRow(node, SpecialTerms.TRAILING);
+        return nodes.distance(node);
     }
 
     @Override
@@ -102,20 +103,20 @@ final class TrailingStops extends SlotTrees {
 
     @Override
     void afterChange(final int node) {
-        long trigger = ownTrigger(node);
-        long distance = key(node);
-        long lowest = stored(node);
-        for (int side = LEFT; side <= RIGHT; side++) {
-            final int child = link(node, side);
-            if (child != NONE) {
-                trigger = Math.max(trigger, get(child, TRIGGER));
-                distance = Math.min(distance, get(child, LEAST_DISTANCE));
-                lowest = Math.min(lowest, get(child, LOWEST_EXTREME));
-            }
+        set(node, TRIGGER, ownTrigger(node));
+        set(node, LEAST_DISTANCE, key(node));
+        set(node, LOWEST_EXTREME, stored(node));
+        afterGrowth(node, link(node, LEFT));
+        afterGrowth(node, link(node, RIGHT));
+    }
+
+    @Override
+    void afterGrowth(final int node, final int child) {
+        if (child != NONE) {
+            set(node, TRIGGER, Math.max(get(node, TRIGGER), get(child, TRIGGER)));
+            set(node, LEAST_DISTANCE, Math.min(get(node, LEAST_DISTANCE), get(child, LEAST_DISTANCE)));
+            set(node, LOWEST_EXTREME, Math.min(get(node, LOWEST_EXTREME), get(child, LOWEST_EXTREME)));
         }
-        set(node, TRIGGER, trigger);
-        set(node, LEAST_DISTANCE, distance);
-        set(node, LOWEST_EXTREME, lowest);
     }
 
     /** The summary stays exact because a trigger rises with the extreme and falls with the distance. */

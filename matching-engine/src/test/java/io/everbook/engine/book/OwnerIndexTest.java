@@ -31,7 +31,7 @@ class OwnerIndexTest {
     @Test
     void shouldAnswerLikeAScanWhileGroupsComeAndGo() {
         for (int round = 0; round < Suite.size(5_000, 200_000); round++) {
-            change(random.nextInt(12), round % 1_000 < 500 ? 6 : 200);
+            change(random.nextInt(12), round % 200 < 100 ? 6 : 3 * ACCOUNTS * AccountIndex.FEW);
             query();
         }
     }

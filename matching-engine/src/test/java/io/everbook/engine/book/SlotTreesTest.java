@@ -20,7 +20,7 @@ class SlotTreesTest {
     private final SlotRows rows = new SlotRows(SlotTrees.FIELDS);
     private final TreeSet<Integer> expected =
         new TreeSet<>(Comparator.<Integer>comparingLong(node -> keys[node]).thenComparing(node -> node));
-    private final SlotTrees trees = new SlotTrees(rows, 0) {
+    private final SlotTrees trees = new SlotTrees(rows) {
         @Override
         long key(final int node) {
             return keys[node];
@@ -70,9 +70,7 @@ class SlotTreesTest {
         weigh(root, inOrder);
         assertThat(inOrder).as("seed %d", seed).isEqualTo(List.copyOf(expected));
         final long from = random.nextInt(100);
-        assertThat(trees.count(root, from, from + 7)).as("seed %d", seed)
-            .isEqualTo(inOrder.stream().filter(node -> keys[node] >= from && keys[node] < from + 7).count());
-        assertThat(trees.ceiling(root, from, 0)).as("seed %d", seed)
+        assertThat(trees.ceiling(root, from)).as("seed %d", seed)
             .isEqualTo(inOrder.stream().filter(node -> keys[node] >= from).findFirst().orElse(SlotTrees.NONE));
     }
 

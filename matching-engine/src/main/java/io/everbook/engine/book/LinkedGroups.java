@@ -3,8 +3,10 @@ package io.everbook.engine.book;
 import io.everbook.engine.state.IntTable;
 import io.everbook.engine.state.LongIndex;
 
-/** Open orders by session, side and optionally instrument. Every operation takes O(1). Empty groups take no space. */
-final class SessionGroups implements OrderGroups {
+import java.util.function.IntBinaryOperator;
+
+/** Open orders by owner, side and optionally instrument. Every operation takes O(1). Empty groups take no space. */
+final class LinkedGroups implements OrderGroups {
     private static final int NONE = OrderSlab.NONE;
     private static final int MISSING = LongIndex.MISSING;
     /** The oldest order, or the next free group. */
@@ -12,52 +14,58 @@ final class SessionGroups implements OrderGroups {
     private static final int COUNT = 1;
     private static final int WITHOUT_ACCOUNT = 2;
     private static final int FIELDS = 3;
+    private static final int SIDE_BITS = 2;
 
     private final OrderSlab slab;
     private final SlotRings rings;
+    private final IntBinaryOperator owners;
     private final boolean byInstrument;
     /** The position of each group's first field. */
     private final LongIndex index = new LongIndex();
     private final IntTable groups = new IntTable();
     private int firstFree = MISSING;
 
-    SessionGroups(final OrderSlab slab, final SlotRings rings, final boolean byInstrument) {
+    /** The function gives the owner's number for a session and an account, or NONE if there is no such owner. */
+    LinkedGroups(
+        final OrderSlab slab, final SlotRings rings, final IntBinaryOperator owners, final boolean byInstrument) {
         this.slab = slab;
         this.rings = rings;
+        this.owners = owners;
         this.byInstrument = byInstrument;
     }
 
-    void addOrder(final int order) {
-        final int known = index.find(key(order));
-        final int group = known == MISSING ? open(key(order)) : known;
+    void addOrder(final int owner, final int order) {
+        final int known = index.find(key(owner, order));
+        final int group = known == MISSING ? open(key(owner, order)) : known;
         groups.set(group + FIRST, rings.append(groups.get(group + FIRST), order));
         adjustCounts(group, order, 1);
     }
 
-    void removeOrder(final int order) {
-        final int group = index.find(key(order));
+    void removeOrder(final int owner, final int order) {
+        final int group = index.find(key(owner, order));
         final int first = rings.remove(groups.get(group + FIRST), order);
         adjustCounts(group, order, -1);
         groups.set(group + FIRST, first == NONE ? firstFree : first);
         if (first == NONE) {
-            index.remove(key(order));
+            index.remove(key(owner, order));
             firstFree = group;
         }
     }
 
     @Override
     public int first(final int session, final int account, final int instrument, final int side) {
-        return field(key(session, instrument, side), FIRST, NONE);
+        return field(key(owners.applyAsInt(session, account), instrument, side), FIRST, NONE);
     }
 
     @Override
     public int after(final int order) {
-        return rings.after(field(key(order), FIRST, NONE), order);
+        final int owner = owners.applyAsInt(slab.session(order), slab.account(order));
+        return rings.after(field(key(owner, order), FIRST, NONE), order);
     }
 
     @Override
     public int count(final int session, final int account, final int instrument, final int side) {
-        return field(key(session, instrument, side), COUNT, 0);
+        return field(key(owners.applyAsInt(session, account), instrument, side), COUNT, 0);
     }
 
     int countWithoutAccount(final int session, final int instrument, final int side) {
@@ -84,11 +92,11 @@ final class SessionGroups implements OrderGroups {
         return group;
     }
 
-    private long key(final int order) {
-        return key(slab.session(order), slab.instrument(order), slab.side(order));
+    private long key(final int owner, final int order) {
+        return key(owner, slab.instrument(order), slab.side(order));
     }
 
-    private long key(final int session, final int instrument, final int side) {
-        return OrderGroups.key(byInstrument ? instrument : 0, session, side);
+    private long key(final int owner, final int instrument, final int side) {
+        return (long) owner << Integer.SIZE | (byInstrument ? instrument : 0) << SIDE_BITS | side;
     }
 }
