@@ -12,25 +12,26 @@ import java.util.List;
 
 /**
  * A table of rows of eight words off the heap, each in one cache line, which an array's header would shift across two.
- * Rows begin as zeros. The table grows by pages of 4 MiB; only the first page starts smaller and doubles. Subclasses
- * define what the rows hold.
+ * Rows begin as zeros. The first block of memory doubles up to 4 MiB; after that the table grows by pages of 1 MiB.
+ * Subclasses define what the rows hold.
  */
 public abstract class Lines {
     private static final int LENGTH = 64;
     private static final int SHIFT = 6;
-    private static final int PAGE_SHIFT = 16;
+    private static final int PAGE_SHIFT = 14;
     private static final int PAGE_ROWS = 1 << PAGE_SHIFT;
+    private static final int FIRST_BLOCK_ROWS = 4 * PAGE_ROWS;
 
     /** Keeps the memory of the pages alive. */
-    private final List<ByteBuffer> pages = new ArrayList<>();
+    private final List<ByteBuffer> blocks = new ArrayList<>();
     /** Per page, the address that row 0 would have if the page extended back to it. */
-    private long[] origins = new long[1];
-    /** The origin of the first page while it is the only one, otherwise 0. This saves a dependent load per access. */
+    private long[] origins = new long[FIRST_BLOCK_ROWS / PAGE_ROWS];
+    /** The origin of the first block while it is the only one, otherwise 0. This saves a dependent load per access. */
     private long onlyOrigin;
     private int capacity;
 
     Lines(final int rows) {
-        addPage(rows);
+        addBlock(rows);
     }
 
     final long get(final int row, final int offset) {
@@ -56,33 +57,35 @@ public abstract class Lines {
     /** Makes room for at least this many rows. */
     final void grow(final int rows) {
         while (capacity < rows) {
-            if (capacity < PAGE_ROWS) {
-                doubleFirstPage();
+            if (capacity < FIRST_BLOCK_ROWS) {
+                doubleFirstBlock();
             } else {
-                addPage(PAGE_ROWS);
+                addBlock(PAGE_ROWS);
             }
         }
     }
 
-    private void doubleFirstPage() {
-        final ByteBuffer before = pages.remove(0);
+    private void doubleFirstBlock() {
+        final ByteBuffer before = blocks.remove(0);
         final long from = origins[0];
         final int rows = capacity;
-        addPage(Math.min(2 * rows, PAGE_ROWS));
+        capacity = 0;
+        addBlock(Math.min(2 * rows, FIRST_BLOCK_ROWS));
         UnsafeApi.copyMemory(from, origins[0], (long) rows * LENGTH);
         BufferUtil.free(before);
     }
 
-    private void addPage(final int rows) {
-        final ByteBuffer page = ByteBuffer.allocateDirect((rows + 1) * LENGTH);
-        final int firstRow = pages.size() * PAGE_ROWS;
-        if (pages.size() == origins.length) {
-            origins = Arrays.copyOf(origins, 2 * origins.length);
+    private void addBlock(final int rows) {
+        final ByteBuffer block = ByteBuffer.allocateDirect((rows + 1) * LENGTH);
+        final long origin = BitUtil.align(BufferUtil.address(block), LENGTH) - (long) capacity * LENGTH;
+        final int lastPage = capacity + rows - 1 >> PAGE_SHIFT;
+        if (lastPage >= origins.length) {
+            origins = Arrays.copyOf(origins, 2 * lastPage);
         }
-        origins[pages.size()] = BitUtil.align(BufferUtil.address(page), LENGTH) - (long) firstRow * LENGTH;
-        pages.add(page);
-        onlyOrigin = pages.size() == 1 ? origins[0] : 0;
-        capacity = firstRow + rows;
+        Arrays.fill(origins, capacity >> PAGE_SHIFT, lastPage + 1, origin);
+        onlyOrigin = blocks.isEmpty() ? origin : 0;
+        blocks.add(block);
+        capacity += rows;
     }
 
     /** Where a row lies until the table grows; checked where Agrona's buffers are. */

@@ -56,8 +56,10 @@ record PlantedBug(String name, String suite, String file, String before, String 
             "withdrawals.pushSweep(EndReason.DAY_END);", ""),
         bug("a stop needs a price beyond its own", "Stop", "book/PriceTriggers", "key(first) <= keyOf(price)",
             "key(first) < keyOf(price)"),
-        bug("a trailing stop does not follow the market", "Stop", "book/TrailingStops",
-            "raise(root, sign * price);", ""),
+        bug("a trailing stop follows both ways", "Stop", "book/TrailingStops",
+            "if (node != NONE && signedPrice > get(node, PENDING)) {",
+            "if (node != NONE) { specials.setOfRow(node, SpecialTerms.EXTREME, sign * signedPrice);"
+                + " set(node, TRIGGER, Long.MIN_VALUE);"),
         bug("stops go live by entry alone", "Stop", "work/Elections", "with(DISTANCE, distance)", "with(DISTANCE, 0)"),
         bug("stops elect each other without end", "Stop", "order/Activations",
             "frame.get(ACTIVATED) >= instrument.rules().electionCap()", "frame.get(ACTIVATED) < 0"),
