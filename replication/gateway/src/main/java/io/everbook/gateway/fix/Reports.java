@@ -228,7 +228,11 @@ final class Reports {
         }
         final Body body = new Body().add(Tags.CL_ORD_ID, answer.memo().get(Memo.CL_ORD_ID))
             .add(Tags.ORDER_ID, answer.id()).add(Tags.MASS_CANCEL_REQUEST_TYPE, type)
-            .add(Tags.MASS_CANCEL_RESPONSE, refusal == null ? type : 0).time(Tags.TRANSACT_TIME, timeMs);
+            .add(Tags.MASS_CANCEL_RESPONSE, refusal == null && answer.remaining() == 0 ? type : 0)
+            .time(Tags.TRANSACT_TIME, timeMs);
+        if (answer.remaining() > 0) {
+            body.add(Tags.TEXT, answer.remainingText());
+        }
         return new Report('r', false, refusal == null ? body.add(Tags.TOTAL_AFFECTED_ORDERS, answer.cancelled())
             : body.add(Tags.MASS_CANCEL_REJECT_REASON, type == 1 ? 1 : 0).add(Tags.TEXT, refusal));
     }

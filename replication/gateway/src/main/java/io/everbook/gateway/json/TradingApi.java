@@ -81,9 +81,11 @@ final class TradingApi {
     }
 
     void cancelAll(final Call call) {
-        submit(lobby, call, new MassCancel().instrument(call.params.symbol(venue).id()), new Memo(), decision ->
-            Json.array(own(accepted(decision, Fault.CANCEL_REJECTED), Execution.Kind.ENDED).map(
-                ended -> OrderShapes.cancelled(ended.order(), ended.before(), decision.timeNs()))));
+        submit(lobby, call, new MassCancel().instrument(call.params.symbol(venue).id()), new Memo(), decision -> {
+            Fault.CANCEL_REJECTED.unless(decision.answer().remaining() == 0, decision.answer().remainingText());
+            return Json.array(own(accepted(decision, Fault.CANCEL_REJECTED), Execution.Kind.ENDED).map(
+                ended -> OrderShapes.cancelled(ended.order(), ended.before(), decision.timeNs())));
+        });
     }
 
     void amend(final Call call) {

@@ -16,9 +16,15 @@ import io.everbook.protocol.Side;
  * @param side          of a new order.
  * @param order         that a rejected command named or repeated; null if none is known.
  * @param cancelled     how many orders a mass cancel ended.
+ * @param remaining     how many matching orders it left open.
  * @param cancelFailure why a cancel-replace went on without its cancel; NONE if it didn't.
  */
 public record Answer(
     long id, int session, int template, Memo memo, long eventsBefore, Reason reason, String name, int instrument,
-    Side side, Order order, int cancelled, Reason cancelFailure) {
+    Side side, Order order, int cancelled, int remaining, Reason cancelFailure) {
+
+    /** {@return the message for a mass cancel that left orders open} */
+    public String remainingText() {
+        return cancelled + " orders were cancelled and " + remaining + " are still open; send the request again";
+    }
 }

@@ -33,6 +33,7 @@ final class Answers implements EventListener {
     private String name;
     private Order order;
     private int cancelled;
+    private int remaining;
 
     Answers(final Venue venue) {
         this.venue = venue;
@@ -46,13 +47,14 @@ final class Answers implements EventListener {
         name = "";
         order = null;
         cancelled = 0;
+        remaining = 0;
     }
 
     /** Of a record that has a terminal event, and so a command whose headers can be read. */
     Answer end(final long executionId, final long eventsBefore) {
         command.wrap(record.buffer(), record.commandOffset() + BLOCK);
         return new Answer(executionId, command.session(), template(), memo, eventsBefore, reason, name,
-            command.instrument(), side(), order, cancelled, cancelFailure);
+            command.instrument(), side(), order, cancelled, remaining, cancelFailure);
     }
 
     @Override
@@ -85,7 +87,8 @@ final class Answers implements EventListener {
 
     @Override
     public void onMassCancelled(final MassCancelledDecoder event) {
-        cancelled = event.cancelled() + event.remaining();
+        cancelled = event.cancelled();
+        remaining = event.remaining();
     }
 
     private int template() {

@@ -1,0 +1,44 @@
+package io.everbook.gateway;
+
+import io.everbook.api.NewOrder;
+import io.everbook.embedded.Submitter;
+import io.everbook.gateway.sandbox.DoorRig;
+import io.everbook.gateway.sandbox.FixLine;
+import io.everbook.protocol.Reason;
+import io.everbook.protocol.Side;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** A customer must learn that a mass cancel has left orders open. */
+class PartialMassCancelTest extends DoorRig {
+    private static final int LIMIT = 10_000;
+
+    @BeforeEach
+    void enterMoreOrdersThanOneCommandCancels() {
+        final Submitter ann = served.exchange().submitter(ANN);
+        for (int i = 1; i <= LIMIT + 2; i++) {
+            assertThat(ann.submit(new NewOrder().instrument(1).clientOrderId(0, i).side(Side.BUY).limit(10_000)
+                .quantity(100_000)).join().reason()).isEqualTo(Reason.NONE);
+        }
+    }
+
+    @Test
+    void shouldFailOverJsonUntilNoOrderIsLeft() {
+        assertThat(call(ANN, "DELETE", "openOrders", "symbol=BTCUSDT"))
+            .startsWith("400 ").contains("-2011", "10000 orders were cancelled and 2 are still open");
+        assertThat(call(ANN, "DELETE", "openOrders", "symbol=BTCUSDT")).startsWith("200 ").contains("CANCELED");
+    }
+
+    @Test
+    void shouldNotReportSuccessOverFix() {
+        final FixLine ann = trader(ANN);
+        ann.send("q", "11=all|530=7|60=" + FixLine.now());
+        for (int i = 0; i < LIMIT; i++) {
+            assertThat(ann.receive()).contains("|150=4|");
+        }
+
+        assertThat(expect(ann, "35=r|531=0|533=10000")).contains("2 are still open");
+    }
+}
