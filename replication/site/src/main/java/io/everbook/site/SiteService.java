@@ -19,6 +19,7 @@ import io.everbook.embedded.StopPoints;
 import io.everbook.engine.EventBuffer;
 import io.everbook.engine.Genesis;
 import io.everbook.engine.MatchingEngine;
+import io.everbook.journal.RecordTooLargeException;
 import io.everbook.protocol.ExchangeMovedEncoder;
 import io.everbook.protocol.LeaderMoveDecoder;
 import io.everbook.protocol.LogonDecoder;
@@ -419,9 +420,10 @@ public final class SiteService implements ClusteredService {
         final long timestamp, final long connection, final DirectBuffer buffer, final int offset, final int length) {
         try {
             records.process(timestamp, cluster.logPosition(), connection, buffer, offset, length);
-        } catch (final EverbookException ex) {
-            throw ex;
         } catch (final RuntimeException ex) {
+            if (ex instanceof EverbookException && !(ex instanceof RecordTooLargeException)) {
+                throw ex;
+            }
             throw new EverbookException(Category.FATAL,
                 "the command at sequence " + records.sequence() + " could not be"
                 + " decided: " + ex + ". If every site halts at it, have it skipped on every site, and start them: "

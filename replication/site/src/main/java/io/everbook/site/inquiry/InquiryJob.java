@@ -70,6 +70,11 @@ abstract class InquiryJob implements AutoCloseable {
         return done;
     }
 
+    /** The bytes sent so far. */
+    final long position() {
+        return publication == null ? 0 : publication.position();
+    }
+
     /** Whether whoever asked listens for the answer. */
     final boolean isHeard() {
         return publication != null && publication.isConnected();

@@ -64,8 +64,12 @@ final class InquiryPlaces implements AutoCloseable {
     int doWork(final long nowNs) {
         int workCount = 0;
         for (int i = jobs.size() - 1; i >= 0; i--) {
-            if (isDone(jobs.get(i), nowNs)) {
+            final InquiryJob job = jobs.get(i);
+            final long before = job.position();
+            if (isDone(job, nowNs)) {
                 CloseHelper.quietClose(jobs.remove(i));
+                workCount++;
+            } else if (job.position() > before) {
                 workCount++;
             }
         }

@@ -23,6 +23,7 @@ import java.util.function.Supplier;
  *
  * <p>Only to the holder of a key that opens the session, whose participant the LogonAccepted at the logon's sequence
  * names. A duty cycle reads a bounded number of records.
+ * Each record is verified once, before it is sent: a large record takes many duty cycles to send.
  */
 final class ReplayJob extends InquiryJob {
     static final int COMPLETE = 0;
@@ -32,6 +33,7 @@ final class ReplayJob extends InquiryJob {
     static final int DELETED = 4;
 
     private static final int RECORDS_A_CYCLE = 256;
+    private static final int BYTES_A_CYCLE = 8 << 20;
     private static final int MAX_RECORDS = 1 << 18;
     private static final int UNDECIDED = -1;
 
@@ -46,6 +48,8 @@ final class ReplayJob extends InquiryJob {
     private long walking;
     private long nextEvent;
     private int remaining;
+    private long verifiedSequence;
+    private int sentBytes;
 
     ReplayJob(
         final Aeron aeron,
@@ -120,7 +124,7 @@ final class ReplayJob extends InquiryJob {
     }
 
     private int step() {
-        if (walking < 1 || sequences.size() == MAX_RECORDS || !read(walking) || !events.wrap(record).nextNumbered()) {
+        if (walking < 1 || sequences.size() == MAX_RECORDS || !peek(walking) || !events.wrap(record).nextNumbered()) {
             return NO_SUCH_EVENTS;
         }
         final long first = events.eventNumber();
@@ -143,21 +147,31 @@ final class ReplayJob extends InquiryJob {
     }
 
     private void send(final ExclusivePublication to) {
-        for (int i = 0; i < RECORDS_A_CYCLE && remaining > 0; i++) {
-            read(sequences.getLong(remaining - 1));
+        int bytes = 0;
+        for (int i = 0; i < RECORDS_A_CYCLE && bytes < BYTES_A_CYCLE && remaining > 0; i++) {
+            final long sequence = sequences.getLong(remaining - 1);
+            if (sequence == verifiedSequence) {
+                peek(sequence);
+            } else {
+                read(sequence);
+                verifiedSequence = sequence;
+                sentBytes = 0;
+            }
             if (!sendRecord(to)) {
                 return;
             }
+            bytes += record.length();
             remaining--;
         }
     }
 
     private boolean sendRecord(final ExclusivePublication to) {
-        events.wrap(record);
+        events.wrap(record, sentBytes);
         while (events.nextNumbered()) {
             final long number = events.eventNumber();
             if (number >= nextEvent && number <= request.toEvent()) {
                 if (to.offer(record.buffer(), events.offset(), events.length()) < 0) {
+                    sentBytes = events.offset() - record.eventsOffset();
                     return false;
                 }
                 nextEvent = number + 1;
@@ -175,6 +189,11 @@ final class ReplayJob extends InquiryJob {
             .session(request.session())
             .result(result);
         return to.offer(buffer, 0, buffer.capacity()) > 0;
+    }
+
+    private boolean peek(final long sequence) {
+        journal.seek(sequence);
+        return journal.nextWithoutChecksum(record);
     }
 
     private boolean read(final long sequence) {

@@ -24,6 +24,11 @@ final class SessionEvents {
         return this;
     }
 
+    /** Begins that many bytes into the record's events. */
+    void wrap(final RecordView record, final int skipped) {
+        events.wrap(record.buffer(), record.eventsOffset() + skipped, record.eventsLength() - skipped);
+    }
+
     /**
      * Moves to the session's next numbered event.
      *

@@ -31,6 +31,8 @@ import java.util.concurrent.TimeUnit;
 /** The state machine's view of the site's journal, and the receiving end of its feeds. Used by the protocol thread. */
 public final class LocalJournal implements Ports.Journal {
     private static final int FRAGMENT_LIMIT = 32;
+    /** One packet can stand for milliseconds of matching, and this thread also runs the protocol. */
+    private static final long TURN_NS = TimeUnit.MILLISECONDS.toNanos(10);
     private static final long QUIET_NS = TimeUnit.MILLISECONDS.toNanos(500);
     /** A lost packet is requested again after a hundred times this. Any sooner would congest a long link. */
     private static final long NAK_DELAY_NS = TimeUnit.MILLISECONDS.toNanos(2);
@@ -63,7 +65,12 @@ public final class LocalJournal implements Ports.Journal {
             return 0;
         }
         final long before = replica.records().sequence();
-        final int workCount = subscription.poll(receiver, FRAGMENT_LIMIT);
+        int workCount = 0;
+        while (subscription.poll(receiver, 1) > 0) {
+            if (++workCount == FRAGMENT_LIMIT || System.nanoTime() - nowNs > TURN_NS) {
+                break;
+            }
+        }
         replica.rethrow();
         if (replica.records().sequence() != before) {
             replica.applied();

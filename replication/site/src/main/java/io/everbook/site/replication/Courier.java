@@ -41,6 +41,8 @@ public final class Courier implements Agent {
     public static final int RECORDS = 27;
     /** How many bytes of a feed may be under way: 25 MB a second where a round trip takes 80 ms. */
     public static final int WINDOW = 1 << 21;
+    /** Bounds each reader of the journal, so that a series of large records does not delay the beacons. */
+    static final int JOURNAL_BYTES_A_TURN = 8 << 20;
 
     private static final Log LOGGER = Log.of(Courier.class);
     private static final MessageShape SHAPE = MessageShape.of(SiteBeaconDecoder.class);

@@ -25,6 +25,8 @@ final class Feed implements AutoCloseable {
 
     /** Records that may leave at once. */
     private static final int BURST = 2_048;
+    /** The journal bytes after which a packet ends. The standby applies a whole packet in one duty cycle. */
+    private static final int JOURNAL_BYTES_A_PACKET = 1 << 18;
 
     private final UnsafeBuffer message = new UnsafeBuffer(new byte[PACKET + Packing.ROOM]);
     private final FedRecordsEncoder block =
@@ -44,6 +46,7 @@ final class Feed implements AutoCloseable {
     private boolean isRecordLeft;
     private boolean isOver;
     private int length;
+    private long readBytes;
 
     /** A standby that is behind gains so many records a second: links and driver carry the log too. */
     Feed(final Aeron aeron, final String endpoint, final Path journal, final Beacon.Want want, final int catchUp) {
@@ -102,7 +105,9 @@ final class Feed implements AutoCloseable {
 
     private int send() {
         int sent = 0;
-        while ((length > 0 || !isOver && credit > 0 && fill()) && publication.offer(message, 0, length) > 0) {
+        readBytes = 0;
+        while (readBytes < Courier.JOURNAL_BYTES_A_TURN
+            && (length > 0 || !isOver && credit > 0 && fill()) && publication.offer(message, 0, length) > 0) {
             length = 0;
             sent++;
         }
@@ -116,7 +121,9 @@ final class Feed implements AutoCloseable {
             length = BLOCK_END;
             packing.clear();
         }
-        while (isRecordLeft && put()) {
+        final long limit = readBytes + JOURNAL_BYTES_A_PACKET;
+        while (isRecordLeft && readBytes < limit && put()) {
+            readBytes += record.length();
             credit--;
             isRecordLeft = reader.next(record);
         }

@@ -53,7 +53,9 @@ final class SessionMarks implements AutoCloseable {
             reader = JournalReader.open(journal);
             reader.seek(sequence + 1);
         }
-        for (int i = 0; i < RECORDS_A_TURN && reader.next(record); i++) {
+        int bytes = 0;
+        for (int i = 0; i < RECORDS_A_TURN && bytes < Courier.JOURNAL_BYTES_A_TURN && reader.next(record); i++) {
+            bytes += record.length();
             events.wrap(record.buffer(), record.eventsOffset(), record.eventsLength());
             while (events.next()) {
                 if (events.header().flags().terminal()) {
