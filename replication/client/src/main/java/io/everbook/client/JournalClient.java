@@ -1,6 +1,7 @@
 package io.everbook.client;
 
 import io.everbook.api.EverbookException;
+import io.everbook.api.internal.Internal;
 import io.everbook.client.link.ClusterLink;
 import io.everbook.protocol.ExchangeMovedDecoder;
 import io.everbook.protocol.LeaderMovingDecoder;
@@ -110,6 +111,12 @@ public final class JournalClient implements AutoCloseable {
     /** {@return whether there is a leader, and every record that it has sent was told} */
     public boolean isLevel() {
         return link.hasLeader() && records.isHeard() && !records.hasHole();
+    }
+
+    /** {@return whether there is a leader that takes commands, even if records are missing} */
+    @Internal
+    public boolean hasLeader() {
+        return link.hasLeader();
     }
 
     /**

@@ -143,7 +143,7 @@ final class GatewayAgent implements AutoCloseable {
             if (fix != null && !fixServer.isOpen()) {
                 listen(new InetSocketAddress(config.fix.getAddress(), fixPort), fix);
             }
-        } else if (obstacle != null || nowNs - servedNs >= OUTAGE_NS) {
+        } else if (obstacle != null || nowNs - servedNs >= OUTAGE_NS && !link.isCatchingUp()) {
             stopServing(now);
         }
         doors.forEach(door -> door.tick(nowNs));

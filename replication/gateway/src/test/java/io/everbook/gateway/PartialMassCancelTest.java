@@ -25,10 +25,10 @@ class PartialMassCancelTest extends DoorRig {
     }
 
     @Test
-    void shouldFailOverJsonUntilNoOrderIsLeft() {
-        assertThat(call(ANN, "DELETE", "openOrders", "symbol=BTCUSDT"))
-            .startsWith("400 ").contains("-2011", "10000 orders were cancelled and 2 are still open");
-        assertThat(call(ANN, "DELETE", "openOrders", "symbol=BTCUSDT")).startsWith("200 ").contains("CANCELED");
+    void shouldCancelAllOrdersOverJson() {
+        assertThat(call(ANN, "DELETE", "openOrders", "symbol=BTCUSDT").split("'CANCELED'").length - 1)
+            .isEqualTo(LIMIT + 2);
+        assertThat(call(ANN, "GET", "openOrders", "symbol=BTCUSDT")).isEqualTo("200 []");
     }
 
     @Test

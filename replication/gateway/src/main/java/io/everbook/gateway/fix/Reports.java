@@ -188,7 +188,7 @@ final class Reports {
         return switch (reason) {
             case UNKNOWN_INSTRUMENT -> UNKNOWN_SYMBOL;
             case WRONG_STATE -> 2;
-            case INSUFFICIENT_BALANCE, RISK_REFUSED, THROTTLED, TOO_MANY_OPEN_ORDERS, TOO_MANY -> 3;
+            case INSUFFICIENT_BALANCE, RISK_REFUSED, THROTTLED, TOO_MANY_OPEN_ORDERS, TOO_MANY, WORK_LIMIT -> 3;
             case DUPLICATE_CLIENT_ORDER_ID -> 6;
             case STALE -> 8;
             case INVALID_COMBINATION -> UNSUPPORTED;
@@ -232,6 +232,10 @@ final class Reports {
             .time(Tags.TRANSACT_TIME, timeMs);
         if (answer.remaining() > 0) {
             body.add(Tags.TEXT, answer.remainingText());
+        }
+        // No code fits BUSY: FIX 4.4 defines tag 532 as one character, so validating engines refuse 99 (other).
+        if (answer.reason() == Reason.BUSY) {
+            return new Report('r', false, body.add(Tags.TEXT, refusal));
         }
         return new Report('r', false, refusal == null ? body.add(Tags.TOTAL_AFFECTED_ORDERS, answer.cancelled())
             : body.add(Tags.MASS_CANCEL_REJECT_REASON, type == 1 ? 1 : 0).add(Tags.TEXT, refusal));

@@ -25,6 +25,8 @@ final class ApiException extends RuntimeException {
         final ApiException said = switch (reason) {
             case STALE -> Fault.OUTSIDE_WINDOW.of(Signatures.OUTSIDE);
             case UNKNOWN_INSTRUMENT -> Fault.UNKNOWN_SYMBOL.of("Invalid symbol.");
+            case BUSY -> Fault.BUSY.of("The market is finishing earlier work. Nothing was done; send it again.");
+            case WORK_LIMIT -> otherwise.of("Order would have to be checked against too many orders; split it.");
             case THROTTLED -> Fault.TOO_MANY_ORDERS.of("Too many new orders.");
             case PRICE_OFF_TICK, PRICE_BELOW_MINIMUM, PRICE_ABOVE_MAXIMUM -> filter("PRICE_FILTER");
             case QUANTITY_OFF_LOT, QUANTITY_BELOW_MINIMUM, QUANTITY_ABOVE_MAXIMUM -> filter("LOT_SIZE");

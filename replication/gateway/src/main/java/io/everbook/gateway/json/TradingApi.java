@@ -1,5 +1,6 @@
 package io.everbook.gateway.json;
 
+import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import io.everbook.api.AmendOrder;
@@ -23,6 +24,7 @@ import io.everbook.protocol.EndReason;
 import io.everbook.protocol.Reason;
 
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -65,8 +67,15 @@ final class TradingApi {
             return OrderShapes.ack(order, decision.timeNs());
         }
         final JsonObject result = OrderShapes.result(order, decision.timeNs());
-        return "RESULT".equals(detail) ? result : Json.with(result, "fills", Json.array(
-            own(decision, Execution.Kind.TRADED).filter(trade -> trade.order().id() == id).map(OrderShapes::fill)));
+        if ("RESULT".equals(detail)) {
+            return result;
+        }
+        final List<Execution> fills =
+            own(decision, Execution.Kind.TRADED).filter(trade -> trade.order().id() == id).toList();
+        if (fills.stream().mapToLong(trade -> trade.fill().quantity()).sum() < order.executed()) {
+            result.addProperty("fillsTruncated", true);
+        }
+        return Json.with(result, "fills", Json.array(fills.stream().map(OrderShapes::fill)));
     }
 
     void cancel(final Call call) {
@@ -81,10 +90,25 @@ final class TradingApi {
     }
 
     void cancelAll(final Call call) {
-        submit(lobby, call, new MassCancel().instrument(call.params.symbol(venue).id()), new Memo(), decision -> {
-            Fault.CANCEL_REJECTED.unless(decision.answer().remaining() == 0, decision.answer().remainingText());
-            return Json.array(own(accepted(decision, Fault.CANCEL_REJECTED), Execution.Kind.ENDED).map(
-                ended -> OrderShapes.cancelled(ended.order(), ended.before(), decision.timeNs())));
+        cancelAll(call, call.params.symbol(venue).id(), new JsonArray());
+    }
+
+    /** One command cancels at most 10,000 orders, so it is repeated until none remains. */
+    private void cancelAll(final Call call, final int instrument, final JsonArray cancelled) {
+        send(lobby, call, new MassCancel().instrument(instrument), new Memo(), decision -> {
+            final Reason reason = decision.answer().reason();
+            if (reason != Reason.NONE && !cancelled.isEmpty()) {
+                throw Fault.IN_DOUBT.of("Stopped by " + reason + " after " + cancelled.size()
+                    + " orders were cancelled. Send it again.");
+            }
+            own(accepted(decision, Fault.CANCEL_REJECTED), Execution.Kind.ENDED)
+                .filter(each -> each.order().symbol().id() == instrument)
+                .forEach(each -> cancelled.add(OrderShapes.cancelled(each.order(), each.before(), decision.timeNs())));
+            if (decision.answer().remaining() > 0) {
+                cancelAll(call, instrument, cancelled);
+            } else {
+                call.reply(cancelled);
+            }
         });
     }
 
@@ -125,6 +149,9 @@ final class TradingApi {
 
     private JsonObject replaced(final Decision decision, final String request, final String detail) {
         final Answer answer = decision.answer();
+        if (answer.reason() == Reason.BUSY) {
+            throw rejection(answer, Fault.BUSY);
+        }
         if (answer.reason() != Reason.NONE) {
             final boolean isOfCancel = answer.reason() == Reason.UNKNOWN_ORDER || answer.reason() == Reason.NOT_OWNER;
             final JsonObject error =
@@ -205,12 +232,22 @@ final class TradingApi {
     static void submit(
         final Lobby lobby, final Call call, final Command<?> command, final Memo memo,
         final Function<Decision, JsonElement> result) {
+        send(lobby, call, command, memo, decision -> call.reply(result.apply(decision)));
+    }
+
+    private static void send(
+        final Lobby lobby, final Call call, final Command<?> command, final Memo memo, final Consumer<Decision> then) {
         call.params.requireAllRead();
         lobby.desk().submit(call.customer.session(), command.validUntilNs(call.validUntilNs), memo, () -> true,
             new Asker() {
                 @Override
                 public void onDecided(final Decision decision) {
-                    call.attempt(() -> call.reply(result.apply(decision)));
+                    call.attempt(() -> then.accept(decision));
+                }
+
+                @Override
+                public boolean awaitsMatching() {
+                    return true;
                 }
 
                 @Override

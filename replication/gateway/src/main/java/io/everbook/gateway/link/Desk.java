@@ -4,6 +4,7 @@ import io.everbook.api.Command;
 import io.everbook.api.SetClientIdWindow;
 import io.everbook.gateway.venue.Answer;
 import io.everbook.gateway.venue.Decision;
+import io.everbook.gateway.venue.Execution;
 import io.everbook.gateway.venue.Memo;
 import io.everbook.gateway.venue.Seat;
 import io.everbook.gateway.venue.Venue;
@@ -11,6 +12,8 @@ import io.everbook.gateway.venue.VenueListener;
 import org.agrona.collections.IntHashSet;
 
 import java.security.SecureRandom;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,6 +38,7 @@ public final class Desk implements VenueListener {
     };
 
     private final Map<Long, Request> waiting = new LinkedHashMap<>();
+    private final Deque<PausedEntry> paused = new ArrayDeque<>();
     private final IntHashSet equipped = new IntHashSet();
     private final BiConsumer<Request, String> back = this::onHandedBack;
     private final Venue venue;
@@ -93,17 +97,38 @@ public final class Desk implements VenueListener {
         waiting.clear();
         equipped.clear();
         all.forEach(request -> request.asker().onFailed(reason, true));
+        while (!paused.isEmpty()) {
+            paused.remove().abandon(reason);
+        }
     }
 
     @Override
     public void onDecision(final Decision decision) {
+        for (int left = paused.size(); left > 0; left--) {
+            final PausedEntry entry = paused.remove();
+            entry.onDecision(decision);
+            respondOrKeep(entry);
+        }
         final Answer answer = decision.answer();
         final Request request = answer == null ? null : waiting.get(answer.memo().number(Memo.TICKET));
         if (request != null && request.session() == answer.session()) {
             waiting.remove(request.ticket());
             link.decided(request);
             decided++;
-            request.asker().onDecided(decision);
+            if (request.asker().awaitsMatching() && venue.isPaused(answer.instrument())
+                && decision.executions().stream().anyMatch(each -> each.kind() == Execution.Kind.ACCEPTED)) {
+                respondOrKeep(new PausedEntry(request.asker(), decision));
+            } else {
+                request.asker().onDecided(decision);
+            }
+        }
+    }
+
+    private void respondOrKeep(final PausedEntry entry) {
+        if (entry.isFinished(venue)) {
+            entry.respond();
+        } else {
+            paused.add(entry);
         }
     }
 

@@ -53,10 +53,14 @@ final class Lane {
         state = State.UNBOUND;
     }
 
-    /** Puts into the batch what it has room for; tells how many that were. */
-    int send(final Batch batch, final long nowNs) {
+    /**
+     * Adds as many commands as the batch has room for, and returns their number. While the gateway is behind, a session
+     * that is logged on keeps sending, so that cancels and renewals of the dead man's switch arrive in time. A logon
+     * waits, because the unread records may hold the missing responses or another gateway's logon.
+     */
+    int send(final Batch batch, final long nowNs, final boolean isCaughtUp) {
         final boolean isLate = nowNs - sinceNs >= PATIENCE_NS;
-        if (state == State.UNBOUND || isLate && (state == State.LOGGING_ON || !sent.isEmpty())) {
+        if (isCaughtUp && (state == State.UNBOUND || isLate && (state == State.LOGGING_ON || !sent.isEmpty()))) {
             return logOn(batch, nowNs);
         }
         int count = 0;

@@ -15,6 +15,11 @@ public abstract sealed class Link implements AutoCloseable permits SitesLink, Em
     /** Whether the venue has all that is known to be decided, and commands can be sent. */
     public abstract boolean isLevel();
 
+    /** Whether it has fallen behind recently and is still receiving records, as during a large sweep. */
+    public boolean isCatchingUp() {
+        return false;
+    }
+
     /** Takes a request; it is handed back, with a reason, if it will never be decided. */
     abstract void send(Request request, BiConsumer<Request, String> back);
 

@@ -46,6 +46,8 @@ import java.util.function.IntFunction;
 public final class SitesLink extends Link implements JournalListener {
     private static final int BLOCK = MessageHeaderDecoder.ENCODED_LENGTH;
     private static final int WINDOW = 1 << 20;
+    private static final long PROGRESS_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(5);
+    private static final long CATCH_UP_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(60);
     /** Driver and client share one thread, which restoring a large snapshot occupies for minutes. */
     private static final long DRIVER_TIMEOUT_NS = TimeUnit.HOURS.toNanos(1);
 
@@ -67,6 +69,9 @@ public final class SitesLink extends Link implements JournalListener {
     private long snapshotSequence;
     private long snapshotChain;
     private long chain;
+    private long polledNs = System.nanoTime();
+    private long caughtUpNs = polledNs - CATCH_UP_TIMEOUT_NS;
+    private long recordNs = polledNs;
     private String trouble = "";
 
     /** Keeps a snapshot in the directory until it has read it. */
@@ -120,7 +125,9 @@ public final class SitesLink extends Link implements JournalListener {
         if (aeron.isClosed()) {
             throw new EverbookException("the gateway stood still for so long that its media driver gave it up");
         }
-        final int sent = client.isLevel() && !busy.isEmpty() ? send(System.nanoTime()) : 0;
+        polledNs = System.nanoTime();
+        caughtUpNs = client.isLevel() ? polledNs : caughtUpNs;
+        final int sent = !busy.isEmpty() && (client.isLevel() || isCatchingUp()) ? send(polledNs) : 0;
         return sent + driver.sharedAgentInvoker().invoke() + aeron.conductorAgentInvoker().invoke() + client.poll();
     }
 
@@ -128,7 +135,7 @@ public final class SitesLink extends Link implements JournalListener {
     private int send(final long nowNs) {
         int work = 0;
         for (final Lane lane : List.copyOf(busy)) {
-            final int sent = lane.send(batch, nowNs);
+            final int sent = lane.send(batch, nowNs, client.isLevel());
             if ((sent > 0 || lane.isIdle()) && busy.remove(lane) && !lane.isIdle()) {
                 busy.add(lane);
             }
@@ -141,6 +148,12 @@ public final class SitesLink extends Link implements JournalListener {
     @Override
     public boolean isLevel() {
         return client.isLevel();
+    }
+
+    @Override
+    public boolean isCatchingUp() {
+        return client.hasLeader() && polledNs - recordNs < PROGRESS_TIMEOUT_NS
+            && polledNs - caughtUpNs < CATCH_UP_TIMEOUT_NS;
     }
 
     @Override
@@ -172,6 +185,7 @@ public final class SitesLink extends Link implements JournalListener {
     public void onRecord(final DirectBuffer buffer, final int offset, final int length) {
         record.wrap(buffer, offset, length);
         verify();
+        recordNs = polledNs;
         venue.onRecord(record);
         if (record.commandLength() >= BLOCK + LogonDecoder.BLOCK_LENGTH
             && header.wrap(record.buffer(), record.commandOffset()).templateId() == LogonDecoder.TEMPLATE_ID) {

@@ -11,9 +11,12 @@ import io.everbook.engine.VenueView;
 import io.everbook.protocol.InstrumentStateChangedDecoder;
 import io.everbook.protocol.InstrumentTermsChangedDecoder;
 import io.everbook.protocol.LogOutParticipantDecoder;
+import io.everbook.protocol.MatchingPausedDecoder;
+import io.everbook.protocol.MatchingResumedDecoder;
 import io.everbook.protocol.MessageHeaderDecoder;
 import io.everbook.protocol.Reason;
 import org.agrona.collections.Int2ObjectHashMap;
+import org.agrona.collections.IntHashSet;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -35,6 +38,7 @@ public final class Venue {
     private final Answers answers = new Answers(this);
     private final EventListener instruments = new Instruments();
     private final Map<Integer, SymbolName> names;
+    private final IntHashSet paused = new IntHashSet();
     private final Markets markets;
     private MatchingEngine engine;
     private VenueView view;
@@ -180,7 +184,22 @@ public final class Venue {
         return firstSequence == 1;
     }
 
+    /** Whether matching in an instrument continues in a later record. */
+    public boolean isPaused(final int instrument) {
+        return paused.contains(instrument);
+    }
+
     private final class Instruments implements EventListener {
+        @Override
+        public void onMatchingPaused(final MatchingPausedDecoder event) {
+            paused.add(event.instrument());
+        }
+
+        @Override
+        public void onMatchingResumed(final MatchingResumedDecoder event) {
+            paused.remove(event.instrument());
+        }
+
         @Override
         public void onInstrumentTermsChanged(final InstrumentTermsChangedDecoder event) {
             symbols.forget(event.instrument());

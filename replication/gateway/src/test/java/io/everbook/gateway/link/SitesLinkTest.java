@@ -5,14 +5,19 @@ import io.everbook.engine.EngineConfig;
 import io.everbook.gateway.venue.Venue;
 import io.everbook.site.access.NewKey;
 import io.everbook.testing.FreePorts;
+import io.everbook.testing.Suite;
 import org.agrona.IoUtil;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 class SitesLinkTest {
@@ -33,6 +38,17 @@ class SitesLinkTest {
                     Thread.yield();
                 }
             }).hasMessageContaining("was deleted");
+        }
+    }
+
+    @Test
+    @Tag(Suite.SLOW)
+    void shouldKeepItsDriverWhileItsThreadIsBusyForLongerThanAeronsDefaultTimeout() {
+        try (SitesLink link = open()) {
+            link.poll();
+            CompletableFuture.runAsync(() -> { }, CompletableFuture.delayedExecutor(12, TimeUnit.SECONDS)).join();
+
+            assertThatCode(() -> IntStream.range(0, 100).forEach(i -> link.poll())).doesNotThrowAnyException();
         }
     }
 
