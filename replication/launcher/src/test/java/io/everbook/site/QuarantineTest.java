@@ -1,14 +1,17 @@
 package io.everbook.site;
 
+import io.everbook.api.DefineInstrument;
 import io.everbook.api.EventDispatcher;
 import io.everbook.api.EventListener;
 import io.everbook.api.NewOrder;
+import io.everbook.api.NewSpecialOrder;
 import io.everbook.cli.Everbook;
 import io.everbook.cli.ExitCode;
 import io.everbook.journal.JournalReader;
 import io.everbook.journal.RecordView;
 import io.everbook.protocol.CommandRejectedDecoder;
 import io.everbook.protocol.Reason;
+import io.everbook.protocol.Side;
 import io.everbook.testing.Suite;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -50,6 +53,39 @@ class QuarantineTest {
             Everbook.commandLine().setOut(new PrintWriter(audit)).execute("audit", sites.directory(0) + "/journal");
             assertThat(audit.toString()).contains("no key: quarantine: DONE; reason: level 3 is wrong");
             sites.succeeded("could not be decided", "in a message, sequence=" + sequence, "configured differently");
+        }
+    }
+
+    @Test
+    void shouldSkipAnOrderWhoseRecordIsTooLargeAtAnOldLogicVersion() {
+        try (TestCluster sites = new TestCluster("oversized")) {
+            sites.set("cluster.members", "alpha=0@" + sites.ingressEndpoint(0)).start(0, "smallBlocks");
+            sites.awaitReady(0);
+            TestFlow.define(sites);
+            try (BareClient operator = new BareClient(sites, "lister", "1:" + TestCluster.OPERATOR_SECRET)) {
+                operator.logon(TestFlow.OPERATOR);
+                operator.send(new DefineInstrument().instrument(1).tickSize(1).lotSize(1), TestFlow.OPERATOR, 4);
+                operator.awaitNumbered(1);
+            }
+            try (BareClient trader = new BareClient(sites, "sweeper", "2:trader")) {
+                trader.logon(TestFlow.TRADER);
+                for (int i = 1; i <= 20; i++) {
+                    trader.send(new NewSpecialOrder().instrument(1).clientOrderId(1, i).side(Side.SELL).limit(100)
+                        .quantity(1_000).iceberg(1), TestFlow.TRADER, i);
+                }
+                trader.send(new NewOrder().instrument(1).clientOrderId(1, 21).limit(100).quantity(20_000),
+                    TestFlow.TRADER, 21);
+                sites.process(0).awaitExit(30);
+            }
+            final long sequence = Journals.lastSequence(sites.directory(0)) + 1;
+            assertThat(sites.process(0).err()).contains("quarantine --config FILE --sequence " + sequence);
+
+            assertThat(quarantine(sites, 0, sequence)).isEqualTo(ExitCode.DONE);
+            sites.start(0, "smallBlocks");
+            sites.awaitReady(0);
+
+            assertThat(TestFlow.trade(sites, "after", 22, 1)).hasSize(1);
+            sites.succeeded("could not be decided", "in a message, sequence=" + sequence);
         }
     }
 

@@ -375,7 +375,9 @@ public final class SiteService implements ClusteredService {
                 new LogState(cluster.logPosition(), timestamp, List.copyOf(cluster.clientSessions()),
                     records.snapshotBeside(cluster.logPosition(), nextConnection)));
         }
-        timer.setTo(cluster, Math.min(records.engine().nextDueNs(), snapshots.dueNs(state.lastWork())));
+        final long dueNs = records.engine().nextDueNs();
+        state.workDue(dueNs <= timestamp);
+        timer.setTo(cluster, Math.min(dueNs, snapshots.dueNs(state.lastWork())));
         tell();
     }
 

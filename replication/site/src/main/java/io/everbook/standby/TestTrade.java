@@ -53,7 +53,7 @@ final class TestTrade implements EventListener, ClientObserver {
                 new DefineSession().newSession(ID - 1).participant(ID),
                 new DefineInstrument().instrument(ID).priceRange(1, 1).quantityRange(1, 1)))
             .or(() -> send(ID, ID, secret, List.of(order(Side.BUY))))
-            .or(() -> send(ID, ID - 1, secret, List.of(order(Side.SELL), new MassCancel())))
+            .or(() -> send(ID, ID - 1, secret, List.of(order(Side.SELL), new MassCancel().instrument(ID))))
             .orElseGet(() -> hasTraded ? "" : "both orders were accepted, and didn't meet");
     }
 

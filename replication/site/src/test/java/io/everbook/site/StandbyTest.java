@@ -3,16 +3,20 @@ package io.everbook.site;
 import io.everbook.api.NewOrder;
 import io.everbook.client.Credentials;
 import io.everbook.embedded.SnapshotFile;
+import io.everbook.files.SnapshotInput;
 import io.everbook.journal.JournalConfig;
 import io.everbook.journal.JournalReader;
 import io.everbook.journal.JournalWriter;
 import io.everbook.journal.RecordView;
 import io.everbook.journal.StreamedRecords;
+import io.everbook.protocol.MessageHeaderEncoder;
+import io.everbook.protocol.SnapshotStartEncoder;
 import io.everbook.standby.Promotion;
 import io.everbook.standby.PromotionReport;
 import io.everbook.standby.Standby;
 import io.everbook.testing.Suite;
 import org.agrona.IoUtil;
+import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -83,11 +87,12 @@ class StandbyTest {
         Stream.of(0, DELTA).forEach(site -> sites.process(site).kill());
         IoUtil.delete(sites.directory(DELTA).toFile(), false);
         dropBeginning(sites.directory(0));
+        addDamagedNewerSnapshot(sites.directory(0).resolve("snapshots"));
 
         Stream.of(0, DELTA).forEach(sites::start);
         sites.awaitReady(DELTA);
         Journals.assertEqual(TestFlow.directories(sites, List.of(0, DELTA)), 1);
-        assertThat(sites.process(DELTA).err()).contains("behind a snapshot of alpha");
+        assertThat(sites.process(DELTA).err()).contains("is damaged", "behind a snapshot of alpha");
 
         sites.process(0).kill();
         final Promotion promotion = new Promotion("test");
@@ -116,6 +121,15 @@ class StandbyTest {
 
     private Standby standby() {
         return new Standby(SiteConfig.load(sites.writeConfig(DELTA)));
+    }
+
+    private static void addDamagedNewerSnapshot(final Path snapshots) throws IOException {
+        final Path sound = SnapshotFile.list(snapshots).get(0);
+        final long sequence = SnapshotFile.sequenceOf(sound) + 1;
+        final UnsafeBuffer bytes = new UnsafeBuffer(Files.readAllBytes(sound));
+        new SnapshotStartEncoder().wrap(bytes, Long.BYTES + SnapshotInput.FRAME + MessageHeaderEncoder.ENCODED_LENGTH)
+            .sequence(sequence);
+        Files.write(snapshots.resolve("snapshot-%020d.everbook".formatted(sequence)), bytes.byteArray());
     }
 
     /** As retention does, without the minutes that it takes. */

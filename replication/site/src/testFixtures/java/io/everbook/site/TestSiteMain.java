@@ -5,6 +5,7 @@ import io.everbook.embedded.StopPoint;
 import io.everbook.embedded.StopPoints;
 import io.everbook.engine.EngineConfig;
 import io.everbook.engine.PlantedEngine;
+import io.everbook.journal.JournalConfig;
 import io.everbook.journal.JournalWriter;
 import io.everbook.site.state.SiteParts;
 import org.agrona.concurrent.EpochNanoClock;
@@ -22,7 +23,8 @@ import java.util.function.Function;
  * {@code CONFIG plant NAME} has a {@link PlantedEngine}, {@code CONFIG clock MS} a clock that is off;
  * {@code CONFIG halt POINT [SEQUENCE]} is gone when it comes to a stop point; {@code CONFIG seed PEER} is seeded first;
  * {@code CONFIG slow SECONDS} takes that long to open its journal;
- * {@code CONFIG risk NAME...} has those policies for later, see {@link MarketHours}.
+ * {@code CONFIG risk NAME...} has those policies for later, see {@link MarketHours};
+ * {@code CONFIG smallBlocks} has a journal with the smallest blocks.
  */
 public final class TestSiteMain {
     /** The exit status of a site that was halted. */
@@ -57,6 +59,8 @@ public final class TestSiteMain {
                     CompletableFuture.delayedExecutor(Long.parseLong(args[2]), TimeUnit.SECONDS)).join();
                 return JournalWriter.open(config);
             });
+            case "smallBlocks" -> real.withJournals(config -> JournalWriter.open(
+                JournalConfig.builder().directory(config.directory()).blockSize(1 << 20).conclude()));
             case "halt" -> SiteParts.real(halting(args), Halt.PROCESS, System.out);
             case "stall" -> SiteParts.real(stalling(Path.of(args[2])), Halt.PROCESS, System.out);
             case "clock" -> real.with(off(TimeUnit.MILLISECONDS.toNanos(Long.parseLong(args[2]))));

@@ -27,6 +27,7 @@ import java.util.function.BooleanSupplier;
  */
 final class OperatorSession implements AutoCloseable, EventListener, ClientObserver {
     private static final long PATIENCE_S = 20;
+    private static final long BUSY_RETRY_NS = TimeUnit.MILLISECONDS.toNanos(200);
 
     private final IdleStrategy idle = new BackoffIdleStrategy();
     private final MediaDriver driver = PrivateDrivers.launchEmbedded(new MediaDriver.Context()
@@ -53,8 +54,17 @@ final class OperatorSession implements AutoCloseable, EventListener, ClientObser
         }
     }
 
-    /** NONE if it is accepted. */
+    /** Returns NONE if the command is accepted. A command that is rejected as BUSY is repeated for a while. */
     Reason send(final Command<?> command) {
+        final long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(PATIENCE_S);
+        while (sendOnce(command) == Reason.BUSY && System.nanoTime() - deadlineNs < 0) {
+            final long retryNs = System.nanoTime() + BUSY_RETRY_NS;
+            await(() -> System.nanoTime() - retryNs > 0, "the command was not carried out");
+        }
+        return outcome;
+    }
+
+    private Reason sendOnce(final Command<?> command) {
         await(() -> client.submit(command) > 0, "the command was not sent");
         await(() -> client.unanswered() == 0, "the command may have been carried out: 'everbook audit' tells");
         return outcome;
@@ -64,6 +74,7 @@ final class OperatorSession implements AutoCloseable, EventListener, ClientObser
     static String explain(final Reason outcome) {
         return switch (outcome) {
             case NONE -> "done";
+            case BUSY -> outcome + ": the engine is still finishing earlier work; nothing has changed, so run it again";
             case UNKNOWN_TEMPLATE -> outcome + ": that needs newer rules; run 'everbook upgrade commit' first";
             case LOGIC_VERSION_UNSUPPORTED -> outcome + ": not every site has told yet that its build knows it";
             case AWAITS_APPROVAL -> outcome + ": a second person has to run the same within an hour";

@@ -46,12 +46,15 @@ public final class WakeupRules {
         return decided == before ? ThreadWaker.DRIVER : ThreadWaker.DRIVER | ThreadWaker.SERVICE;
     }
 
-    /** Followers answer nobody. */
-    public int ofService() {
+    /** Followers answer nobody. A leader with work due has set a timer, which the consensus module must fire. */
+    public int ofService(final boolean isWorkDue) {
         if (consensus == null || !is(consensus.electionStateCounter(), ElectionState.CLOSED.code())) {
             return ThreadWaker.ALL;
         }
-        return is(consensus.clusterNodeRoleCounter(), Cluster.Role.FOLLOWER.code()) ? 0 : ThreadWaker.DRIVER;
+        if (is(consensus.clusterNodeRoleCounter(), Cluster.Role.FOLLOWER.code())) {
+            return 0;
+        }
+        return isWorkDue ? ThreadWaker.DRIVER | ThreadWaker.CONSENSUS : ThreadWaker.DRIVER;
     }
 
     private static boolean is(final Counter counter, final long value) {

@@ -219,8 +219,8 @@ public final class SiteContexts {
             .ownsAeronClient(true)
             .clusterDir(directory.cluster().toFile())
             .archiveContext(localArchive(ARCHIVE_RESPONSE_STREAM + 1))
-            .idleStrategySupplier(joins.ofService(
-                alarm.add(new ParkingSleeper(alarm, ThreadWaker.SERVICE, audience::ofService))))
+            .idleStrategySupplier(joins.ofService(alarm.add(
+                new ParkingSleeper(alarm, ThreadWaker.SERVICE, () -> audience.ofService(ground.state.isWorkDue())))))
             .clusteredService(service)
             .appVersion(LogStateRecorder.APP_VERSION)
             .terminationHook(this::terminated)

@@ -8,6 +8,7 @@ import java.lang.invoke.VarHandle;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
@@ -24,6 +25,7 @@ public final class SiteState {
     private final AtomicLong version = new AtomicLong();
     private final AtomicLong logPosition = new AtomicLong();
     private final AtomicLong lastWork = new AtomicLong();
+    private final AtomicBoolean isWorkDue = new AtomicBoolean();
     private final SiteFigures figures = new SiteFigures();
     private final CommandTimes times = new CommandTimes();
     private final Map<Integer, Usage> usages = new ConcurrentHashMap<>();
@@ -94,6 +96,16 @@ public final class SiteState {
     /** The sequence of the last record that is not a site's report. */
     public long lastWork() {
         return lastWork.getAcquire();
+    }
+
+    /** Notes whether the engine has left work to the next record. */
+    public void workDue(final boolean isDue) {
+        isWorkDue.setRelease(isDue);
+    }
+
+    /** Whether the service has set a timer that is due at once. */
+    public boolean isWorkDue() {
+        return isWorkDue.getAcquire();
     }
 
     /** Notes a finished engine snapshot; safe for any thread. */
