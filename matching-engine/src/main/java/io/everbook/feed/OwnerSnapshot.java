@@ -4,6 +4,7 @@ import io.everbook.api.EverbookException;
 import io.everbook.api.JournalReader;
 import io.everbook.api.JournalRecord;
 import io.everbook.files.SnapshotInput;
+import io.everbook.logging.Log;
 import io.everbook.protocol.MessageHeaderDecoder;
 import io.everbook.protocol.OrderStateDecoder;
 import io.everbook.protocol.SessionStateDecoder;
@@ -53,8 +54,7 @@ final class OwnerSnapshot {
                 }
             } catch (final EverbookException e) {
                 owners.forgetOrders();
-                System.getLogger(OwnerSnapshot.class.getName())
-                    .log(System.Logger.Level.WARNING, "drop copy skips a snapshot: " + e.getMessage());
+                Log.of(OwnerSnapshot.class).warn("drop copy skips a snapshot: " + e.getMessage());
             }
         }
         return false;

@@ -10,6 +10,7 @@ import io.everbook.journal.JournalReader;
 import io.everbook.journal.JournalWriter;
 import io.everbook.journal.RecordView;
 import io.everbook.journal.StreamedRecords;
+import io.everbook.logging.Log;
 import io.everbook.site.Participants;
 import io.everbook.site.Site;
 import io.everbook.site.SiteConfig;
@@ -129,8 +130,7 @@ public final class Drill {
         try {
             return file == null ? null : SnapshotFile.load(file);
         } catch (final EverbookException ex) {
-            System.getLogger(Drill.class.getName())
-                .log(System.Logger.Level.WARNING, "the drill skips a snapshot: " + ex.getMessage());
+            Log.of(Drill.class).warn("the drill skips a snapshot: " + ex.getMessage());
             return newestSoundSnapshot(SnapshotFile.sequenceOf(file) - 1);
         }
     }
