@@ -132,7 +132,7 @@ class SweepOnSitesTest {
             json.send(JsonLine.order("big", 1, "100").replace("0.001", Integer.toString(ICEBERGS / 100)), false);
             json.send(JsonLine.order("late", 1, "1"), true);
             assertThat(json.receive()).contains("\"id\":\"late\"", "\"status\":503", "-1008", "BUSY");
-            fix.send("q", "11=all|530=7|60=" + FixLine.now());
+            fix.send("q", "11=all|530=1|55=BTC/USDT|60=" + FixLine.now());
             assertThat(fix.receive()).contains("|35=r|", "|531=0|", "|58=BUSY|").doesNotContain("|532=");
 
             assertThat(json.receive().substring(0, 600)).contains("\"id\":\"big\"", "\"FILLED\"");
