@@ -1,5 +1,7 @@
 package io.everbook.engine.reference;
 
+import io.everbook.protocol.InstrumentState;
+
 import static io.everbook.engine.reference.CommandBytes.NULL;
 
 /**
@@ -20,15 +22,45 @@ final class AmountGenerator {
     }
 
     boolean isDue() {
-        return state.limits.has(Family.AMOUNTS) && chance.below(state.isBounded() ? 72 : 2_000) == 0;
+        return state.limits.has(Family.AMOUNTS)
+            && chance.below(isRecovering() ? 8 : state.isBounded() ? 50 : 2_000) == 0;
+    }
+
+    /** After an overflow the operator tries to settle the trade, and soon reopens the instrument. */
+    private boolean isRecovering() {
+        final ReferenceInstrument i = state.instruments.get(UNBOUNDED);
+        return i != null && i.lastUnsettledTrade != 0
+            && (i.state == InstrumentState.HALTED || i.state == InstrumentState.OPENING_AUCTION);
+    }
+
+    private CommandBytes recovery(final ReferenceSession sender, final long until) {
+        return chance.percent(45) ? correction(sender, UNBOUNDED, until)
+            : CommandBytes.of(CommandBytes.CHANGE_INSTRUMENT_STATE, sender.id, UNBOUNDED, until)
+                .putU8(48, state.instruments.get(UNBOUNDED).collects() ? 3 : 2);
+    }
+
+    /** Under a risk policy, a session without an enabled account is only ever rejected. */
+    boolean canTrade(final ReferenceSession session) {
+        return state.accounts.containsKey(session.account) && state.accounts.get(session.account).enabled;
     }
 
     CommandBytes command(final ReferenceSession sender, final long until) {
+        if (isRecovering()) {
+            return recovery(sender, until);
+        }
         final int instrument = orders.instrument();
+        final ReferenceSession trader = state.sessions.get(chance.oneOf(11, 12, 21, 31));
+        if (state.limits.hasRisk() && trader != null && !canTrade(trader) && chance.percent(60)) {
+            return trader.account == 0
+                ? CommandBytes.of(CommandBytes.CHANGE_SESSION, sender.id, 0, until).putI32(48, trader.id)
+                    .putI32(52, trader.id)
+                : CommandBytes.of(CommandBytes.CHANGE_ACCOUNT, sender.id, 0, until).putI32(48, trader.account)
+                    .putU8(52, 1);
+        }
         if (chance.percent(15)) {
             return filters(sender, until);
         }
-        return switch (chance.below(11)) {
+        return switch (chance.below(13)) {
             case 0 -> CommandBytes.of(CommandBytes.DEFINE_ASSET, sender.id, 0, until)
                 .putI32(48, chance.between(-1, 40)).putI32(52, chance.oneOf(-1, 0, 2, 2, 6, 8, 8, 30, 31));
             case 1 -> CommandBytes.of(CommandBytes.SET_BUST_WINDOW, sender.id, 0, until)
@@ -38,8 +70,8 @@ final class AmountGenerator {
             case 3 -> CommandBytes.of(CommandBytes.ADJUST_BALANCE, sender.id, 0, until)
                 .putI32(48, chance.oneOf(0, 11, 12, 21, 31)).putI32(52, chance.between(1, 2))
                 .putI64(56, (1L << chance.between(59, 62)) * chance.oneOf(-1, 1, 1));
-            case 4, 5 -> correction(sender, instrument, until);
-            case 6, 7, 8 -> closing(sender, until);
+            case 4, 5 -> correction(sender, orders.isHuge() ? UNBOUNDED : instrument, until);
+            case 6, 7, 8, 9, 10 -> closing(sender, until);
             default -> CommandBytes.of(CommandBytes.SET_ORDER_LIMITS, sender.id, instrument, until)
                 .putU8(48, chance.percent(50) ? 15 : chance.below(18));
         };
@@ -49,7 +81,7 @@ final class AmountGenerator {
     private CommandBytes closing(final ReferenceSession sender, final long until) {
         final ReferenceInstrument traded = state.instruments.values().stream()
             .filter(each -> each.tradeOfClosedAccount != 0).findFirst().orElse(null);
-        if (traded != null && chance.percent(30)) {
+        if (traded != null && chance.percent(70)) {
             return CommandBytes.of(CommandBytes.BUST_TRADE, sender.id, traded.id, until)
                 .putI64(48, traded.tradeOfClosedAccount).putI64(56, orders.price(traded.id));
         }
@@ -69,10 +101,15 @@ final class AmountGenerator {
     /** A price that takes a trade's value, and so the balances, close to 2^63. */
     private CommandBytes correction(final ReferenceSession sender, final int id, final long until) {
         final ReferenceInstrument known = state.instruments.get(id);
+        if (known != null && known.lastUnsettledTrade != 0 && chance.percent(70)) {
+            return CommandBytes.of(CommandBytes.BUST_TRADE, sender.id, id, until)
+                .putI64(48, known.lastUnsettledTrade).putI64(56, chance.percent(10) ? NULL : orders.price(id));
+        }
         return CommandBytes.of(CommandBytes.BUST_TRADE, sender.id, id, until)
             .putI64(48, known == null ? 1 : known.lastTradeId - chance.below(chance.oneOf(1, 3, 100)))
-            .putI64(56, orders.isHuge() && chance.percent(70)
-                ? Long.MAX_VALUE / orders.lot(id) / chance.oneOf(-9, -4, 2, 4, 6, 9) : orders.price(id));
+            .putI64(56, orders.isHuge() && chance.percent(25)
+                ? Long.MAX_VALUE / orders.lot(id) / chance.oneOf(-9, -4, 2, 4, 6, 9)
+                : orders.price(id) * (orders.isHuge() ? chance.oneOf(-1, 1) : 1));
     }
 
     /** Lifts the bounds that other changes have set, or sets a maximum that orders by amount can reach. */
@@ -83,24 +120,34 @@ final class AmountGenerator {
             .putI64(80, 1).putI64(88, wide ? Long.MAX_VALUE : 12);
     }
 
-    /** Returns a market order by amount, a large order that tends to add to a position, or mostly null. */
+    /** Returns an order that is aimed at a limit, or mostly null. */
     CommandBytes order(final ReferenceSession session, final long until) {
-        final ReferenceInstrument unbounded = state.instruments.get(UNBOUNDED);
-        if (!state.isBounded() || !state.limits.has(Family.AMOUNTS)) {
+        final ReferenceInstrument i =
+            state.instruments.get(orders.isHuge() && chance.percent(30) ? UNBOUNDED : orders.instrument());
+        if (!state.isBounded() || !state.limits.has(Family.AMOUNTS) || i == null || !i.matches()) {
             return null;
         }
-        if (chance.percent(2)) {
-            return CommandBytes.of(CommandBytes.NEW_SPECIAL_ORDER, session.id, orders.openInstrument(), until)
-                .put(48, orders.clientId(session)).putI64(64, NULL).putI64(72, NULL).putI64(88, NULL)
-                .putI64(80, 1_000L << chance.below(chance.oneOf(4, 54))).putI64(96, NULL).putI64(120, NULL)
-                .putU8(144, chance.oneOf(1, 1, 2)).putU8(145, 1).putU8(146, 3).putU16(148, 0xFFFF);
+        final CommandBytes c = CommandBytes.of(CommandBytes.NEW_SPECIAL_ORDER, session.id, i.id, until)
+            .put(48, orders.clientId(session)).putI64(64, NULL).putI64(72, NULL).putI64(80, NULL).putI64(88, NULL)
+            .putI64(96, NULL).putI64(120, NULL).putU8(144, 1).putU8(145, 1).putU8(146, 1).putU16(148, 0xFFFF);
+        if (chance.percent(Sums.of(i.asks, ReferenceOrder::leaves) > i.maxQuantity ? 25 : 1)) {
+            return c.putI64(80, 1_000L << chance.below(chance.oneOf(4, 54)));
         }
-        if (!orders.isHuge() || unbounded == null || !unbounded.matches() || !chance.percent(20)) {
-            return null;
+        final long position = i.positions.getOrDefault(session.account, 0L);
+        if (state.limits.positions() && position != 0 && i.rules.minNotional() > 0 && chance.percent(15)) {
+            return c.putI64(64, Math.max(i.tickSize, i.minPrice)).putI64(72, Math.abs(position))
+                .putU8(144, position < 0 ? 1 : 2).putU8(145, 2).putU8(146, 3).putU8(147, ReferenceOrder.REDUCE_ONLY);
         }
-        final boolean buys = session.id % 2 == 0 || session.id > 30;
-        return CommandBytes.of(CommandBytes.NEW_ORDER, session.id, UNBOUNDED, until).put(48, orders.clientId(session))
-            .putI64(64, orders.middle(UNBOUNDED)).putI64(72, Long.MAX_VALUE / chance.oneOf(3, 120, 400, 1_000, 5_000))
-            .putU8(80, buys == chance.percent(75) ? 1 : 2).putU8(81, 2).putU8(82, 1);
+        return orders.isHuge() && i.id == UNBOUNDED && chance.percent(70) ? large(c) : null;
+    }
+
+    /** One trader keeps selling and one keeps buying, in ways that pass the check at entry. The others quote. */
+    private CommandBytes large(final CommandBytes c) {
+        c.putI64(72, Long.MAX_VALUE / chance.oneOf(3, 120, 250, 250, 400));
+        return switch (c.session()) {
+            case 21 -> c.putI64(64, orders.tick(UNBOUNDED)).putU8(144, 2).putU8(145, 2).putU8(146, 3);
+            case 31 -> c;
+            default -> c.putI64(64, orders.middle(UNBOUNDED)).putU8(144, chance.between(1, 2)).putU8(145, 2);
+        };
     }
 }

@@ -174,6 +174,10 @@ final class CommandGenerator {
     private ReferenceSession sender() {
         final List<ReferenceSession> traders = state.sessions.values().stream()
             .filter(session -> session.hasAny(ReferenceSession.TRADER)).toList();
+        final List<ReferenceSession> funded = traders.stream().filter(amounts::canTrade).toList();
+        if (state.limits.hasRisk() && !funded.isEmpty() && chance.percent(75)) {
+            return chance.oneOf(funded);
+        }
         return traders.isEmpty() || chance.percent(8) ? anySession() : chance.oneOf(traders);
     }
 

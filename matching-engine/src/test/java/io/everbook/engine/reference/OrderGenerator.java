@@ -24,7 +24,7 @@ final class OrderGenerator {
     OrderGenerator(final Chance chance, final ReferenceState state) {
         this.chance = chance;
         this.state = state;
-        huge = chance.percent(state.limits.positions() ? 60 : 25);
+        huge = chance.percent(state.limits.positions() ? 75 : 25);
     }
 
     /** Whether this is one of the worlds whose amounts come close to 2^63. */

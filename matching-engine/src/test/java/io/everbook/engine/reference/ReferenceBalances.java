@@ -141,6 +141,7 @@ final class ReferenceBalances {
             }
         } else if (!postings().post(orders, fill.quantity, NULL, fill.price, fill.feesOfBoth)) {
             fill.settled = false;
+            fill.buyer.instrument.lastUnsettledTrade = fill.tradeId;
             Arrays.fill(fill.feesOfBoth, 0);
         }
     }
