@@ -145,14 +145,16 @@ final class LevelSlab extends Lines {
     void remove(final int level, final int order) {
         final int next = orders.next(order);
         final int previous = orders.previous(order);
-        if (previous != OrderSlab.NONE) {
-            orders.next(previous, next);
-        }
-        if (next != OrderSlab.NONE) {
-            orders.previous(next, previous);
-        }
-        ends(level, previous == OrderSlab.NONE ? next : first(level), next == OrderSlab.NONE ? previous : last(level));
+        // Without a neighbour, the order's own link is rewritten unchanged.
+        orders.next(ifNone(previous, order, previous), next);
+        orders.previous(ifNone(next, order, next), previous);
+        ends(level, ifNone(previous, next, first(level)), ifNone(next, previous, last(level)));
         take(level, orders.leaves(order), 1);
+    }
+
+    /** Selects without a branch, because the place of a cancelled order in its level cannot be predicted. */
+    private static int ifNone(final int slot, final int then, final int otherwise) {
+        return otherwise ^ (then ^ otherwise) & slot >> Integer.SIZE - 1;
     }
 
     void decrease(final int level, final long quantity) {
