@@ -35,7 +35,10 @@ public final class SiteDriver {
     private SiteDriver() {
     }
 
-    /** Builds the configuration of a site's media driver, whose {@link DriverDirectory} must have been claimed. */
+    /**
+     * Builds the configuration of a site's media driver, whose {@link DriverDirectory} must have been claimed. The
+     * caller closes the sleeper after the driver.
+     */
     public static MediaDriver.Context context(
         final SiteConfig config,
         final SiteFigures figures,
@@ -68,7 +71,7 @@ public final class SiteDriver {
             .congestControlSupplier(new StreamLife(config.self().ingress(), config.timers()))
             .receiveChannelEndpointSupplier((channel, dispatcher, status, context) -> new CatchupEndpoint(
                 config.self().catchup(), config.logTermLength(), speakers, channel, dispatcher, status, context))
-            .sharedThreadFactory(sleeper.closedAfter(threads))
+            .sharedThreadFactory(threads)
             .errorHandler(failures);
     }
 

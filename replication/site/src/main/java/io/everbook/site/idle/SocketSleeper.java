@@ -8,7 +8,6 @@ import java.nio.channels.DatagramChannel;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
 import java.util.Optional;
-import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
@@ -37,15 +36,6 @@ public final class SocketSleeper extends Sleeper implements AutoCloseable {
     /** Of the driver with that context; none if it idles otherwise. */
     public static Optional<SocketSleeper> of(final MediaDriver.Context context) {
         return Optional.ofNullable(context.sharedIdleStrategy() instanceof SocketSleeper sleeper ? sleeper : null);
-    }
-
-    /** Makes the driver's thread, which closes this as its last. */
-    public ThreadFactory closedAfter(final ThreadFactory threads) {
-        return task -> threads.newThread(() -> {
-            try (this) {
-                task.run();
-            }
-        });
     }
 
     /** Is woken by that socket from now on. */

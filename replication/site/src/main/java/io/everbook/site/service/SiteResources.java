@@ -16,7 +16,6 @@ import io.everbook.site.inquiry.InquiryAgent;
 import io.everbook.site.log.ServiceSnapshot;
 import io.everbook.site.state.DeletedLog;
 import io.everbook.site.state.FailStop;
-import io.everbook.site.state.FatalSiteError;
 import io.everbook.site.state.PartThreads;
 import io.everbook.site.state.Roster;
 import io.everbook.site.state.SiteDirectory;
@@ -26,7 +25,6 @@ import io.everbook.site.state.SiteReporter;
 import io.everbook.site.state.SiteState;
 import io.everbook.site.validation.Speakers;
 import org.agrona.CloseHelper;
-import org.agrona.ErrorHandler;
 import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.AgentRunner;
 import org.agrona.concurrent.CompositeAgent;
@@ -34,7 +32,7 @@ import org.agrona.concurrent.SystemNanoClock;
 import org.agrona.concurrent.status.CountersReader;
 
 import java.time.Instant;
-import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ThreadFactory;
 
 /**
  * What a site has for as long as its process runs, whether it votes or follows: its directory, its media driver, its
@@ -55,10 +53,10 @@ public final class SiteResources implements AutoCloseable {
     public final ThreadWaker alarm;
     private final Runnable onTermination;
     private final Slot watch = new Slot();
-    private final CompletableFuture<Void> driverUnused = new CompletableFuture<>();
+    private final ThreadFactory driverThreads = new PartThreads(() -> partEnded("driver"));
     private volatile boolean isTerminated;
     private SocketSleeper driverSleeper;
-    private volatile MediaDriver driver;
+    private MediaDriver driver;
     private AgentRunner inquiry;
     private volatile SiteRecords records;
 
@@ -114,23 +112,8 @@ public final class SiteResources implements AutoCloseable {
     public void launchDriver() {
         driverSleeper = alarm.add(new SocketSleeper(alarm));
         driver = MediaDriver.launch(SiteDriver.context(config, state.figures(), receivers, speakers, driverSleeper,
-            new PartThreads(() -> partEnded("driver")), driverErrors()));
+            driverThreads, errors("driver")));
         DriverFigures.add(state.figures(), driver);
-    }
-
-    /** A failed driver unmaps its counters when its thread ends, so it waits until no other thread reads them. */
-    private ErrorHandler driverErrors() {
-        final ErrorHandler errors = errors("driver");
-        return error -> {
-            try {
-                errors.onError(error);
-            } catch (final FatalSiteError ex) {
-                if (driver != null) {
-                    driverUnused.join();
-                }
-                throw ex;
-            }
-        };
     }
 
     /** The idle strategy of the driver's thread. */
@@ -150,7 +133,7 @@ public final class SiteResources implements AutoCloseable {
                 errors("inquiry agent"), null,
                 new CompositeAgent(new KeyFileAgent(config, state, LOGGER), watch,
                     new InquiryAgent(config, state, clock, directory.journal(), reporter, LOGGER, halt)));
-            AgentRunner.startOnThread(inquiry);
+            AgentRunner.startOnThread(inquiry, new PartThreads(() -> partEnded("inquiry agent")));
         }
     }
 
@@ -227,12 +210,16 @@ public final class SiteResources implements AutoCloseable {
     /** From now on no part's end is a failure. */
     public void beginClosing() {
         halt.beginClosing();
+        // A failed driver is closed last, because other threads still read the counters that it has mapped.
+        halt.closeAbortedAgents(factory -> factory != driverThreads);
     }
 
     @Override
     public void close() {
-        halt.beginClosing();
-        CloseHelper.quietCloseAll(records, inquiry, () -> driverUnused.complete(null), driver);
+        beginClosing();
+        CloseHelper.quietCloseAll(records, inquiry, driver);
+        halt.closeAbortedAgents(factory -> true);
+        CloseHelper.quietClose(driverSleeper);
         try (directory) {
             if (directory.hasRun() && !halt.hasFailed()) {
                 directory.markStopped();

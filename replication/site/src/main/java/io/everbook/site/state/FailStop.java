@@ -3,8 +3,12 @@ package io.everbook.site.state;
 import io.everbook.api.EverbookException;
 import io.everbook.site.Halt;
 
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ThreadFactory;
+import java.util.function.Predicate;
 
 /**
  * Stops a site at its first fatal error. Normally the owner's {@link Halt} ends the process. If it returns, the
@@ -12,6 +16,7 @@ import java.util.concurrent.CompletionStage;
  */
 public final class FailStop implements Halt {
     private final CompletableFuture<Throwable> failure = new CompletableFuture<>();
+    private final Set<PartThread> unwound = ConcurrentHashMap.newKeySet();
     private final Thread launcher = Thread.currentThread();
     private final Halt owner;
     private volatile Thread closer;
@@ -28,6 +33,9 @@ public final class FailStop implements Halt {
 
     @Override
     public void halt(final int status, final Throwable cause) {
+        if (Thread.currentThread() instanceof PartThread part && (hasFailed() || !isClosing())) {
+            unwound.add(part);
+        }
         report(status, cause instanceof FatalSiteError ? cause.getCause() : cause);
         if (hasFailed() && Thread.currentThread() != closer) {
             if (Thread.currentThread() != launcher) {
@@ -68,6 +76,15 @@ public final class FailStop implements Halt {
     /** The calling thread closes the site. From now on a new error is not fatal. */
     public void beginClosing() {
         closer = Thread.currentThread();
+    }
+
+    /** Closes the agents of the unwound threads that the selected factories have made. For the closing thread. */
+    public void closeAbortedAgents(final Predicate<ThreadFactory> factories) {
+        for (final PartThread part : unwound) {
+            if (factories.test(part.factory()) && unwound.remove(part)) {
+                part.closeAbortedAgent();
+            }
+        }
     }
 
     /** Whether the site is being closed, or is closed. */

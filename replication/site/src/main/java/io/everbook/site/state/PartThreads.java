@@ -20,12 +20,6 @@ public final class PartThreads implements ThreadFactory {
 
     @Override
     public Thread newThread(final Runnable task) {
-        return new Thread(() -> {
-            try {
-                task.run();
-            } finally {
-                onEnd.run();
-            }
-        });
+        return new PartThread(this, task, onEnd);
     }
 }

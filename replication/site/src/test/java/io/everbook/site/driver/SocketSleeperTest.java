@@ -121,7 +121,11 @@ class SocketSleeperTest {
             .asyncExecutorEnabled(false)
             .dirDeleteOnShutdown(true)
             .sharedIdleStrategy(sleeper)
-            .sharedThreadFactory(sleeper.closedAfter(Thread::new))
+            .sharedThreadFactory(task -> new Thread(() -> {
+                try (sleeper) {
+                    task.run();
+                }
+            }))
             .sendChannelEndpointSupplier(WakingSender::new)
             .receiveChannelEndpointSupplier((channel, dispatcher, status, context) ->
                 new WakingReceiver(new Speakers(), channel, dispatcher, status, context));
