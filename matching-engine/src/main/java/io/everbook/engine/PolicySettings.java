@@ -10,11 +10,14 @@ final class PolicySettings {
     private PolicySettings() {
     }
 
-    /** Returns false if the key does not name policies. An empty value leaves the default. */
+    /** Returns false if the key does not name policies. An empty value leaves the default, except for risk. */
     static boolean set(final EngineConfig.Builder builder, final String key, final String value) {
         final Consumer<String> setter = setter(builder, key);
         if (setter == null) {
             return false;
+        }
+        if (key.equals("risk") && value.isBlank()) {
+            throw new EverbookException("engine.risk is empty: set NONE, SPOT, POSITION or the name of a policy");
         }
         try {
             for (final String name : key.startsWith("later") ? value.split("[,;]") : new String[] {value}) {

@@ -10,6 +10,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 class EngineConfigTest {
     @Test
+    void shouldNotTakeAnEmptyRiskSettingForNoRiskChecks() {
+        assertThatThrownBy(() -> EngineConfig.builder().namedPolicy("risk", " "))
+            .hasMessageContaining("engine.risk is empty");
+    }
+
+    @Test
     void shouldReadWhatItWrote() {
         final String canonical = EngineConfig.builder().partition(2).maxOrders(3).maxParticipants(4).maxSessions(5)
             .maxConnections(6).maxInstruments(7).conclude().canonical();
