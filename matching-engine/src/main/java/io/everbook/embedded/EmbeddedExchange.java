@@ -188,7 +188,8 @@ public final class EmbeddedExchange implements AutoCloseable {
     /**
      * Does what is due: orders expire, auctions end, switches trigger, and groups of commands are forced to the disk
      * that have waited for long enough. Whoever has no command for a while calls it in a duty cycle; sessions' polls do
-     * the same.
+     * the same. It also continues a command that is too large for one record, so the remaining fills of such an order
+     * arrive after {@code submit} has returned.
      *
      * @return the amount of work done, 0 when idle.
      * @throws EverbookException if the exchange is closed.
