@@ -18,12 +18,16 @@ final class AccountRows {
 
     private static final long IN_USE = 0;
     private static final long FREE = 1;
+    private static final int HINT_BITS = 12;
+    private static final long MULTIPLIER = 0x9E3779B97F4A7C15L;
 
     private final LongIndex index = new LongIndex();
     private final Groups byUse = new Groups();
     private final Groups byAccount = new Groups();
     /** Per row, its key and then its words. */
     private final LongTable words = new LongTable();
+    /** Recently found rows plus one. A command looks up the same few rows many times. */
+    private final int[] hints = new int[1 << HINT_BITS];
     private final long stride;
 
     AccountRows(final int wordsPerRow) {
@@ -39,11 +43,22 @@ final class AccountRows {
     }
 
     int find(final long key) {
-        return index.find(key);
+        final int hinted = hints[hintIndex(key)] - 1;
+        return hinted != NONE && keyOf(hinted) == key ? hinted : search(key);
+    }
+
+    private int search(final long key) {
+        final int row = index.find(key);
+        hints[hintIndex(key)] = row + 1;
+        return row;
+    }
+
+    private static int hintIndex(final long key) {
+        return (int) (key * MULTIPLIER >>> Long.SIZE - HINT_BITS);
     }
 
     int findOrAdd(final long key) {
-        final int row = index.find(key);
+        final int row = find(key);
         return row == NONE ? add(key) : row;
     }
 
@@ -66,6 +81,7 @@ final class AccountRows {
     }
 
     void remove(final int row) {
+        hints[hintIndex(keyOf(row))] = 0;
         index.remove(keyOf(row));
         byAccount.remove(keyOf(row) >> Integer.SIZE, row);
         byUse.remove(IN_USE, row);

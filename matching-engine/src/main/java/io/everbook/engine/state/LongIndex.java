@@ -2,7 +2,7 @@ package io.everbook.engine.state;
 
 /**
  * A hash map from any {@code long} key to a non-negative {@code int}. It uses linear hashing (W. Litwin, 1980): an
- * insertion splits at most two buckets, so the map is never rehashed as a whole. It cannot be iterated, so no result
+ * insertion usually splits two buckets, so the map is never rehashed as a whole. It cannot be iterated, so no result
  * can depend on its layout. Takes 24 bytes per entry and allocates only when it grows. Not thread-safe.
  */
 public final class LongIndex {
@@ -11,6 +11,8 @@ public final class LongIndex {
 
     private static final long MULTIPLIER = 0x9E3779B97F4A7C15L;
     private static final int BUCKETS_PER_ENTRY = 2;
+    /** Lets most lookups of absent keys in a tiny map end at an empty bucket. */
+    private static final int MIN_BUCKETS = 32;
     /** Ends a chain. Nodes are numbered from 1. */
     private static final int END = 0;
 
@@ -56,7 +58,7 @@ public final class LongIndex {
             return;
         }
         size++;
-        while (buckets < BUCKETS_PER_ENTRY * size) {
+        while (buckets < Math.max(MIN_BUCKETS, BUCKETS_PER_ENTRY * size)) {
             split();
         }
         final int node = allocate();
