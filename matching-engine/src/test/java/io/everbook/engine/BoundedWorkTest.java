@@ -98,13 +98,13 @@ class BoundedWorkTest {
     }
 
     @Test
-    void shouldContinueBesideOtherCommandsEveryTenMilliseconds() {
+    void shouldContinueBesideOtherCommandsOnceASecond() {
         icebergs(10);
         rig.send(BUYER, limit(1, BUY, 100, 100_000));
         final long pausedNs = rig.engine().timeNs();
 
-        assertThat(rig.time(pausedNs + 9_999_999).send(BUYER, new Remark())).hasSize(1);
-        assertThat(rig.time(pausedNs + 10_000_000).send(BUYER, new Remark())).contains("1 RESUMED 7", "1 PAUSED 7");
+        assertThat(rig.time(pausedNs + 999_999_999).send(BUYER, new Remark())).hasSize(1);
+        assertThat(rig.time(pausedNs + 1_000_000_000).send(BUYER, new Remark())).contains("1 RESUMED 7", "1 PAUSED 7");
     }
 
     @Test

@@ -31,6 +31,8 @@ import io.everbook.protocol.StateReason;
 public final class Activations {
     private static final long NONE = SpecialTerms.NONE;
     private static final int BUY = Side.BUY.value();
+    /** A trailing stop moves between several trees. */
+    private static final int TRAILING_SURCHARGE = 3 * Budget.EVENT;
     /** The variables of the step. */
     private static final int ACTIVATED = 0;
     private static final int IS_CASCADE = 1;
@@ -105,6 +107,7 @@ public final class Activations {
         final long price = elections.untestedPrice();
         state.budget().spend(Budget.EVENT);
         if (stops.startTrail(price)) {
+            state.budget().spend(TRAILING_SURCHARGE);
             return;
         }
         stops.follow(price);
@@ -113,6 +116,7 @@ public final class Activations {
         if (order == OrderSlab.NONE) {
             elections.endTest();
         } else {
+            state.budget().spend(order == fixed ? 0 : TRAILING_SURCHARGE);
             elections.elect(state.orderId(order), trigger(order, price), specials.get(order, SpecialTerms.ENTRY));
         }
     }

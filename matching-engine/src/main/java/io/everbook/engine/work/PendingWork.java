@@ -21,7 +21,8 @@ import java.util.function.LongSupplier;
  */
 public final class PendingWork {
     private static final long NOT_RESUMED = Long.MIN_VALUE;
-    private static final long RESUME_INTERVAL_NS = 10_000_000;
+    /** Only a fallback for a missing TimeAdvanced. If it were near the time of one record, commands would queue up. */
+    private static final long RESUME_INTERVAL_NS = 1_000_000_000;
 
     private final OrderSlab slab;
     private final Instruments instruments;
