@@ -253,6 +253,21 @@ class BoundedWorkTest {
     }
 
     @Test
+    void shouldNotReuseTheSharesOfAnEarlierTaker() {
+        open(EngineConfig.builder().allocation("LAST_IF_SMALL", (quantity, lot, least, shown, count, shares) -> {
+            if (quantity == lot) {
+                shares[count - 1] = lot;
+            }
+        }));
+        ledger.rules(new ChangeInstrumentRules().allocation(Allocation.PRO_RATA, 0));
+        rig.send(SELLER, limit(1, SELL, 100, 100));
+        rig.send(SELLER, limit(2, SELL, 100, 100));
+        rig.send(BUYER, market(3, BUY, 10));
+
+        assertThat(having(rig.send(BUYER, market(4, BUY, 20)), " MAKER ")).singleElement().asString().contains(" c1 ");
+    }
+
+    @Test
     void shouldLimitTheOrdersBesideOneThatMayOnlyReduce() {
         open(EngineConfig.builder().positionRisk());
         for (int i = 0; i < 9_999; i++) {

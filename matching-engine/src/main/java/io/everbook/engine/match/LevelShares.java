@@ -72,6 +72,10 @@ final class LevelShares {
 
     /** Computes the shares by the instrument's rules. */
     void allocate(final Instrument instrument, final long quantity, final boolean firstIsTop) {
+        if (budget.isLimited()) {
+            // A policy may skip entries, and a restored engine would not have the stale ones.
+            Arrays.fill(shares, 0, count, 0);
+        }
         final AllocationPolicy policy =
             instrument.rules().allocation() == Allocation.PRO_RATA ? proRata : firstIsTop ? topProRata : withoutTop;
         policy.allocate(quantity, instrument.filters().lotSize(), instrument.rules().minAllocation(),
