@@ -11,6 +11,7 @@ public final class LongIndex {
 
     private static final long MULTIPLIER = 0x9E3779B97F4A7C15L;
     private static final int BUCKETS_PER_ENTRY = 2;
+    private static final long RUN_MASK = 15;
     /** Lets most lookups of absent keys in a tiny map end at an empty bucket. */
     private static final int MIN_BUCKETS = 32;
     /** Ends a chain. Nodes are numbered from 1. */
@@ -93,9 +94,15 @@ public final class LongIndex {
         return node;
     }
 
+    /**
+     * Ids are usually assigned and restored in sequence, so a run of 16 gets adjacent buckets, which share a cache
+     * line. In a key made of two ids, the upper one counts.
+     */
     private int bucket(final long key) {
-        final long product = key * MULTIPLIER;
-        final int bucket = (int) ((product ^ product >>> Integer.SIZE) * MULTIPLIER >>> Integer.SIZE) & mask;
+        final long id = key >>> Integer.SIZE == 0 ? key : Long.rotateLeft(key, Integer.SIZE);
+        final long product = (id & ~RUN_MASK) * MULTIPLIER;
+        final long hash = (product ^ product >>> Integer.SIZE) * MULTIPLIER >>> Integer.SIZE;
+        final int bucket = (int) (hash ^ id & RUN_MASK) & mask;
         return bucket & mask >>> (buckets - 1 - bucket >>> Integer.SIZE - 1);
     }
 
