@@ -97,7 +97,7 @@ public class EngineState {
 
     /** Tests use a smaller budget, so that work is interrupted often. */
     public EngineState(final Bounds bounds, final int maxGeneration, final int maxLogicVersion, final int events) {
-        budget = new Budget(() -> nextExecutionId, events);
+        budget = new Budget(events);
         this.bounds = bounds;
         this.partition = bounds.partition();
         this.maxLogicVersion = maxLogicVersion;

@@ -15,25 +15,32 @@ public final class Budget {
 
     private static final long UNLIMITED = 1L << 61;
 
-    private final LongSupplier events;
     private final long limitedSize;
+    private LongSupplier events = () -> 0;
     private long size = UNLIMITED;
     private long end = UNLIMITED;
 
     /**
      * Creates a budget that is unlimited until {@link #limit} is called.
      *
-     * @param events          counts the events published so far.
      * @param eventsPerRecord the budget of a limited record.
      */
-    public Budget(final LongSupplier events, final int eventsPerRecord) {
-        this.events = events;
+    public Budget(final int eventsPerRecord) {
         limitedSize = (long) eventsPerRecord * EVENT;
     }
 
     /** {@return a budget that is never spent} */
     public static Budget unlimited() {
-        return new Budget(() -> 0, 0);
+        return new Budget(0);
+    }
+
+    /**
+     * Has events count as work.
+     *
+     * @param published counts the events published so far.
+     */
+    public void countEvents(final LongSupplier published) {
+        events = published;
     }
 
     /**

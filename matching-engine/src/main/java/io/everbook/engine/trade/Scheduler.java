@@ -28,6 +28,7 @@ public final class Scheduler {
         this.budget = state.budget();
         this.events = events;
         this.reductions = reductions;
+        budget.countEvents(state::nextExecutionId);
         for (int slot = 0; slot < state.instruments().count(); slot++) {
             setTimers(state.instruments().at(slot));
         }
