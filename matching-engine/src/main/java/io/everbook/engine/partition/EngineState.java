@@ -405,7 +405,7 @@ public class EngineState {
         logicVersion = version;
         budget.limit(version >= BOUNDED);
         policies.faults().logicVersion(version);
-        ledger.checkAmounts(isBounded());
+        ledger.checkAmounts(version >= BOUNDED);
         if (open != null) {
             open.cap(isBounded());
         }
