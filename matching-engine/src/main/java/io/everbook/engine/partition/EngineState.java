@@ -370,7 +370,7 @@ public class EngineState {
     }
 
     /** Whether the work of a record and all amounts have bounds. */
-    public boolean isBounded() {
+    public final boolean isBounded() {
         return logicVersion >= BOUNDED;
     }
 
@@ -403,9 +403,9 @@ public class EngineState {
     /** Has the rules of that version decide from now on. */
     public final void logicVersion(final int version) {
         logicVersion = version;
-        budget.limit(version >= BOUNDED);
+        budget.limit(isBounded());
         policies.faults().logicVersion(version);
-        ledger.checkAmounts(version >= BOUNDED);
+        ledger.checkAmounts(isBounded());
         if (open != null) {
             open.cap(isBounded());
         }
