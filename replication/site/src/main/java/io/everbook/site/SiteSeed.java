@@ -43,11 +43,12 @@ public final class SiteSeed {
     /**
      * What a site is held to.
      *
-     * @param peer     that said it.
-     * @param sequence of a record.
-     * @param chain    that record's checksum.
-     * @param logStart where the peer's log begins.
-     * @param logEnd   up to where it is committed.
+     * @param peer       that said it.
+     * @param sequence   of a record.
+     * @param chain      that record's checksum.
+     * @param logStart   where the peer's log begins.
+     * @param logEnd     up to where it is committed.
+     * @param generation to which that log belongs.
      */
     @Internal
     public record Promise(String peer, long sequence, long chain, long logStart, long logEnd, int generation) {

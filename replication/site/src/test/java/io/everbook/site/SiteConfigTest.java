@@ -26,6 +26,9 @@ public class SiteConfigTest {
         + "1,beta,[fd00::2]:1,[fd00::2]:2,[fd00::2]:3,[fd00::2]:4,[fd00::2]:5,[fd00::2]:6;"
         + "2,gamma,10.0.0.3:1,10.0.0.3:2,10.0.0.3:3,10.0.0.3:4,10.0.0.3:5,10.0.0.3:6";
 
+    SiteConfigTest() {
+    }
+
     @Test
     void shouldReadEveryKey() {
         final SiteConfig config = load("timers.heartbeatTimeout", "250");
