@@ -168,9 +168,12 @@ final class SlicedRun {
             actual::toString);
     }
 
-    /** A paused task lets other work overtake it: that of other instruments, other timers, or the rest of a quote. */
+    /**
+     * A paused task lets other work overtake it: that of other instruments, other timers, or the rest of a quote. A
+     * halt can overtake pegs, and an indicative price can be late.
+     */
     private static boolean mayDiffer(final List<Event> expected, final List<Event> actual, final boolean isDueWork) {
-        if (isDueWork && expected.stream().anyMatch(event -> event.is("IndicativePrice"))) {
+        if (expected.stream().anyMatch(e -> e.is("SettlementFailed") || isDueWork && e.is("IndicativePrice"))) {
             return true;
         }
         final boolean hasMoreWork = actual.stream().anyMatch(event -> event.is("OrderCancelled")
