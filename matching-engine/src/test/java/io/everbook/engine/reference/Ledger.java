@@ -271,10 +271,11 @@ final class Ledger {
         bookOf(order).rest(order, quantity);
     }
 
+    /** A hidden order that due work has triggered rests without an event, so the command may cancel it. */
     private void cancelled(final Event event) {
         final LedgerOrder order = order(event);
         require("I19 reasons", order != taker || !takerEntersHere || order.place != LedgerOrder.Place.TAKING
-            || OF_TAKERS.contains(event.text("reason")), "a new order cancelled", event);
+            || order.hidden || OF_TAKERS.contains(event.text("reason")), "a new order cancelled", event);
         ended(order, event);
     }
 
