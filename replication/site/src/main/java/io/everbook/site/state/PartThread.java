@@ -40,6 +40,7 @@ final class PartThread extends Thread {
     void closeAbortedAgent() {
         CloseHelper.quietClose(() -> join(JOIN_TIMEOUT_MS));
         if (isAborted && task instanceof AgentRunner runner) {
+            isAborted = false;
             CloseHelper.quietClose(runner.agent()::onClose);
         }
     }

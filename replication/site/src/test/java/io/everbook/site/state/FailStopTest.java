@@ -1,6 +1,8 @@
 package io.everbook.site.state;
 
 import io.everbook.logging.Log;
+import io.everbook.site.Deadline;
+import org.agrona.ErrorHandler;
 import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.AgentRunner;
 import org.agrona.concurrent.AgentTerminationException;
@@ -22,7 +24,14 @@ class FailStopTest implements Agent {
     @Test
     void shouldUnwindTheFailedAgentAndCloseItOnce() {
         final SiteErrors errors = new SiteErrors("part", Log.to(System.err), stop, new DeletedLog());
-        try (AgentRunner runner = new AgentRunner(new BackoffIdleStrategy(), errors, null, this)) {
+        final Thread closer = Thread.currentThread();
+        // The error handler reports the failure a second time while the closer is already waiting for the thread.
+        final ErrorHandler late = error -> {
+            Deadline.await(30, () -> "the closer's join",
+                () -> stop.isClosing() && closer.getState() == Thread.State.TIMED_WAITING);
+            errors.onError(error);
+        };
+        try (AgentRunner runner = new AgentRunner(new BackoffIdleStrategy(), late, null, this)) {
             AgentRunner.startOnThread(runner, new PartThreads(() -> calls.add("ended")));
             assertThat(stop.failure()).succeedsWithin(Duration.ofSeconds(30)).isSameAs(fault);
 
