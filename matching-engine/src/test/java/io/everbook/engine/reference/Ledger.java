@@ -144,6 +144,7 @@ final class Ledger {
     private void instructed(final Event event) {
         final LedgerOrder order = live.get(event.number("orderId"));
         require("I13", order != null && order.isSpecial(), "instructions of no special order", event);
+        order.displaysNothing = event.number("displayQuantity") == 0;
         if (order == accepted) {
             order.pending &= event.text("contingency").startsWith("OTO");
             order.place = order.pending ? LedgerOrder.Place.PARKED : order.place;
@@ -275,7 +276,7 @@ final class Ledger {
     private void cancelled(final Event event) {
         final LedgerOrder order = order(event);
         require("I19 reasons", order != taker || !takerEntersHere || order.place != LedgerOrder.Place.TAKING
-            || order.hidden || OF_TAKERS.contains(event.text("reason")), "a new order cancelled", event);
+            || order.displaysNothing || OF_TAKERS.contains(event.text("reason")), "a new order cancelled", event);
         ended(order, event);
     }
 

@@ -36,6 +36,8 @@ final class LedgerOrder {
     /** What shows, by the newest event that said so. */
     long tip;
     boolean hidden;
+    /** Whether its instructions hide it; {@link #hidden} is set only once it rests. */
+    boolean displaysNothing;
 
     LedgerOrder(final Event accepted, final ClientId clientId) {
         this.id = accepted.number("orderId");
