@@ -47,7 +47,7 @@ record EngineSnapshot(MatchingEngine engine, long chain, Finished finished) {
             return new EngineSnapshot(file.restore(engines::restore), file.chain(),
                 new Finished(file.sequence(), file.fullHash(), path));
         } catch (final EverbookException ex) {
-            LOGGER.warn("an engine snapshot is passed over: " + ex.getMessage());
+            LOGGER.warn("skipping an engine snapshot: " + ex.getMessage());
             return null;
         }
     }
