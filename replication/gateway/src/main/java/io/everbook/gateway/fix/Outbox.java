@@ -62,6 +62,11 @@ final class Outbox {
         first = count - next + 1;
     }
 
+    /** Called when the count of a record's messages is unknown. A later memo restores the numbers. */
+    void forgetNumbers() {
+        isNumbered = false;
+    }
+
     int nextIncoming() {
         return nextIncoming;
     }

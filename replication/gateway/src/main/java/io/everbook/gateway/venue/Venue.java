@@ -22,6 +22,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /**
  * Takes every record, and tells its listeners what it means. The engine may begin with a snapshot that is newer than
@@ -29,6 +31,9 @@ import java.util.UUID;
  */
 public final class Venue {
     private static final Memo NO_MEMO = new Memo();
+    private static final int UNIQUE_IDS_SINCE = 7;
+    private static final long IDS_PER_GENERATION = 100_000_000_000_000L;
+    private static final int GENERATION_COUNT_SHIFT = 53;
 
     private final Int2ObjectHashMap<Seat> seats = new Int2ObjectHashMap<>();
     private final List<VenueListener> listeners = new ArrayList<>();
@@ -39,6 +44,8 @@ public final class Venue {
     private final EventListener instruments = new Instruments();
     private final Map<Integer, SymbolName> names;
     private final IntHashSet paused = new IntHashSet();
+    private final List<StatePart<?>> parts = new ArrayList<>();
+    private final List<LostRecords> losses = new ArrayList<>();
     private final Markets markets;
     private MatchingEngine engine;
     private VenueView view;
@@ -47,6 +54,7 @@ public final class Venue {
     private long firstSequence;
     private long firstExecutionId;
     private long sequence;
+    private long idOffset;
     private boolean isSettled;
 
     /** Knows nothing before {@link #begin}. */
@@ -68,6 +76,27 @@ public final class Venue {
         symbols = new Symbols(names, view);
     }
 
+    /** Registers state that is derived from records, so that checkpoints hold it. */
+    public <T> void checkpointed(
+        final String name, final Class<T> type, final Supplier<T> save, final Consumer<T> restore) {
+        parts.add(new StatePart<>(name, type, save, restore));
+    }
+
+    /** Returns the id that customers see for an event of the current record. A lost record's ids are not reused. */
+    public long executionId(final long engineId) {
+        return idOffset + engineId;
+    }
+
+    /** Whether all live orders are known at the current record. */
+    public boolean isComplete() {
+        return isSettled || knowsAll();
+    }
+
+    /** Returns the most recent unplanned promotions, the oldest first. */
+    public List<LostRecords> losses() {
+        return losses;
+    }
+
     /** Takes the next record. */
     public void onRecord(final JournalRecord record) {
         if (firstSequence == 0) {
@@ -80,10 +109,13 @@ public final class Venue {
             replica.apply(record);
             markets.onRecord(record);
         }
+        idOffset = engine.logicVersion() < UNIQUE_IDS_SINCE ? 0
+            : (record.epoch() >>> GENERATION_COUNT_SHIFT) * IDS_PER_GENERATION;
         final Decision decision = read(record);
         decision.executions().forEach(execution -> markets.onExecution(execution, record.timeNs()));
         for (final VenueListener listener : listeners) {
             listener.onDecision(decision);
+            listener.onRecord(record);
         }
         if (decision.answer() != null && decision.answer().template() == LogOutParticipantDecoder.TEMPLATE_ID
             && decision.answer().reason() == Reason.NONE) {
@@ -106,7 +138,7 @@ public final class Venue {
                 dispatcher.dispatch(cursor.buffer(), cursor.offset(), answers);
                 dispatcher.dispatch(cursor.buffer(), cursor.offset(), instruments);
                 if (cursor.header().flags().terminal()) {
-                    answeredBy = cursor.header().executionId();
+                    answeredBy = executionId(cursor.header().executionId());
                     answerNumber = cursor.header().eventNumber();
                 }
                 seat(cursor.header().session()).lastEvent(cursor.header().eventNumber());

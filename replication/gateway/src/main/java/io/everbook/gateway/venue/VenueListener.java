@@ -1,5 +1,6 @@
 package io.everbook.gateway.venue;
 
+import io.everbook.api.JournalRecord;
 import io.everbook.protocol.InstrumentState;
 import io.everbook.protocol.Side;
 import io.everbook.protocol.StateReason;
@@ -8,7 +9,15 @@ import io.everbook.protocol.StateReason;
  * Told what the records bring, the old ones at the start too.
  */
 public interface VenueListener {
-    /** A record is done with. */
+    /** Called with each record after {@link #onDecision}. The record is valid only during the call. */
+    default void onRecord(final JournalRecord record) {
+    }
+
+    /** Called at an unplanned promotion, before its first record is processed. */
+    default void onLoss(final LostRecords loss) {
+    }
+
+    /** Called once a record has been applied to orders and books. */
     default void onDecision(final Decision decision) {
     }
 
