@@ -25,8 +25,6 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
  * other threads, and an address whose proofs are wrong is slowed down.
  */
 public final class Customers {
-    private static final String WRONG = "unknown key, wrong proof, or a key that doesn't open this";
-
     private final Executor signatures = CredentialVerifier.thread("gateway-signatures");
     private final Executor secrets = CredentialVerifier.thread("gateway-secrets");
     private final LogonBrake signatureBrake = new LogonBrake(100, 20);
@@ -75,6 +73,12 @@ public final class Customers {
 
     /** Tells later why a proof of a key, which may be null, is refused; null if it isn't. */
     public void check(final ParticipantKey key, final String address, final Proof proof, final Consumer<String> then) {
+        verify(key, address, proof, refusal -> then.accept(refusal == null ? null : refusal.text()));
+    }
+
+    /** Checks a proof of a key, which may be null. The callback receives the refusal, or null on success. */
+    public void verify(
+        final ParticipantKey key, final String address, final Proof proof, final Consumer<Refusal> then) {
         final boolean isSigned = proof.secret() == null;
         final LogonBrake brake = isSigned ? signatureBrake : secretBrake;
         final Proofs known = key == null ? Proofs.NONE
@@ -82,24 +86,24 @@ public final class Customers {
         final boolean isFromThere = key != null && Networks.hold(key.networks(), address + ":0");
         try {
             (isSigned ? signatures : secrets).execute(() -> {
-                final String refusal = judge(brake, address + ":0", isFromThere ? known : Proofs.NONE, proof);
-                gateway.execute(() -> then.accept(refusal == null && !holds(key) ? WRONG : refusal));
+                final Refusal refusal = judge(brake, address + ":0", isFromThere ? known : Proofs.NONE, proof);
+                gateway.execute(() -> then.accept(refusal == null && !holds(key) ? Refusal.WRONG_KEY : refusal));
             });
         } catch (final RejectedExecutionException full) {
-            then.accept("too many proofs wait to be checked; try again");
+            then.accept(Refusal.OVERLOAD);
         }
     }
 
-    private static String judge(final LogonBrake brake, final String source, final Proofs known, final Proof proof) {
+    private static Refusal judge(final LogonBrake brake, final String source, final Proofs known, final Proof proof) {
         if (!brake.allows(source, System.nanoTime())) {
-            return "too many wrong proofs came from this address; try again in a second";
+            return Refusal.THROTTLED;
         }
         if (proof.secret() == null ? known.hasSigned(proof.message(), proof.signature())
             : known.hasSecret(proof.secret().getBytes(ISO_8859_1))) {
             return null;
         }
         brake.failed(source, System.nanoTime());
-        return WRONG;
+        return known == Proofs.NONE ? Refusal.WRONG_KEY : Refusal.WRONG_PROOF;
     }
 
     /** {@return the bytes of a signature in Base64; none where it is no such text} */
