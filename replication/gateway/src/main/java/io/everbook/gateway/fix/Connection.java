@@ -11,6 +11,7 @@ import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.handler.codec.CorruptedFrameException;
 import io.netty.handler.codec.DecoderException;
 import org.agrona.CloseHelper;
+import quickfix.FieldNotFound;
 import quickfix.Message;
 
 import java.io.IOException;
@@ -65,6 +66,13 @@ final class Connection extends SimpleChannelInboundHandler<String> {
 
     boolean isOpen() {
         return !isEnding && channel.isActive();
+    }
+
+    /** Whether a request is a retransmission that is too old to be executed. */
+    boolean isStale(final Message request) throws FieldNotFound {
+        final Message.Header header = request.getHeader();
+        return header.isSetField(Tags.ORIG_SENDING_TIME) && header.getUtcTimeStamp(Tags.ORIG_SENDING_TIME)
+            .plusSeconds(60).isBefore(header.getUtcTimeStamp(Tags.SENDING_TIME));
     }
 
     void reads(final boolean isSo) {

@@ -59,6 +59,7 @@ final class SessionLayer extends ApplicationAdapter implements Responder, AutoCl
             throw new EverbookException("QuickFIX/J can't make a session: " + ex.getMessage(), ex);
         }
         session.setResponder(this);
+        session.logon();
     }
 
     static DataDictionary dictionary() {
@@ -132,10 +133,8 @@ final class SessionLayer extends ApplicationAdapter implements Responder, AutoCl
         return true;
     }
 
-    /** No type of two letters is served. */
     private static char type(final Message message) {
-        final String type = message.getHeader().getOptionalString(Tags.MSG_TYPE).orElse("");
-        return type.length() == 1 ? type.charAt(0) : '?';
+        return MsgTypes.code(message.getHeader().getOptionalString(Tags.MSG_TYPE).orElse(""));
     }
 
     @Override

@@ -50,11 +50,12 @@ final class Wire {
     }
 
     private Body header(final char type, final long number) {
-        return new Body().add(Tags.MSG_TYPE, type).add(Tags.MSG_SEQ_NUM, number).add(Tags.SENDER_COMP_ID, sender)
-            .add(Tags.TARGET_COMP_ID, target);
+        return new Body().add(Tags.MSG_TYPE, MsgTypes.text(type)).add(Tags.MSG_SEQ_NUM, number)
+            .add(Tags.SENDER_COMP_ID, sender).add(Tags.TARGET_COMP_ID, target);
     }
 
     private void send(final Body fields) {
+        fields.truncateToMillis();
         final byte[] bytes = (Frames.BEGIN + fields.length() + Body.END + fields).getBytes(ISO_8859_1);
         int sum = 0;
         for (final byte each : bytes) {
