@@ -2,6 +2,7 @@ package io.everbook.engine;
 
 import io.everbook.api.KeyRight;
 import io.everbook.api.ParticipantKey;
+import io.everbook.api.internal.Internal;
 import io.everbook.engine.book.Instrument;
 import io.everbook.engine.book.OrderId;
 import io.everbook.engine.book.OrderLimits;
@@ -10,13 +11,18 @@ import io.everbook.engine.book.Ratio;
 import io.everbook.engine.book.SpecialTerms;
 import io.everbook.engine.partition.EngineState;
 import io.everbook.engine.session.Session;
+import io.everbook.engine.trade.OrderLists;
+import io.everbook.protocol.Contingency;
 import io.everbook.protocol.DisconnectPolicy;
 import io.everbook.protocol.InstrumentState;
 import io.everbook.protocol.OrderType;
+import io.everbook.protocol.PegPrice;
+import io.everbook.protocol.SelfTradePrevention;
 import io.everbook.protocol.Side;
 import io.everbook.protocol.TimeInForce;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -99,6 +105,90 @@ public final class VenueView {
     public record LiveOrder(
         long orderId, long clientIdHigh, long clientIdLow, int session, int instrument, Side side, OrderType type,
         TimeInForce timeInForce, long price, long stopPrice, long quantity, long leaves, long shown) {
+    }
+
+    /**
+     * The terms of a live order that {@link LiveOrder} lacks.
+     *
+     * @param account             0 if it has none.
+     * @param type                PEGGED for a pegged order; otherwise the current type.
+     * @param isPostOnly          whether it may not trade on entry.
+     * @param isReduceOnly        whether it may only reduce a position.
+     * @param stopPrice           also after it was triggered; or {@link #NO_PRICE}.
+     * @param displayQuantity     or {@link #NO_PRICE}.
+     * @param minQuantity         0 if it has none, and once it has rested.
+     * @param expireTimeNs        0 if it has none.
+     * @param quoteAmount         or {@link #NO_PRICE}.
+     * @param trailing            basis points of a trailing stop.
+     * @param selfTradePrevention NULL_VAL if the session's mode applies.
+     * @param pegPrice            NULL_VAL unless it follows the market.
+     * @param pegOffset           added to the price that it follows.
+     * @param pegLimit            or {@link #NO_PRICE}.
+     * @param listId              the id of its list's working leg, or the lower id of a pair; 0 outside lists.
+     * @param contingency         the kind of list that the remaining legs form; or NULL_VAL.
+     * @param isPendingLeg        whether it waits for another leg to fill.
+     */
+    @Internal
+    public record OrderDetails(
+        int account, OrderType type, boolean isPostOnly, boolean isReduceOnly, long stopPrice, long displayQuantity,
+        long minQuantity, long expireTimeNs, long quoteAmount, int trailing, SelfTradePrevention selfTradePrevention,
+        PegPrice pegPrice, long pegOffset, long pegLimit, long listId, Contingency contingency, boolean isPendingLeg) {
+    }
+
+    /**
+     * Looks up the further terms of an order. It may be called from within {@link #forEachOrder}.
+     *
+     * @param orderId the id of a live order.
+     * @return null if there is no such order.
+     */
+    @Internal
+    public OrderDetails details(final long orderId) {
+        final int slot = state.findOrder(orderId);
+        if (slot == OrderSlab.NONE) {
+            return null;
+        }
+        final OrderSlab slab = state.slab();
+        final OrderType plainType = slab.isMarket(slot) ? OrderType.MARKET : OrderType.LIMIT;
+        final List<Integer> legs = legs(slot);
+        return new OrderDetails(state.accounts().idOf(slab.account(slot)),
+            OrderType.get((short) term(slot, SpecialTerms.TYPE, plainType.value())), slab.isPostOnly(slot),
+            state.orders().specials().has(slot, SpecialTerms.REDUCES), term(slot, SpecialTerms.STOP_PRICE, NO_PRICE),
+            term(slot, SpecialTerms.DISPLAY, NO_PRICE), term(slot, SpecialTerms.MIN_QUANTITY, 0),
+            term(slot, SpecialTerms.EXPIRE_TIME, 0), term(slot, SpecialTerms.QUOTE_AMOUNT, NO_PRICE),
+            (int) term(slot, SpecialTerms.TRAILING, 0),
+            SelfTradePrevention.get((short) term(slot, SpecialTerms.SELF_TRADE, SelfTradePrevention.NULL_VAL.value())),
+            PegPrice.get((short) term(slot, SpecialTerms.PEG_PRICE, PegPrice.NULL_VAL.value())),
+            term(slot, SpecialTerms.PEG_OFFSET, 0), term(slot, SpecialTerms.PEG_LIMIT, NO_PRICE),
+            legs.size() == 1 ? 0 : state.orderId(legs.get(0)), contingency(legs), hasRole(slot, OrderLists.PENDING));
+    }
+
+    private long term(final int slot, final int word, final long otherwise) {
+        final long value = state.slab().isAnyOf(slot, OrderSlab.SPECIAL)
+            ? state.orders().specials().get(slot, word) : SpecialTerms.NONE;
+        return value == SpecialTerms.NONE ? otherwise : value;
+    }
+
+    private boolean hasRole(final int slot, final int role) {
+        return term(slot, SpecialTerms.ROLE, OrderLists.NO_ROLE) == role;
+    }
+
+    /** The slots of an order's list, the working leg first. */
+    private List<Integer> legs(final int slot) {
+        final List<Integer> legs = new ArrayList<>();
+        for (int leg = slot; !legs.contains(leg); leg = (int) term(leg, SpecialTerms.NEXT_OF_LIST, slot)) {
+            legs.add(leg);
+        }
+        legs.sort(Comparator.comparing((Integer leg) -> !hasRole(leg, OrderLists.WORKING))
+            .thenComparingLong(state::orderId));
+        return legs;
+    }
+
+    private Contingency contingency(final List<Integer> legs) {
+        return switch (legs.size()) {
+            case 1 -> Contingency.NULL_VAL;
+            case 2 -> hasRole(legs.get(0), OrderLists.WORKING) ? Contingency.OTO : Contingency.OCO;
+            default -> Contingency.OTOCO;
+        };
     }
 
     /**

@@ -25,6 +25,7 @@ import io.everbook.protocol.RemarkDecoder;
 import io.everbook.protocol.Side;
 
 import java.util.Objects;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Says in FIX what has happened to orders and requests, with no field or value that FIX 4.4 lacks.
@@ -56,7 +57,7 @@ final class Reports {
         final Order order = execution.order();
         final boolean isChange = request != null && execution.kind() != Execution.Kind.ACCEPTED;
         final String asked = isChange ? request.get(Memo.CL_ORD_ID) : null;
-        final Body body = order(order, asked == null ? order.terms().name() : asked, execution.id(),
+        final Body body = order(order, asked == null ? order.terms().name() : asked, Long.toString(execution.id()),
             execType(execution), timeMs).add(Tags.ORIG_CL_ORD_ID, isChange ? execution.before() : null);
         if (execution.fill() != null) {
             return fill(body, execution.fill(), execution.kind(), order.symbol());
@@ -66,6 +67,12 @@ final class Reports {
                 execution.kind() == Execution.Kind.DECREMENTED ? PARTIAL_DECLINE : MARKET_OPTION);
         }
         return body.add(Tags.TEXT, order.ended() == null ? null : order.ended().name());
+    }
+
+    /** Reports an order's current state although nothing has happened to it (ExecType D). */
+    Body restatement(final Order order, final String executionId, final String text, final long timeNs) {
+        return order(order, order.terms().name(), executionId, 'D', TimeUnit.NANOSECONDS.toMillis(timeNs))
+            .add(Tags.EXEC_RESTATEMENT_REASON, MARKET_OPTION).add(Tags.TEXT, text);
     }
 
     private static Body fill(final Body body, final Fill fill, final Execution.Kind kind, final Symbol symbol) {
@@ -102,7 +109,7 @@ final class Reports {
     }
 
     private static Body order(
-        final Order order, final String name, final long executionId, final char execType, final long timeMs) {
+        final Order order, final String name, final String executionId, final char execType, final long timeMs) {
         final OrderTerms terms = order.terms();
         final Symbol symbol = order.symbol();
         return new Body().add(Tags.ORDER_ID, order.id()).add(Tags.CL_ORD_ID, name).add(Tags.EXEC_ID, executionId)
@@ -168,7 +175,7 @@ final class Reports {
     }
 
     private static Report status(final Memo memo, final Order order, final long timeMs) {
-        final Body body = order != null ? order(order, order.terms().name(), 0, 'I', timeMs)
+        final Body body = order != null ? order(order, order.terms().name(), "0", 'I', timeMs)
             : noOrder(memo, 0, 'I', timeMs).add(Tags.ORD_REJ_REASON, UNKNOWN_ORDER).add(Tags.TEXT, "UNKNOWN_ORDER");
         return new Report('8', false, body.add(Tags.ORD_STATUS_REQ_ID, memo.get(Tags.ORD_STATUS_REQ_ID)));
     }

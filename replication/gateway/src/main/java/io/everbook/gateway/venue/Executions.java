@@ -2,6 +2,9 @@ package io.everbook.gateway.venue;
 
 import io.everbook.api.ClientOrderId;
 import io.everbook.api.EventListener;
+import io.everbook.api.JournalRecord;
+import io.everbook.protocol.AmendSpecialOrderDecoder;
+import io.everbook.protocol.CancelReplaceDecoder;
 import io.everbook.protocol.ClientOrderIdDecoder;
 import io.everbook.protocol.Contingency;
 import io.everbook.protocol.EndReason;
@@ -9,6 +12,8 @@ import io.everbook.protocol.EventHeaderDecoder;
 import io.everbook.protocol.FillSettledDecoder;
 import io.everbook.protocol.Liquidity;
 import io.everbook.protocol.MatchPreventedDecoder;
+import io.everbook.protocol.MessageHeaderDecoder;
+import io.everbook.protocol.NewSpecialOrderDecoder;
 import io.everbook.protocol.OrderAcceptedDecoder;
 import io.everbook.protocol.OrderAmendedDecoder;
 import io.everbook.protocol.OrderCancelledDecoder;
@@ -17,6 +22,7 @@ import io.everbook.protocol.OrderExpiredDecoder;
 import io.everbook.protocol.OrderInstructionsDecoder;
 import io.everbook.protocol.OrderTriggeredDecoder;
 import io.everbook.protocol.OrderType;
+import io.everbook.protocol.PegPrice;
 import io.everbook.protocol.Side;
 import io.everbook.protocol.TimeInForce;
 import io.everbook.protocol.TradeBustedDecoder;
@@ -24,16 +30,19 @@ import io.everbook.protocol.TradeBustedDecoder;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.UUID;
 
 /**
- * Follows orders through the events of a record. Of an order that is older than the journal it takes what the event
- * says.
+ * Follows orders through the events of a record. An order that is older than the journal is rebuilt from what the
+ * event says.
  */
 final class Executions implements EventListener {
     private static final long NONE = OrderTerms.NONE;
 
+    private final MessageHeaderDecoder command = new MessageHeaderDecoder();
     private final Venue venue;
     private List<Execution> made;
+    private JournalRecord record;
     private Memo memo;
     private long listId;
 
@@ -41,7 +50,13 @@ final class Executions implements EventListener {
         this.venue = venue;
     }
 
+    /** Transitional, until all callers pass the record. */
     void begin(final Memo ofCommand) {
+        begin(null, ofCommand);
+    }
+
+    void begin(final JournalRecord next, final Memo ofCommand) {
+        record = next;
         made = new ArrayList<>();
         memo = ofCommand;
         listId = 0;
@@ -59,13 +74,43 @@ final class Executions implements EventListener {
     @Override
     public void onOrderAccepted(final OrderAcceptedDecoder event) {
         final OrderType type = event.orderType();
-        final OrderTerms terms = new OrderTerms(name(event.clientOrderId()), event.side(), type, event.timeInForce(),
-            event.execInst().postOnly(), event.price(), NONE, NONE, event.quantity(), 0);
-        final long timeNs = event.header().timeNs();
+        final UUID clientId = ClientOrderId.uuid(event.clientOrderId());
+        final Instructions instructions = Instructions.of(event.account(), event.execInst().reduceOnly(),
+            type == OrderType.PEGGED ? peg(!event.execInst().follows()) : null);
+        final OrderTerms terms = new OrderTerms(memo.nameOf(clientId), clientId, event.side(), type,
+            event.timeInForce(), event.execInst().postOnly(), event.price(), NONE, NONE, event.quantity(), 0, 0,
+            instructions, memo.attributes(""));
         add(event.header(), Execution.Kind.ACCEPTED, terms.name(), null, new Order(event.orderId(),
-            event.header().session(), venue.symbols().of(event.instrument()), terms, event.quantity(), 0,
-            BigDecimal.ZERO, type == OrderType.MARKET || type == OrderType.LIMIT || type == OrderType.PEGGED, null,
-            timeNs, timeNs));
+            event.header().session(), venue.symbols().of(event.instrument()), terms, Order.Stage.of(type),
+            event.header().timeNs()));
+    }
+
+    /** No event has these terms. A CancelReplace begins with the fields of a NewSpecialOrder. */
+    private Instructions.Peg peg(final boolean isFixed) {
+        if (!isCommand(NewSpecialOrderDecoder.TEMPLATE_ID) && !isCommand(CancelReplaceDecoder.TEMPLATE_ID)) {
+            return new Instructions.Peg(PegPrice.NULL_VAL, 0, NONE, isFixed);
+        }
+        final NewSpecialOrderDecoder entered = new NewSpecialOrderDecoder()
+            .wrap(record.buffer(), commandBody(), command.blockLength(), command.version());
+        return new Instructions.Peg(entered.pegPrice(), entered.pegOffset(), entered.price(), isFixed);
+    }
+
+    /** No event has a changed type or time in force either. */
+    private OrderTerms retyped(final OrderTerms terms) {
+        if (!isCommand(AmendSpecialOrderDecoder.TEMPLATE_ID)) {
+            return terms;
+        }
+        final AmendSpecialOrderDecoder amend = new AmendSpecialOrderDecoder()
+            .wrap(record.buffer(), commandBody(), command.blockLength(), command.version());
+        return terms.retyped(amend.orderType(), amend.timeInForce());
+    }
+
+    private boolean isCommand(final int template) {
+        return record != null && command.wrap(record.buffer(), record.commandOffset()).templateId() == template;
+    }
+
+    private int commandBody() {
+        return record.commandOffset() + MessageHeaderDecoder.ENCODED_LENGTH;
     }
 
     /** Completes the acceptance or the amend that came right before. */
@@ -77,9 +122,10 @@ final class Executions implements EventListener {
             final boolean isNewLeg = last.kind() == Execution.Kind.ACCEPTED && event.linkedOrderId() != 0;
             final boolean isPending = isNewLeg && listId != 0 && event.contingency() != Contingency.OCO;
             listId = isNewLeg && listId == 0 ? order.id() : listId;
-            replace(last, last.fill(), order.with(order.terms().instructed(event.stopPrice(), event.displayQuantity(),
-                isNewLeg ? listId : order.terms().listId()), order.leaves(), order.isWorking() && !isPending,
-                order.changedNs()));
+            final OrderTerms terms = last.kind() != Execution.Kind.ACCEPTED ? order.terms()
+                : order.terms().entered(order.terms().instructions().with(event), isNewLeg ? listId : 0);
+            replace(last, last.fill(), order.with(terms.instructed(event), order.leaves(),
+                isPending ? Order.Stage.PENDING_LEG : order.stage(), order.changedNs()));
         }
     }
 
@@ -88,7 +134,7 @@ final class Executions implements EventListener {
         final Order order = order(event.header(), event.orderId(), event.clientOrderId(), event.instrument(),
             event.side(), event.price(), event.leavesQuantity() + event.quantity(),
             event.executedQuantity() - event.quantity());
-        add(event.header(), Execution.Kind.TRADED, order.terms().name(), new Fill(event.header().executionId(),
+        add(event.header(), Execution.Kind.TRADED, order.terms().name(), new Fill(id(event.header()),
                 event.tradeId(), event.price(), event.quantity(), event.liquidity(), 0),
             order.traded(event.leavesQuantity(), event.executedQuantity(),
                 order.symbol().notional(event.price(), event.quantity()), event.header().timeNs()));
@@ -109,18 +155,23 @@ final class Executions implements EventListener {
         final Order order = order(event.header(), event.orderId(), event.clientOrderId(), event.instrument(),
             event.side(), event.price(), event.leavesQuantity(), event.quantity() - event.leavesQuantity());
         final String before = order.terms().name();
-        final boolean keepsName = ClientIds.of(before).equals(ClientOrderId.uuid(event.clientOrderId()));
-        add(event.header(), Execution.Kind.AMENDED, before, null, order.with(
-            order.terms().amended(keepsName ? before : name(event.clientOrderId()), event.price(), event.quantity()),
-            event.leavesQuantity(), order.isWorking(), event.header().timeNs()));
+        final UUID clientId = ClientOrderId.uuid(event.clientOrderId());
+        OrderTerms terms = order.terms().amended(event.price(), event.quantity());
+        if (event.header().flags().terminal()) {
+            terms = retyped(terms).renamed(terms.clientId().equals(clientId) ? before : memo.nameOf(clientId), clientId,
+                memo.attributes(terms.attributes()));
+        }
+        add(event.header(), Execution.Kind.AMENDED, before, null,
+            order.with(terms, event.leavesQuantity(), order.stage(), event.header().timeNs()));
     }
 
     @Override
     public void onOrderTriggered(final OrderTriggeredDecoder event) {
         final Order order = order(event.header(), event.orderId(), event.clientOrderId(), event.instrument(),
             Side.NULL_VAL, NONE, 0, 0);
+        final Order.Stage stage = event.price() == NONE ? Order.Stage.of(order.terms().type()) : Order.Stage.WORKING;
         add(event.header(), Execution.Kind.TRIGGERED, order.terms().name(), null,
-            order.with(order.terms(), order.leaves(), true, event.header().timeNs()));
+            order.with(order.terms(), order.leaves(), stage, event.header().timeNs()));
     }
 
     @Override
@@ -132,8 +183,8 @@ final class Executions implements EventListener {
             final long timeNs = event.header().timeNs();
             add(event.header(), Execution.Kind.DECREMENTED, terms.name(), null, event.leavesQuantity() == 0
                 ? order.end(EndReason.SELF_TRADE, timeNs)
-                : order.with(terms.amended(terms.name(), terms.price(), terms.quantity() - event.quantity()),
-                    event.leavesQuantity(), true, timeNs));
+                : order.with(terms.amended(terms.price(), terms.quantity() - event.quantity()),
+                    event.leavesQuantity(), Order.Stage.WORKING, timeNs));
         }
     }
 
@@ -153,7 +204,7 @@ final class Executions implements EventListener {
         add(header, Execution.Kind.ENDED, order.terms().name(), null, order.end(reason, header.timeNs()));
     }
 
-    /** The engine leaves an order's quantities as they are; its mean price follows a correction. */
+    /** The engine does not reopen the quantity of a busted trade. */
     @Override
     public void onTradeBusted(final TradeBustedDecoder event) {
         if (event.orderId() == 0) {
@@ -166,13 +217,20 @@ final class Executions implements EventListener {
         final Order known = seat.order(event.orderId());
         final Order order = known != null ? known : unknown(event.orderId(), event.header().session(), symbol, "",
             event.side(), event.price(), 0, event.quantity());
-        final Order corrected = order.traded(order.leaves(), order.executed(), symbol.notional(price, event.quantity())
-            .subtract(symbol.notional(event.price(), event.quantity())), event.header().timeNs());
+        final long timeNs = event.header().timeNs();
+        final BigDecimal change =
+            symbol.notional(price, event.quantity()).subtract(symbol.notional(event.price(), event.quantity()));
+        final Order corrected = isCorrected ? order.traded(order.leaves(), order.executed(), change, timeNs)
+            : order.busted(price, event.quantity(), timeNs);
         seat.correct(corrected);
-        made.add(new Execution(event.header().executionId(),
+        made.add(new Execution(id(event.header()),
             isCorrected ? Execution.Kind.CORRECTED : Execution.Kind.BUSTED, corrected, order.terms().name(),
             new Fill(seat.bust(event.orderId(), event.tradeId(), event.correctedPrice()), event.tradeId(), price,
                 event.quantity(), Liquidity.NULL_VAL, 0), false));
+    }
+
+    private long id(final EventHeaderDecoder header) {
+        return venue.executionId(header.executionId());
     }
 
     private String name(final ClientOrderIdDecoder id) {
@@ -190,17 +248,18 @@ final class Executions implements EventListener {
     static Order unknown(
         final long id, final int session, final Symbol symbol, final String name, final Side side, final long price,
         final long leaves, final long executed) {
-        return new Order(id, session, symbol, new OrderTerms(name, side,
+        final OrderTerms terms = new OrderTerms(name, ClientIds.of(name), side,
             price == NONE ? OrderType.MARKET : OrderType.LIMIT, TimeInForce.GTC, false, price, NONE, NONE,
-            leaves + executed, 0), leaves, executed, symbol.notional(price == NONE ? 0 : price, executed), true, null,
-            0, 0);
+            leaves + executed, 0, 0, Instructions.of(0, false, null), "");
+        return new Order(id, session, symbol, terms, Order.Stage.WORKING, 0)
+            .traded(leaves, executed, symbol.notional(price == NONE ? 0 : price, executed), 0);
     }
 
     private void add(
         final EventHeaderDecoder header, final Execution.Kind kind, final String before, final Fill fill,
         final Order order) {
         venue.seat(order.session()).keep(order);
-        made.add(new Execution(header.executionId(), kind, order, before, fill, header.flags().terminal()));
+        made.add(new Execution(id(header), kind, order, before, fill, header.flags().terminal()));
     }
 
     private Execution last(final long orderId) {

@@ -7,8 +7,8 @@ import java.util.UUID;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 /**
- * What a gateway writes beside a command, so that every gateway can answer for it: fields as FIX has them. Any trader
- * can write any memo for its own session, so what is read is held to a form, and what has none is passed over.
+ * The fields, in FIX form, that a gateway writes with a command so that every gateway can report on it. Any trader can
+ * write any memo for its own session, so values are sanitised when they are read and malformed fields are ignored.
  */
 public final class Memo {
     public static final int CL_ORD_ID = 11;
@@ -27,6 +27,8 @@ public final class Memo {
 
     private static final char END = '\u0001';
     private static final int DIGITS_MAX = 18;
+    private static final int FIRST_ATTRIBUTE = 9060;
+    private static final int LAST_ATTRIBUTE = 9079;
 
     private final StringBuilder text;
 
@@ -36,7 +38,11 @@ public final class Memo {
     }
 
     Memo(final byte[] bytes) {
-        text = new StringBuilder(bytes.length + 1).append(END).append(new String(bytes, ISO_8859_1));
+        this(new String(bytes, ISO_8859_1));
+    }
+
+    Memo(final String fields) {
+        text = new StringBuilder(fields.length() + 1).append(END).append(fields);
     }
 
     /** Adds a field, unless there is no value. */
@@ -74,6 +80,20 @@ public final class Memo {
             }
         }
         return ClientOrderId.text(id);
+    }
+
+    /** Returns an order's attributes, with those that this memo has in place of the earlier values. */
+    String attributes(final String earlier) {
+        if (text.indexOf(END + "906") < 0 && text.indexOf(END + "907") < 0) {
+            return earlier;
+        }
+        final Memo before = new Memo(earlier);
+        final Memo merged = new Memo();
+        for (int tag = FIRST_ATTRIBUTE; tag <= LAST_ATTRIBUTE; tag++) {
+            final String value = get(tag);
+            merged.add(tag, value == null ? before.get(tag) : value);
+        }
+        return merged.text.substring(1);
     }
 
     /** {@return what the command is to carry} */

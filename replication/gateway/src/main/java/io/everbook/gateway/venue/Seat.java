@@ -3,30 +3,42 @@ package io.everbook.gateway.venue;
 import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Deque;
-import java.util.HashMap;
-import java.util.Iterator;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 
 /**
  * A session's live orders, and its last ended orders and trades.
  */
 public final class Seat {
-    /** As many ended orders as the engine's window of ids keeps for a gateway's session, and as many trades. */
+    /** How many ended orders, earlier names and trades are kept. The engine keeps as many client order ids. */
     public static final int KEPT = 1_024;
 
     private final Map<Long, Order> live = new LinkedHashMap<>();
     private final Map<Long, Order> ended = new LinkedHashMap<>();
-    private final Map<String, Long> names = new HashMap<>();
+    private final Map<UUID, Alias> names = new LinkedHashMap<>();
+    private final Map<UUID, Alias> earlierNames = new LinkedHashMap<>();
     private final Deque<Execution> trades = new ArrayDeque<>();
     private final int participant;
     private long lastEvent = -1;
+    private boolean hasForgotten;
+
+    /** A client order id and the order that has or had it. */
+    public record Alias(UUID clientId, long orderId) {
+    }
+
+    /** What a checkpoint holds of a session. */
+    public record State(
+        int participant, long lastEvent, boolean hasForgotten, List<Order> live, List<Order> ended, List<Alias> names,
+        List<Alias> earlierNames, List<Execution> trades) {
+    }
 
     Seat(final int participant) {
         this.participant = participant;
     }
 
-    /** {@return whose it is} */
+    /** {@return the participant that owns the session} */
     public int participant() {
         return participant;
     }
@@ -42,10 +54,20 @@ public final class Seat {
         return order == null ? ended.get(id) : order;
     }
 
-    /** {@return the newest of that name; null if there is none, or it is forgotten} */
+    /** {@return the newest order that has this name, or had it before an amend; null if none is known} */
     public Order order(final String name) {
-        final Long id = names.get(name);
-        return id == null ? null : order(id);
+        return name == null ? null : order(ClientIds.of(name));
+    }
+
+    /** {@return the newest order that has or had this client order id; null if none is known} */
+    public Order order(final UUID clientId) {
+        final Alias alias = names.getOrDefault(clientId, earlierNames.get(clientId));
+        return alias == null ? null : order(alias.orderId());
+    }
+
+    /** Whether an order or a name that is not found may nevertheless have existed. */
+    public boolean hasForgotten() {
+        return hasForgotten;
     }
 
     /** {@return a view, in the order of their entry} */
@@ -63,20 +85,40 @@ public final class Seat {
         return trades;
     }
 
+    State save() {
+        return new State(participant, lastEvent, hasForgotten, List.copyOf(live.values()), List.copyOf(ended.values()),
+            List.copyOf(names.values()), List.copyOf(earlierNames.values()), List.copyOf(trades));
+    }
+
+    void restore(final State state) {
+        lastEvent = state.lastEvent();
+        hasForgotten = state.hasForgotten();
+        List.of(live, ended, names, earlierNames).forEach(Map::clear);
+        state.live().forEach(order -> live.put(order.id(), order));
+        state.ended().forEach(order -> ended.put(order.id(), order));
+        state.names().forEach(alias -> names.put(alias.clientId(), alias));
+        state.earlierNames().forEach(alias -> earlierNames.put(alias.clientId(), alias));
+        trades.clear();
+        trades.addAll(state.trades());
+    }
+
+    /** A gap in the numbers means that some of the session's records were not read. */
     void lastEvent(final long number) {
+        hasForgotten |= number > Math.max(lastEvent, 0) + 1;
         lastEvent = number;
     }
 
     void keep(final Order order) {
         final Order before = order.isLive() ? live.put(order.id(), order) : live.remove(order.id());
-        if (before == null || !before.terms().name().equals(order.terms().name())) {
-            forgetName(before);
-            names.put(order.terms().name(), order.id());
+        final UUID clientId = order.terms().clientId();
+        if (before == null) {
+            names.put(clientId, new Alias(clientId, order.id()));
+        } else if (!before.terms().clientId().equals(clientId)) {
+            retireName(before);
+            names.put(clientId, new Alias(clientId, order.id()));
         }
         if (!order.isLive() && ended.put(order.id(), order) == null && ended.size() > KEPT) {
-            final Iterator<Order> oldest = ended.values().iterator();
-            forgetName(oldest.next());
-            oldest.remove();
+            removeName(forgetOldest(ended));
         }
     }
 
@@ -85,10 +127,24 @@ public final class Seat {
         (order.isLive() ? live : ended).replace(order.id(), order);
     }
 
-    private void forgetName(final Order order) {
-        if (order != null) {
-            names.remove(order.terms().name(), order.id());
+    private void retireName(final Order order) {
+        final Alias alias = removeName(order);
+        earlierNames.remove(alias.clientId());
+        earlierNames.put(alias.clientId(), alias);
+        if (earlierNames.size() > KEPT) {
+            forgetOldest(earlierNames);
         }
+    }
+
+    private Alias removeName(final Order order) {
+        final Alias alias = new Alias(order.terms().clientId(), order.id());
+        names.remove(alias.clientId(), alias);
+        return alias;
+    }
+
+    private <T> T forgetOldest(final Map<?, T> entries) {
+        hasForgotten = true;
+        return entries.remove(entries.keySet().iterator().next());
     }
 
     void traded(final Execution trade) {
@@ -98,7 +154,7 @@ public final class Seat {
         trades.addLast(trade);
     }
 
-    /** Takes a busted trade out, or gives it its corrected price; tells its execution id, 0 if it is forgotten. */
+    /** Removes a busted trade or corrects its price. Returns its execution id, or 0 if it is forgotten. */
     long bust(final long orderId, final long tradeId, final long correctedPrice) {
         long executionId = 0;
         for (int left = trades.size(); left > 0; left--) {
