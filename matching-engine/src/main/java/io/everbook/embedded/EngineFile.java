@@ -88,10 +88,7 @@ public final class EngineFile {
      * @param engine    its configuration.
      */
     public static void record(final Path directory, final EngineConfig engine) {
-        final String later = Stream.of(PolicyKind.RISK, PolicyKind.FEES, PolicyKind.ALLOCATION)
-            .filter(kind -> !engine.laterPolicies(kind).isEmpty())
-            .map(kind -> PolicyRegister.laterKey(kind) + '=' + String.join(",", engine.laterPolicies(kind)) + '\n')
-            .collect(Collectors.joining());
+        final String later = laterPolicies(engine);
         try {
             replace(directory.resolve(NAME), text(engine));
             if (!later.isEmpty()) {
@@ -101,6 +98,23 @@ public final class EngineFile {
             Log.of(EngineFile.class).warn("cannot record the engine's settings in " + directory
                 + ", so the journal tools need --config: " + e);
         }
+    }
+
+    /**
+     * Writes the settings and the names of later policies, as {@link EngineConfig#ofCanonical} reads them.
+     *
+     * @param engine the configuration.
+     * @return one setting per line.
+     */
+    public static String allSettings(final EngineConfig engine) {
+        return text(engine) + laterPolicies(engine);
+    }
+
+    private static String laterPolicies(final EngineConfig engine) {
+        return Stream.of(PolicyKind.RISK, PolicyKind.FEES, PolicyKind.ALLOCATION)
+            .filter(kind -> !engine.laterPolicies(kind).isEmpty())
+            .map(kind -> PolicyRegister.laterKey(kind) + '=' + String.join(",", engine.laterPolicies(kind)) + '\n')
+            .collect(Collectors.joining());
     }
 
     private static void replace(final Path file, final String text) throws IOException {

@@ -92,6 +92,12 @@ public final class EngineStart {
         }
     }
 
+    /** {@return the settings with which the exchange began} */
+    @Internal
+    public EngineConfig config() {
+        return config;
+    }
+
     private List<Path> usable(final long minSequence, final long maxSequence) {
         final List<Path> files = new ArrayList<>(SnapshotFile.list(snapshots));
         files.removeIf(file ->

@@ -5,6 +5,7 @@ import io.everbook.api.Balances;
 import io.everbook.api.EverbookException;
 import io.everbook.api.FeePolicy;
 import io.everbook.api.RiskPolicy;
+import io.everbook.api.internal.Internal;
 import io.everbook.engine.partition.Bounds;
 import io.everbook.engine.partition.Limits;
 import io.everbook.engine.policy.PolicyRegister;
@@ -29,7 +30,7 @@ public final class EngineConfig {
     private static final int DEFAULT_ACCOUNTS = 4096;
     /** The version of the rules that an engine begins with, unless told otherwise. */
     private static final int FIRST_LOGIC = 1;
-    private static final String LOGIC_KEY = "logicVersion";
+    static final String LOGIC_KEY = "logicVersion";
 
     private final Bounds bounds;
 
@@ -144,6 +145,21 @@ public final class EngineConfig {
         return bounds.amongSites();
     }
 
+    /**
+     * Supplies the code of policies that these settings only name.
+     *
+     * @param other the configuration in which a program has registered policies.
+     * @return the same settings with that code.
+     */
+    @Internal
+    public EngineConfig withCodeOf(final EngineConfig other) {
+        final Builder builder = copy();
+        builder.risk = builder.risk.withCodeOf(other.bounds.policies().risk());
+        builder.fees = builder.fees.withCodeOf(other.bounds.policies().fees());
+        builder.allocation = builder.allocation.withCodeOf(other.bounds.policies().allocation());
+        return builder.conclude();
+    }
+
     Bounds bounds() {
         requirePolicies();
         return bounds;
@@ -227,38 +243,10 @@ public final class EngineConfig {
         final Builder builder = builder();
         for (final String line : canonical.split("\n")) {
             if (!line.isBlank()) {
-                set(builder, line, line.indexOf('='));
+                SettingLines.set(builder, line, line.indexOf('='));
             }
         }
         return builder.conclude();
-    }
-
-    private static void set(final Builder builder, final String line, final int equals) {
-        final String key = line.substring(0, Math.max(0, equals));
-        if (PolicySettings.set(builder, key, line.substring(equals + 1))) {
-            return;
-        }
-        final int value = valueOf(line, equals);
-        switch (key) {
-            case "partition" -> builder.partition(value);
-            case "maxOrders" -> builder.maxOrders(value);
-            case "maxParticipants" -> builder.maxParticipants(value);
-            case "maxSessions" -> builder.maxSessions(value);
-            case "maxConnections" -> builder.maxConnections(value);
-            case "maxInstruments" -> builder.maxInstruments(value);
-            case "maxAccounts" -> builder.maxAccounts(value);
-            case "amongSites" -> builder.amongSites = value != 0;
-            case LOGIC_KEY -> builder.logicVersion(value);
-            default -> throw new EverbookException("not a setting of the engine: " + line);
-        }
-    }
-
-    private static int valueOf(final String line, final int equals) {
-        try {
-            return Integer.parseInt(line.substring(equals + 1).trim());
-        } catch (final NumberFormatException e) {
-            throw new EverbookException("not a setting of the engine: " + line, e);
-        }
     }
 
     private static int within(final String name, final int value, final int limit) {
@@ -272,6 +260,7 @@ public final class EngineConfig {
      * Collects the settings. Not thread safe.
      */
     public static final class Builder {
+        boolean amongSites;
         private int partition = 1;
         private int maxOrders = 1 << 20;
         private int maxParticipants = 4096;
@@ -280,7 +269,6 @@ public final class EngineConfig {
         private int maxInstruments = 4096;
         private int maxAccounts = DEFAULT_ACCOUNTS;
         private int logicVersion;
-        private boolean amongSites;
         private RegisteredPolicies<Function<Balances, RiskPolicy>> risk = RegisteredPolicies.ofEngine(null);
         private RegisteredPolicies<FeePolicy> fees = RegisteredPolicies.ofEngine(new ProportionalFees());
         private RegisteredPolicies<AllocationPolicy> allocation = RegisteredPolicies.ofEngine(null);

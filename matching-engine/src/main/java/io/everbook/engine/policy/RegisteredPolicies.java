@@ -9,6 +9,8 @@ import io.everbook.protocol.PolicyKind;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * The policies of one kind that a configuration registers: the one that an exchange begins with, and those that a
@@ -48,6 +50,14 @@ public record RegisteredPolicies<T>(String name, T first, List<String> names, Li
                 + ChangePolicyDecoder.nameLength() + " characters: '" + newName + "'");
         }
         return new RegisteredPolicies<>(name, first, with(names, newName), with(later, policy));
+    }
+
+    /** Returns these policies with the other's code wherever it has the name, and with its later policies added. */
+    public RegisteredPolicies<T> withCodeOf(final RegisteredPolicies<T> other) {
+        final Function<String, T> code = wanted -> (other.has(wanted) ? other : this).find(wanted);
+        final List<String> all =
+            first == null ? names : Stream.concat(names.stream(), other.names.stream()).distinct().toList();
+        return new RegisteredPolicies<>(name, code.apply(name), all, all.stream().map(code).toList());
     }
 
     private static <E> List<E> with(final List<E> some, final E another) {

@@ -29,6 +29,7 @@ final class RecordCopier implements AutoCloseable {
     private final RecordStream records;
     private final SnapshotDownload snapshot;
     private final JournalListener listener;
+    private final ResumeSearch search;
     private RuntimeException thrown;
     private boolean hasBegun;
     private boolean isAsked;
@@ -51,6 +52,7 @@ final class RecordCopier implements AutoCloseable {
         this.records = records;
         this.snapshot = new SnapshotDownload(snapshot, Long.MAX_VALUE);
         this.listener = listener;
+        search = new ResumeSearch(listener, records);
         credentials = config.credentials();
         correlationId = config.epochClock().nanoTime();
     }
@@ -108,6 +110,10 @@ final class RecordCopier implements AutoCloseable {
             .responseStream(link.responseStream())
             .putResponseChannel(channel, 0, channel.length)
             .putCredentials(proof, 0, proof.length);
+        if (search.isActive()) {
+            final long sequence = search.beginRequest();
+            encoder.fromSequence(sequence).toSequence(sequence);
+        }
         isAsked = link.send(site, request, 0, encoder.limit());
         if (!isAsked && nowNs - progressNs < config.timeouts().replayTimeoutNs()) {
             return;
@@ -135,11 +141,15 @@ final class RecordCopier implements AutoCloseable {
     private void onPart(final DirectBuffer buffer, final int offset, final int length, final boolean isLast) {
         if (hasBegun) {
             records.onCopied(buffer, offset, length);
+        } else if (search.isActive()) {
+            search.append(buffer, offset, length);
         } else {
             snapshot.append(buffer, offset, length);
         }
         received += length;
-        if (isLast && !hasBegun) {
+        if (isLast && search.isActive()) {
+            hasBegun = search.finish();
+        } else if (isLast && !hasBegun) {
             hasBegun = snapshot.finish(listener::onTrouble);
             if (hasBegun) {
                 listener.onBeginning(snapshot.file());

@@ -1,6 +1,5 @@
 package io.everbook.client;
 
-import io.everbook.api.EverbookException;
 import io.everbook.protocol.RecordHeaderDecoder;
 import org.agrona.BitUtil;
 import org.agrona.DirectBuffer;
@@ -22,6 +21,8 @@ final class RecordStream {
     private int copiedLength;
     private long next;
     private long known;
+    private long lastEpoch = Long.MAX_VALUE;
+    private long lastTimeNs = Long.MAX_VALUE;
 
     RecordStream(final JournalListener listener) {
         this.listener = listener;
@@ -29,6 +30,14 @@ final class RecordStream {
 
     boolean isHeard() {
         return known > 0;
+    }
+
+    long lastKnown() {
+        return known;
+    }
+
+    void beginAt(final long sequence) {
+        next = sequence;
     }
 
     boolean hasHole() {
@@ -51,6 +60,9 @@ final class RecordStream {
                 tellHeld();
             } else if (header.sequence() > next) {
                 hold(buffer, at, size);
+            } else if (header.epoch() > lastEpoch || header.timeNs() > lastTimeNs) {
+                throw new JournalDiscontinuityException("the leader has decided sequence " + header.sequence()
+                    + " again, so a promotion has lost the records from there to " + (next - 1));
             }
         }
     }
@@ -93,8 +105,8 @@ final class RecordStream {
         int at = 0;
         for (int size; (size = lengthAt(buffer, at, end)) > 0; at += size) {
             if (next > 0 && header.sequence() > next) {
-                throw new EverbookException("the sites have deleted the records from sequence " + next
-                    + " on before they could be read; start again");
+                throw new JournalDiscontinuityException(
+                    "the sites have deleted the records from sequence " + next + " on before they could be read");
             }
             if (header.sequence() >= next) {
                 tell(buffer, at, size);
@@ -105,6 +117,8 @@ final class RecordStream {
 
     private void tell(final DirectBuffer buffer, final int offset, final int length) {
         next = header.sequence() + 1;
+        lastEpoch = header.epoch();
+        lastTimeNs = header.timeNs();
         listener.onRecord(buffer, offset, length);
     }
 

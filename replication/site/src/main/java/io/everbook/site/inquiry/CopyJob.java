@@ -4,6 +4,7 @@ import io.aeron.Aeron;
 import io.aeron.ExclusivePublication;
 import io.aeron.cluster.RecordingLog;
 import io.everbook.api.EverbookException;
+import io.everbook.embedded.EngineFile;
 import io.everbook.embedded.SnapshotFile;
 import io.everbook.journal.JournalReader;
 import io.everbook.journal.RecordsRemovedException;
@@ -48,8 +49,12 @@ final class CopyJob extends InquiryJob {
         return of(aeron, request, nowNs, source(request, config.directory()));
     }
 
-    /** For a key that reads the journal: a snapshot, or records from the first on that is still there. */
-    static CopyJob forReader(final Aeron aeron, final CopyRequest request, final long nowNs, final Path site) {
+    /** For a key that reads the journal: the engine settings, a snapshot, or the records that are still kept. */
+    static CopyJob forReader(final Aeron aeron, final CopyRequest request, final long nowNs, final SiteConfig config) {
+        if (request.isForSettings()) {
+            return of(aeron, request, nowNs, CopySource.text(EngineFile.allSettings(config.engine())));
+        }
+        final Path site = config.directory();
         return of(aeron, request, nowNs,
             request.isForSnapshot() ? source(request, site) : records(site.resolve("journal"), request, true));
     }

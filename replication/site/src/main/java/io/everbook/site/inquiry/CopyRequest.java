@@ -28,6 +28,10 @@ public record CopyRequest(
         return ~offset;
     }
 
+    boolean isForSettings() {
+        return fromSequence == -1 && toSequence == -1;
+    }
+
     boolean isForSnapshot() {
         return fromSequence < 0;
     }

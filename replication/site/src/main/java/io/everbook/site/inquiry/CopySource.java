@@ -10,6 +10,8 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
+import java.util.Iterator;
+import java.util.List;
 
 /**
  * What another site asked for, given out piece by piece. One thread.
@@ -53,6 +55,12 @@ interface CopySource extends AutoCloseable {
         } catch (final IOException ex) {
             throw new EverbookException("can't read " + file + ": " + ex, ex);
         }
+    }
+
+    /** A short text, as one piece. */
+    static CopySource text(final String text) {
+        final Iterator<String> pieces = List.of(text).iterator();
+        return to -> pieces.hasNext() ? to.putStringWithoutLengthUtf8(0, pieces.next()) : 0;
     }
 
     private static int read(final FileChannel channel, final Path file, final ExpandableArrayBuffer to) {

@@ -197,7 +197,7 @@ public final class InquiryAgent implements Agent {
             CopyRequest.of(new SiteCopyRequestDecoder().wrapAndApplyHeader(buffer, offset, messageHeader));
         if (Claim.of(request.credentials()).isSigned()) {
             door.copy(source, request, () -> places(source).begin(
-                () -> CopyJob.forReader(aeron, request, System.nanoTime(), config.directory())));
+                () -> CopyJob.forReader(aeron, request, System.nanoTime(), config)));
         } else {
             places(source).begin(() -> CopyJob.of(aeron, request, System.nanoTime(), config));
         }
