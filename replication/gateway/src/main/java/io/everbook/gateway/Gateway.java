@@ -2,6 +2,7 @@ package io.everbook.gateway;
 
 import io.everbook.api.EverbookException;
 import io.everbook.api.FatalErrorHandler;
+import io.everbook.client.JournalDiscontinuityException;
 import io.everbook.embedded.EmbeddedExchange;
 import io.everbook.gateway.link.EmbeddedLink;
 import io.everbook.gateway.link.Link;
@@ -19,8 +20,10 @@ import java.util.function.Function;
  * session, and another takes over in the middle. It runs on a thread of its own; any thread may call its methods.
  */
 public final class Gateway implements AutoCloseable {
-    private final CompletableFuture<GatewayAgent> started = new CompletableFuture<>();
+    private final CompletableFuture<Void> started = new CompletableFuture<>();
+    private final CompletableFuture<Void> ready = new CompletableFuture<>();
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
+    private volatile GatewayAgent agent;
     private volatile boolean isClosing;
 
     private Gateway(final GatewayConfig config, final int partition, final Function<Venue, Link> link) {
@@ -59,11 +62,9 @@ public final class Gateway implements AutoCloseable {
     }
 
     private void run(final GatewayConfig config, final int partition, final Function<Venue, Link> link) {
-        try (GatewayAgent agent = new GatewayAgent(config, partition)) {
-            agent.start(link);
-            started.complete(agent);
+        try {
             while (!isClosing) {
-                agent.cycle();
+                serve(config, partition, link);
             }
         } catch (final Throwable ex) {
             if (!started.completeExceptionally(ex) && !isClosing) {
@@ -72,6 +73,20 @@ public final class Gateway implements AutoCloseable {
             ended.completeExceptionally(ex);
         }
         ended.complete(null);
+    }
+
+    /** Returns when the gateway is closed, or when its state must be rebuilt from an earlier checkpoint. */
+    private void serve(final GatewayConfig config, final int partition, final Function<Venue, Link> link) {
+        try (GatewayAgent next = new GatewayAgent(config, partition, ready)) {
+            next.start(link, agent == null ? 0 : fixPort(), agent == null ? 0 : jsonPort());
+            agent = next;
+            started.complete(null);
+            while (!isClosing) {
+                next.cycle();
+            }
+        } catch (final JournalDiscontinuityException ex) {
+            config.messages.accept(ex.getMessage() + "; the gateway rebuilds its state");
+        }
     }
 
     private void fail(final FatalErrorHandler handler, final Throwable cause) {
@@ -85,17 +100,17 @@ public final class Gateway implements AutoCloseable {
 
     /** {@return the port of its FIX door; 0 if it has none} */
     public int fixPort() {
-        return started.join().fixPort();
+        return agent.fixPort();
     }
 
     /** {@return the port of its JSON door; 0 if it has none} */
     public int jsonPort() {
-        return started.join().jsonPort();
+        return agent.jsonPort();
     }
 
     /** {@return how it is} */
     public GatewayStatus status() {
-        return started.join().status();
+        return agent.status();
     }
 
     /**
@@ -104,7 +119,7 @@ public final class Gateway implements AutoCloseable {
      * @throws EverbookException if it has ended before, saying why.
      */
     public void awaitReady() {
-        join(CompletableFuture.anyOf(started.join().ready(), ended));
+        join(CompletableFuture.anyOf(ready, ended));
     }
 
     /**

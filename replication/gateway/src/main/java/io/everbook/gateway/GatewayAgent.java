@@ -2,6 +2,8 @@ package io.everbook.gateway;
 
 import io.everbook.api.EverbookException;
 import io.everbook.files.PrivateDirectories;
+import io.everbook.gateway.checkpoint.CheckpointWriter;
+import io.everbook.gateway.checkpoint.Recovery;
 import io.everbook.gateway.door.Customers;
 import io.everbook.gateway.door.Door;
 import io.everbook.gateway.door.Lobby;
@@ -42,12 +44,13 @@ final class GatewayAgent implements AutoCloseable {
 
     private final ManualIoEventLoop loop = new ManualIoEventLoop(Thread.currentThread(), NioIoHandler.newFactory());
     private final IdleStrategy idle = new BackoffIdleStrategy(0, 4, 10_000, 20_000);
-    private final CompletableFuture<Void> ready = new CompletableFuture<>();
+    private final CompletableFuture<Void> ready;
     private final List<Door> doors = new ArrayList<>();
     private final GatewayConfig config;
     private final Venue venue;
     private FileChannel lock;
     private Link link;
+    private CheckpointWriter checkpoints;
     private Desk desk;
     private Ports ports;
     private FixDoor fix;
@@ -60,28 +63,34 @@ final class GatewayAgent implements AutoCloseable {
     private long tickedNs = System.nanoTime() - TICK_NS;
     private volatile GatewayStatus status = new GatewayStatus(obstacle, 0, 0, 0, 0, 0);
 
-    GatewayAgent(final GatewayConfig config, final int partition) {
+    GatewayAgent(final GatewayConfig config, final int partition, final CompletableFuture<Void> ready) {
         this.config = config;
+        this.ready = ready;
         venue = new Venue(config.symbols, partition);
     }
 
-    void start(final Function<Venue, Link> links) {
+    /** An agent that replaces a previous one keeps its ports, which the system may have chosen. */
+    void start(final Function<Venue, Link> links, final int previousFixPort, final int previousJsonPort) {
         lockDirectory();
         ports = new Ports(loop, config.certificate == null ? null : Ports.tls(config.certificate, config.privateKey),
             config.maxConnections, config.maxConnectionsOfAddress);
         link = links.apply(venue);
         desk = new Desk(venue, link);
-        final Lobby lobby =
-            new Lobby(venue, desk, new Customers(venue, config.keys, loop), () -> obstacle, config.messages);
+        final Lobby lobby = new Lobby(
+            venue, desk, new Customers(venue, config.keys, loop), () -> obstacle, text -> config.messages.accept(text));
         if (config.fix != null) {
             fix = new FixDoor(lobby, config.compId, config.directory, config.spoolMb);
-            fixPort = open(config.fix, fix);
+            fixPort = open(config.fix, previousFixPort, fix);
             fixServer.close();
         }
         if (config.json != null) {
-            jsonPort = open(config.json, new JsonDoor(lobby, config.weightLimit, config.orderLimit));
+            jsonPort = open(config.json, previousJsonPort, new JsonDoor(lobby, config.weightLimit, config.orderLimit));
         }
         venue.add(desk);
+        final Recovery recovery = new Recovery(venue, config.directory, config.messages);
+        link.start(recovery);
+        checkpoints = new CheckpointWriter(
+            venue, recovery, config.directory, fix == null ? () -> { } : fix::sync, config.messages);
     }
 
     private void lockDirectory() {
@@ -94,10 +103,10 @@ final class GatewayAgent implements AutoCloseable {
         }
     }
 
-    private int open(final InetSocketAddress address, final Door door) {
+    private int open(final InetSocketAddress address, final int previousPort, final Door door) {
         doors.add(door);
         venue.add(door);
-        return listen(address, door);
+        return listen(previousPort == 0 ? address : new InetSocketAddress(address.getAddress(), previousPort), door);
     }
 
     private int listen(final InetSocketAddress address, final Door door) {
@@ -137,7 +146,9 @@ final class GatewayAgent implements AutoCloseable {
     private void tick(final long nowNs) {
         final String now = desk.obstacle();
         if (now == null) {
-            venue.settle();
+            if (obstacle != null) {
+                venue.onCaughtUp();
+            }
             servedNs = nowNs;
             obstacle = null;
             if (fix != null && !fixServer.isOpen()) {
@@ -151,6 +162,7 @@ final class GatewayAgent implements AutoCloseable {
             ports.refused(), desk.waiting(), desk.decided());
         if (obstacle == null) {
             ready.complete(null);
+            checkpoints.poll(nowNs);
         }
     }
 
@@ -179,10 +191,6 @@ final class GatewayAgent implements AutoCloseable {
         return status;
     }
 
-    CompletableFuture<Void> ready() {
-        return ready;
-    }
-
     @Override
     public void close() {
         obstacle = "the gateway has ended";
@@ -196,6 +204,6 @@ final class GatewayAgent implements AutoCloseable {
         while (!loop.isTerminated()) {
             loop.runNow();
         }
-        CloseHelper.closeAll(link, fix, lock);
+        CloseHelper.closeAll(checkpoints, link, fix, lock);
     }
 }

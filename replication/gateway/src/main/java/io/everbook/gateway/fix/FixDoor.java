@@ -3,6 +3,7 @@ package io.everbook.gateway.fix;
 import io.everbook.gateway.door.Door;
 import io.everbook.gateway.door.Lobby;
 import io.everbook.gateway.venue.Decision;
+import io.everbook.gateway.venue.LostRecords;
 import io.everbook.gateway.venue.Market;
 import io.everbook.gateway.venue.Symbol;
 import io.everbook.protocol.InstrumentState;
@@ -118,6 +119,21 @@ public final class FixDoor implements Door, AutoCloseable {
     @Override
     public void onDecision(final Decision decision) {
         outboxes.onDecision(decision);
+    }
+
+    @Override
+    public void onLoss(final LostRecords loss) {
+        outboxes.onLoss(loss);
+    }
+
+    @Override
+    public void onCaughtUp() {
+        outboxes.onCaughtUp();
+    }
+
+    /** Makes the stored messages durable. May be called on any thread. */
+    public void sync() {
+        spool.sync();
     }
 
     @Override

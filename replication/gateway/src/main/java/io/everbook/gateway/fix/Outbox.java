@@ -1,19 +1,27 @@
 package io.everbook.gateway.fix;
 
-import org.agrona.collections.LongArrayList;
-
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.TreeMap;
 
 /**
  * One session's rows, and its two FIX numbers. A row's index counts those that this gateway has made; its number, the
  * same at every gateway, is counted from the Logon that began anew.
  */
 final class Outbox {
+    /** The numbers that are skipped for each lost generation. Void messages and their corrections each get half. */
+    static final int GAP = 1_000_000;
+
     private static final int PIECE = 128;
 
-    /** The position of the last row of each whole piece. */
-    private final LongArrayList marks = new LongArrayList();
+    /** The position of the last row of each finished piece, by the index after that row. */
+    private final NavigableMap<Long, Long> pieces = new TreeMap<>();
+    private final List<Gap> gaps = new ArrayList<>();
     private final Spool spool;
     private long count;
     private long last = -1;
@@ -21,7 +29,17 @@ final class Outbox {
     private boolean isNumbered;
     private int nextIncoming = 1;
     private long holder;
+    private long lostBelow;
     private Reader reader;
+
+    /** Indexes that were skipped at a promotion. The rows from {@code corrections} on take back void messages. */
+    record Gap(long from, long corrections, long end) {
+    }
+
+    record State(
+        long count, long last, long first, boolean isNumbered, int nextIncoming, long holder, long lostBelow,
+        Map<Long, Long> pieces, List<Gap> gaps) {
+    }
 
     /** The connection that serves the session here. */
     interface Reader {
@@ -33,6 +51,52 @@ final class Outbox {
 
     Outbox(final Spool spool) {
         this.spool = spool;
+    }
+
+    State save() {
+        return new State(
+            count, last, first, isNumbered, nextIncoming, holder, lostBelow, new TreeMap<>(pieces), List.copyOf(gaps));
+    }
+
+    void restore(final State state) {
+        count = state.count();
+        last = state.last();
+        first = state.first();
+        isNumbered = state.isNumbered();
+        nextIncoming = state.nextIncoming();
+        holder = state.holder();
+        lostBelow = state.lostBelow();
+        pieces.putAll(state.pieces());
+        gaps.addAll(state.gaps());
+    }
+
+    /** Returns the MsgSeqNum of the client's first Logon after a loss; the maximum until then, and 0 without a loss. */
+    long lostBelow() {
+        return lostBelow;
+    }
+
+    void lostBelow(final long number) {
+        lostBelow = number;
+    }
+
+    /** Skips numbers. The caller then adds the given count of corrections, which take the last of them. */
+    void skip(final long numbers, final long corrections) {
+        finishPiece();
+        gaps.add(new Gap(count, count + numbers - corrections, count + numbers));
+        count += numbers - corrections;
+    }
+
+    /**
+     * Returns the index at which to continue for a client that expects the given one. A client that is n numbers into
+     * a gap has received n void messages, and so needs the last n corrections.
+     */
+    long afterGap(final long index) {
+        for (final Gap gap : gaps) {
+            if (index >= gap.from() && index < gap.corrections()) {
+                return Math.max(gap.corrections(), gap.end() - (index - gap.from()));
+            }
+        }
+        return index;
     }
 
     long count() {
@@ -100,23 +164,31 @@ final class Outbox {
     void add(final Row row) {
         last = spool.append(row);
         if (++count % PIECE == 0) {
-            marks.addLong(last);
+            finishPiece();
         }
         if (reader != null) {
             reader.onRow(count - 1, row);
         }
     }
 
-    /** The index behind the piece that holds a row. */
+    /** Pieces that the spool no longer keeps are merged into one. */
+    private void finishPiece() {
+        pieces.put(count, last);
+        while (pieces.size() > 1 && pieces.higherEntry(pieces.firstKey()).getValue() < spool.begin()) {
+            pieces.pollFirstEntry();
+        }
+    }
+
+    /** Returns the index after the piece that holds a row. */
     long endOfPiece(final long index) {
-        return Math.min(count, (index / PIECE + 1) * PIECE);
+        return Objects.requireNonNullElse(pieces.higherKey(index), count);
     }
 
     /** The rows from an index to the end of its piece; the first of them are left out if they are no longer kept. */
     Deque<Row> piece(final long index) {
         final Deque<Row> rows = new ArrayDeque<>();
-        long position = index / PIECE < marks.size() ? marks.getLong((int) (index / PIECE)) : last;
-        for (long left = endOfPiece(index) - index; left > 0 && position >= spool.begin(); left--) {
+        long position = pieces.getOrDefault(endOfPiece(index), last);
+        for (long left = endOfPiece(index) - index; left > 0 && spool.holds(position); left--) {
             rows.addFirst(spool.read(position));
             position = rows.getFirst().previous();
         }

@@ -63,6 +63,10 @@ final class OutboxReader {
 
     /** Gives the index behind what it has sent. */
     private long send(final long from, final long limit, final boolean isAgain) {
+        if (outbox.afterGap(from) > from) {
+            fill(from, outbox.afterGap(from));
+            return outbox.afterGap(from);
+        }
         final long end = Math.min(limit, outbox.endOfPiece(Math.max(0, from)));
         final Deque<Row> rows = outbox.piece(Math.max(0, from));
         long index = Math.min(end, outbox.endOfPiece(Math.max(0, from)) - rows.size());

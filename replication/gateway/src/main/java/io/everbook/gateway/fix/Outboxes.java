@@ -3,11 +3,15 @@ package io.everbook.gateway.fix;
 import io.everbook.gateway.venue.Answer;
 import io.everbook.gateway.venue.Decision;
 import io.everbook.gateway.venue.Execution;
+import io.everbook.gateway.venue.LostRecords;
 import io.everbook.gateway.venue.Memo;
+import io.everbook.gateway.venue.StatePart;
 import io.everbook.gateway.venue.Venue;
 import io.everbook.protocol.RemarkDecoder;
 import org.agrona.collections.Int2ObjectHashMap;
 
+import java.util.HashMap;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntFunction;
 
@@ -34,11 +38,42 @@ final class Outboxes {
     private final Venue venue;
     private final Spool spool;
     private final Reports reports;
+    private final LossReports losses;
+
+    record State(Spool.State spool, Map<Integer, Outbox.State> outboxes) {
+    }
 
     Outboxes(final Venue venue, final Spool spool) {
         this.venue = venue;
         this.spool = spool;
         reports = new Reports(venue);
+        losses = new LossReports(venue, spool);
+        venue.checkpointed(new StatePart<>("fix", State.class, this::save, this::restore, losses::salvage));
+    }
+
+    private State save() {
+        final Map<Integer, Outbox.State> saved = new HashMap<>();
+        outboxes.forEach((key, outbox) -> saved.put(key, outbox.save()));
+        return new State(spool.save(), saved);
+    }
+
+    private void restore(final State state) {
+        spool.restore(state.spool());
+        state.outboxes().forEach((key, saved) -> of(key).restore(saved));
+    }
+
+    Map<Integer, Outbox> all() {
+        return outboxes;
+    }
+
+    void onLoss(final LostRecords loss) {
+        if (loss.generations() > 0) {
+            losses.report(loss, this, reports);
+        }
+    }
+
+    void onCaughtUp() {
+        losses.discardSalvaged();
     }
 
     Outbox of(final int session) {
@@ -91,7 +126,7 @@ final class Outboxes {
         return new Reports.Report(type, false, body);
     }
 
-    private void add(final int session, final long executionId, final long timeMs, final Reports.Report report) {
+    void add(final int session, final long executionId, final long timeMs, final Reports.Report report) {
         if (report != null) {
             final Outbox outbox = of(session);
             outbox.add(new Row(outbox.last(), executionId, timeMs, venue.seat(session).participant(), session,

@@ -15,7 +15,7 @@ record Row(
     long previous, long executionId, long timeMs, int participant, int session, char type, boolean isCopied,
     String body) {
 
-    private static final int HEADER_LENGTH = 3 * Long.BYTES + 2 * Integer.BYTES + 2 + Short.BYTES;
+    private static final int HEADER_LENGTH = 3 * Long.BYTES + 2 * Integer.BYTES + Character.BYTES + 1 + Short.BYTES;
 
     int length() {
         return HEADER_LENGTH + body.length();
@@ -28,12 +28,12 @@ record Row(
 
     void write(final ByteBuffer to) {
         to.putShort((short) body.length()).putLong(previous).putLong(executionId).putLong(timeMs).putInt(participant)
-            .putInt(session).put((byte) type).put((byte) (isCopied ? 1 : 0)).put(body.getBytes(ISO_8859_1));
+            .putInt(session).putChar(type).put((byte) (isCopied ? 1 : 0)).put(body.getBytes(ISO_8859_1));
     }
 
     static Row read(final ByteBuffer from) {
         final int length = from.getShort();
-        return new Row(from.getLong(), from.getLong(), from.getLong(), from.getInt(), from.getInt(), (char) from.get(),
+        return new Row(from.getLong(), from.getLong(), from.getLong(), from.getInt(), from.getInt(), from.getChar(),
             from.get() == 1, new String(from.array(), from.position(), length, ISO_8859_1));
     }
 }

@@ -1,21 +1,25 @@
 package io.everbook.gateway.fix;
 
 import io.everbook.api.EverbookException;
+import io.everbook.api.Xxh64;
 import org.agrona.CloseHelper;
+import org.agrona.concurrent.UnsafeBuffer;
 
-import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.security.SecureRandom;
 
 /**
- * The rows of all sessions in the order of the log, in a file that has no name and is written round and round. Rows lie
- * within pages; a position counts all bytes since the start.
+ * Stores the messages of all sessions in log order, in a file that is used as a ring of pages. A position counts all
+ * bytes ever written. Each page has a checksum over its number and content, so a page that is missing, overwritten or
+ * damaged is treated as no longer kept.
  */
 final class Spool implements AutoCloseable {
     private static final int PAGE = 8 * 1_024;
+    private static final int CONTENT = PAGE - Long.BYTES;
     private static final int END_OF_PAGE = -1;
 
     private final ByteBuffer tail = ByteBuffer.allocate(PAGE);
@@ -23,23 +27,64 @@ final class Spool implements AutoCloseable {
     private final FileChannel file;
     private final Path directory;
     private final long pages;
+    private long id;
+    private long firstPage;
     private long tailPage;
-    private long cachedPage = -1;
+    private long cachedPage;
+
+    /** The id tells this spool's pages from those that an earlier spool left in the file. */
+    record State(long id, long pages, long firstPage, long tailPage) {
+    }
 
     Spool(final Path directory, final int megabytes) {
         this.directory = directory;
         pages = ((long) megabytes << 20) / PAGE;
         try {
             file = FileChannel.open(directory.resolve("spool"), StandardOpenOption.CREATE, StandardOpenOption.READ,
-                StandardOpenOption.WRITE, StandardOpenOption.DELETE_ON_CLOSE);
+                StandardOpenOption.WRITE).truncate(pages * PAGE);
+        } catch (final IOException ex) {
+            throw failure(ex);
+        }
+        clear();
+    }
+
+    void clear() {
+        restore(new State(new SecureRandom().nextLong(), pages, 0, 0));
+    }
+
+    /** Writes the last page, so that the state refers to whole pages only. */
+    State save() {
+        if (tail.position() > 0) {
+            turnPage();
+        }
+        return new State(id, pages, firstPage, tailPage);
+    }
+
+    /** The oldest pages may have been overwritten since the state was saved, and a copied checkpoint has none. */
+    void restore(final State state) {
+        id = state.id();
+        tailPage = state.tailPage();
+        cachedPage = -1;
+        final boolean haveMoved = state.pages() != pages && tailPage > Math.min(pages, state.pages());
+        firstPage = haveMoved ? tailPage : state.firstPage();
+        for (long high = tailPage; firstPage < high;) {
+            final long middle = (firstPage + high) / 2;
+            high = holds(middle * PAGE) ? middle : high;
+        }
+    }
+
+    /** May be called on any thread. */
+    void sync() {
+        try {
+            file.force(false);
         } catch (final IOException ex) {
             throw failure(ex);
         }
     }
 
-    /** The position of the oldest row that is kept. */
+    /** Returns the position of the oldest row that is kept. */
     long begin() {
-        return Math.max(0, tailPage - pages) * PAGE;
+        return firstPage * PAGE;
     }
 
     long end() {
@@ -47,7 +92,7 @@ final class Spool implements AutoCloseable {
     }
 
     long append(final Row row) {
-        if (tail.remaining() < row.length() + Short.BYTES) {
+        if (tail.position() + row.length() + Short.BYTES > CONTENT) {
             turnPage();
         }
         final long position = end();
@@ -57,7 +102,7 @@ final class Spool implements AutoCloseable {
 
     private void turnPage() {
         try {
-            tail.putShort((short) END_OF_PAGE).clear();
+            tail.putShort((short) END_OF_PAGE).putLong(CONTENT, checksum(tail, tailPage)).clear();
             while (tail.hasRemaining()) {
                 file.write(tail, tailPage % pages * PAGE + tail.position());
             }
@@ -65,10 +110,14 @@ final class Spool implements AutoCloseable {
             throw failure(ex);
         }
         tail.clear();
-        tailPage++;
+        firstPage = Math.max(firstPage, ++tailPage - pages);
     }
 
-    /** The position itself, or that of the next page where no row is left in this one. */
+    private long checksum(final ByteBuffer content, final long page) {
+        return Xxh64.hash(new UnsafeBuffer(content.array()), 0, CONTENT, id + page);
+    }
+
+    /** Returns the position itself, or the start of the next page if no row is left in this one. */
     long rowAt(final long position) {
         return position < end() && at(position).getShort() == END_OF_PAGE ? (position / PAGE + 1) * PAGE : position;
     }
@@ -77,12 +126,12 @@ final class Spool implements AutoCloseable {
         return Row.read(at(position));
     }
 
-    /** A position before which no row has a later execution id. */
+    /** Returns a position before which no row has a later execution id. */
     long seek(final long executionId) {
-        long low = begin() / PAGE;
-        for (long high = tailPage; low < high;) {
+        long low = firstPage;
+        for (long high = (end() - 1) / PAGE; low < high;) {
             final long middle = (low + high + 1) / 2;
-            if (read(middle * PAGE).executionId() <= executionId) {
+            if (!holds(middle * PAGE) || read(middle * PAGE).executionId() <= executionId) {
                 low = middle;
             } else {
                 high = middle - 1;
@@ -91,22 +140,31 @@ final class Spool implements AutoCloseable {
         return low * PAGE;
     }
 
-    private ByteBuffer at(final long position) {
+    /** Whether a position can be read. If its page does not verify, the spool begins after that page from now on. */
+    boolean holds(final long position) {
         final long page = position / PAGE;
-        if (page != tailPage && page != cachedPage) {
-            load(page);
+        if (position >= begin() && page < tailPage && page != cachedPage) {
+            cachedPage = load(page) ? page : -1;
+            firstPage = cachedPage == page ? firstPage : page + 1;
         }
-        return ByteBuffer.wrap((page == tailPage ? tail : cached).array()).position((int) (position % PAGE));
+        return position >= begin() && position < end();
     }
 
-    private void load(final long page) {
+    private ByteBuffer at(final long position) {
+        if (!holds(position)) {
+            throw new IllegalStateException("the spool does not hold position " + position);
+        }
+        return ByteBuffer.wrap((position / PAGE == tailPage ? tail : cached).array()).position((int) (position % PAGE));
+    }
+
+    private boolean load(final long page) {
         try {
             for (cached.clear(); cached.hasRemaining();) {
                 if (file.read(cached, page % pages * PAGE + cached.position()) < 0) {
-                    throw new EOFException("it was cut");
+                    return false;
                 }
             }
-            cachedPage = page;
+            return cached.getLong(CONTENT) == checksum(cached, page);
         } catch (final IOException ex) {
             throw failure(ex);
         }
@@ -114,7 +172,7 @@ final class Spool implements AutoCloseable {
 
     private EverbookException failure(final IOException ex) {
         return new EverbookException(
-            "can't keep FIX messages in " + directory + "; make room there, or lower fix.spoolMb: " + ex, ex);
+            "cannot store FIX messages in " + directory + "; free disk space there, or lower fix.spoolMb: " + ex, ex);
     }
 
     @Override

@@ -5,6 +5,7 @@ import io.everbook.api.EverbookException;
 import io.everbook.api.TradingSession;
 import io.everbook.embedded.EmbeddedExchange;
 import io.everbook.embedded.EngineStart;
+import io.everbook.gateway.checkpoint.Recovery;
 import io.everbook.gateway.venue.Venue;
 import io.everbook.gateway.venue.VenueListener;
 import io.everbook.journal.JournalReader;
@@ -14,7 +15,6 @@ import org.agrona.collections.Int2ObjectHashMap;
 import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.AgentTerminationException;
 
-import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.Callable;
@@ -45,22 +45,39 @@ public final class EmbeddedLink extends Link implements VenueListener {
         this.venue = venue;
         this.messages = messages;
         this.exchange = exchange;
-        final Path directory = exchange.config().directory();
         agent = exchange.agent();
-        journal = JournalReader.open(directory.resolve("journal"));
+        journal = JournalReader.open(exchange.config().directory().resolve("journal"));
         try {
-            final EngineStart start = new EngineStart(exchange.config().engine(), directory.resolve("snapshots"));
-            venue.begin(start.earliest(journal));
-            start.passedOver().forEach(reason -> messages.accept("the gateway skips a snapshot: " + reason));
-            if (journal.lastSequence() > 0) {
-                journal.seek(journal.firstSequence());
-            }
             venue.add(this);
             agent.onStart();
         } catch (final RuntimeException ex) {
             journal.close();
             throw ex;
         }
+    }
+
+    @Override
+    public void start(final Recovery recovery) {
+        final EngineStart start =
+            new EngineStart(exchange.config().engine(), exchange.config().directory().resolve("snapshots"));
+        while (recovery.sequence() > 0) {
+            if (recovery.tryResume(seekAfter(recovery.sequence(), recovery.chain()), start.config())) {
+                return;
+            }
+        }
+        recovery.begin(start.earliest(journal), start.config());
+        start.passedOver().forEach(reason -> messages.accept("the gateway skips a snapshot: " + reason));
+        if (journal.lastSequence() > 0) {
+            journal.seek(journal.firstSequence());
+        }
+    }
+
+    private boolean seekAfter(final long sequence, final long chain) {
+        if (sequence + 1 < journal.firstSequence() || sequence > journal.lastSequence()) {
+            return false;
+        }
+        journal.seek(sequence + 1);
+        return journal.chain() == chain;
     }
 
     /** What others have decided is read first: it may have ended a session's connection. */

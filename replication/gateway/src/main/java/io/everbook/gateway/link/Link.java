@@ -1,5 +1,7 @@
 package io.everbook.gateway.link;
 
+import io.everbook.gateway.checkpoint.Recovery;
+
 import java.util.function.BiConsumer;
 
 /**
@@ -8,6 +10,9 @@ import java.util.function.BiConsumer;
 public abstract sealed class Link implements AutoCloseable permits SitesLink, EmbeddedLink {
     Link() {
     }
+
+    /** Starts the venue from a checkpoint or a snapshot, now or during later polls. */
+    public abstract void start(Recovery recovery);
 
     /** Sends what waits, and takes what has come; tells how much that was. */
     public abstract int poll();

@@ -8,10 +8,12 @@ import io.everbook.api.EverbookException;
 import io.everbook.api.Xxh64;
 import io.everbook.client.ClientConfig;
 import io.everbook.client.JournalClient;
-import io.everbook.client.JournalListener;
+import io.everbook.client.JournalDiscontinuityException;
+import io.everbook.client.ResumingJournalListener;
 import io.everbook.embedded.SnapshotFile;
 import io.everbook.engine.EngineConfig;
 import io.everbook.engine.MatchingEngine;
+import io.everbook.gateway.checkpoint.Recovery;
 import io.everbook.gateway.venue.Venue;
 import io.everbook.journal.RecordLayout;
 import io.everbook.journal.RecordView;
@@ -43,7 +45,7 @@ import java.util.function.IntFunction;
  * The way to an exchange of several sites: one connection for all sessions. Its media driver runs within its polls, so
  * that no command waits for another thread.
  */
-public final class SitesLink extends Link implements JournalListener {
+public final class SitesLink extends Link implements ResumingJournalListener {
     private static final int BLOCK = MessageHeaderDecoder.ENCODED_LENGTH;
     private static final int WINDOW = 1 << 20;
     private static final long PROGRESS_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(5);
@@ -58,8 +60,9 @@ public final class SitesLink extends Link implements JournalListener {
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final CommandHeaderDecoder command = new CommandHeaderDecoder();
     private final Venue venue;
-    private final EngineConfig engine;
     private final Consumer<String> messages;
+    private EngineConfig engine;
+    private Recovery recovery;
     private DriverDirectory driverDirectory;
     private volatile String driverLoss;
     private MediaDriver driver;
@@ -68,7 +71,6 @@ public final class SitesLink extends Link implements JournalListener {
     private Batch batch;
     private long snapshotSequence;
     private long snapshotChain;
-    private long chain;
     private long polledNs = System.nanoTime();
     private long caughtUpNs = polledNs - CATCH_UP_TIMEOUT_NS;
     private long recordNs = polledNs;
@@ -169,15 +171,45 @@ public final class SitesLink extends Link implements JournalListener {
     }
 
     @Override
+    public void start(final Recovery from) {
+        recovery = from;
+    }
+
+    @Override
+    public void onSettings(final String settings) {
+        if (settings.isEmpty()) {
+            messages.accept("the site's build does not send its engine settings, so the gateway uses its own. Balances"
+                + " are wrong unless engine.* is the same as at the sites");
+        } else {
+            engine = EngineConfig.ofCanonical(settings).withCodeOf(engine).amongSites();
+            batch = new Batch(client, engine.partition());
+        }
+        engine.requirePolicies();
+    }
+
+    @Override
+    public long savedSequence() {
+        return recovery.sequence();
+    }
+
+    @Override
+    public boolean tryResume(final DirectBuffer buffer, final int length) {
+        if (length > 0) {
+            record.wrap(buffer, 0, length);
+        }
+        return recovery.tryResume(length > 0 && follows(recovery.chain()), engine);
+    }
+
+    @Override
     public void onBeginning(final Path copy) {
         if (copy == null) {
-            venue.begin(new MatchingEngine(engine));
+            recovery.begin(new MatchingEngine(engine), engine);
             return;
         }
         final SnapshotFile snapshot = SnapshotFile.load(copy);
         snapshotSequence = snapshot.sequence();
         snapshotChain = snapshot.chain();
-        venue.begin(snapshot.restore(engine));
+        recovery.begin(snapshot.restore(engine), engine);
         IoUtil.delete(snapshot.path().toFile(), true);
     }
 
@@ -197,15 +229,18 @@ public final class SitesLink extends Link implements JournalListener {
     private void verify() {
         final boolean isFirst = venue.sequence() == 0;
         if (isFirst && record.sequence() > snapshotSequence + 1) {
-            throw new EverbookException("the sites' journals begin behind their snapshot; start the gateway again");
+            throw new JournalDiscontinuityException("the sites' journals begin after their snapshot");
         }
-        final long before = record.sequence() == snapshotSequence + 1 ? snapshotChain : chain;
-        chain = record.checksum();
-        if ((!isFirst || record.sequence() > snapshotSequence)
-            && Xxh64.hash(record.buffer(), 0, record.length() - RecordLayout.CHECKSUM_LENGTH, before) != chain) {
-            throw new EverbookException("record " + record.sequence() + " doesn't follow from those that the gateway"
-                + " has read, as after a promotion that lost some; start the gateway again");
+        if (!isFirst && !follows(venue.chain())
+            || record.sequence() == snapshotSequence + 1 && !follows(snapshotChain)) {
+            throw new JournalDiscontinuityException("record " + record.sequence()
+                + " does not follow from those that the gateway has read, so a promotion has lost some of them");
         }
+    }
+
+    private boolean follows(final long chain) {
+        return Xxh64.hash(record.buffer(), record.offset(), record.length() - RecordLayout.CHECKSUM_LENGTH, chain)
+            == record.checksum();
     }
 
     private void onLogon(final Lane lane) {

@@ -42,6 +42,16 @@ public final class Candles {
     Candles() {
     }
 
+    List<List<Candle>> save() {
+        return series.stream().map(List::copyOf).toList();
+    }
+
+    void restore(final List<List<Candle>> saved) {
+        for (int i = 0; i < LENGTHS.length; i++) {
+            series.get(i).addAll(saved.get(i));
+        }
+    }
+
     void add(final Market.Trade trade, final Symbol symbol) {
         final BigDecimal volume = symbol.quantity().of(trade.quantity());
         final BigDecimal notional = symbol.notional(trade.price(), trade.quantity());

@@ -18,6 +18,11 @@ public record LostRecords(
     int generation, long keptNs, long timeNs, long firstVoidId, long lastVoidId, List<Execution> trades,
     List<Order> orders) {
 
+    /** Returns the number of generations in which void reports can have been sent; 0 below logic version 7. */
+    public long generations() {
+        return lastVoidId < firstVoidId ? 0 : 1 + Promotions.generationsOf(lastVoidId - firstVoidId);
+    }
+
     /** Whether an execution id belongs to a lost record. */
     public boolean isVoid(final long executionId) {
         return executionId >= firstVoidId && executionId <= lastVoidId;

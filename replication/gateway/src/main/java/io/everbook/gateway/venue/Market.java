@@ -5,6 +5,7 @@ import io.everbook.protocol.Side;
 import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.Deque;
+import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 
@@ -27,6 +28,10 @@ public final class Market {
 
     /** One trade. */
     public record Trade(long id, long timeNs, long price, long quantity, boolean isBuyerMaker) {
+    }
+
+    /** The book is not saved, because the engine has it. */
+    record State(int instrument, long changedAt, List<Trade> trades, List<List<Candles.Candle>> candles) {
     }
 
     Market(final int instrument) {
@@ -56,6 +61,16 @@ public final class Market {
     /** {@return of all trades that the gateway has read} */
     public Candles candles() {
         return candles;
+    }
+
+    State save() {
+        return new State(instrument, changedAt, List.copyOf(trades), candles.save());
+    }
+
+    void restore(final State state) {
+        changedAt = state.changedAt();
+        trades.addAll(state.trades());
+        candles.restore(state.candles());
     }
 
     Level set(final long sequence, final Side side, final long price, final Level level) {

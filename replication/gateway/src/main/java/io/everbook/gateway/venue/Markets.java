@@ -36,6 +36,14 @@ final class Markets {
         return markets.computeIfAbsent(instrument, (IntFunction<Market>) Market::new);
     }
 
+    List<Market.State> save() {
+        return markets.values().stream().map(Market::save).toList();
+    }
+
+    void restore(final List<Market.State> saved) {
+        saved.forEach(state -> of(state.instrument()).restore(state));
+    }
+
     void beginBehind(final long sequence, final List<VenueView.Listing> instruments) {
         builder.beginBehind(sequence);
         instruments.forEach(listing -> builder.begunWith(listing.id()));

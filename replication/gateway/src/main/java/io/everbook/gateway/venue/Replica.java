@@ -40,8 +40,8 @@ final class Replica {
         recorded.wrap(record.buffer(), record.eventsOffset(), record.eventsLength());
         computed.wrap(events.buffer(), events.eventsOffset(), events.eventsLength());
         if (!recorded.equals(computed)) {
-            throw new EverbookException("the gateway decides sequence " + record.sequence() + " otherwise than the"
-                + " exchange did: give it the engine.* settings, the policies and the build that the sites have");
+            throw new EverbookException("the gateway diverged from the exchange at sequence " + record.sequence()
+                + ": start it again with the build and the policies that the sites have");
         }
     }
 

@@ -1,5 +1,7 @@
 package io.everbook.gateway.venue;
 
+import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -11,6 +13,16 @@ import java.util.function.Supplier;
  * @param type    the class of the record.
  * @param save    copies the current state.
  * @param restore sets the state, before the first record is read.
+ * @param salvage receives the state of a checkpoint that cannot be resumed, before any other is restored.
  */
-public record StatePart<T>(String name, Class<T> type, Supplier<T> save, Consumer<T> restore) {
+public record StatePart<T>(String name, Class<T> type, Supplier<T> save, Consumer<T> restore, Consumer<T> salvage) {
+    /** Restores this part from the parts of a checkpoint. */
+    public void restoreFrom(final Map<String, Object> parts) {
+        restore.accept(type.cast(parts.get(name)));
+    }
+
+    /** Offers this part of a checkpoint for salvage, if the checkpoint has it. */
+    public void salvageFrom(final Map<String, Object> parts) {
+        Optional.ofNullable(type.cast(parts.get(name))).ifPresent(salvage);
+    }
 }

@@ -1,5 +1,6 @@
 package io.everbook.gateway.venue;
 
+import io.everbook.api.EverbookException;
 import io.everbook.engine.VenueView;
 import org.agrona.collections.Int2ObjectHashMap;
 
@@ -45,6 +46,18 @@ public final class Symbols {
     public Symbol of(final int id) {
         final Symbol symbol = known.get(id);
         return symbol == null ? make(id, engine.instrument(id)) : symbol;
+    }
+
+    /** Gives a saved symbol its configured name. Saved amounts cannot be converted to other decimals. */
+    static Symbol named(final Symbol saved, final SymbolName name) {
+        if (name == null) {
+            return saved;
+        }
+        if (name.price() != null && !(name.price().equals(saved.price()) && name.quantity().equals(saved.quantity()))) {
+            throw new EverbookException("the decimals of symbol." + saved.id() + " have changed");
+        }
+        return new Symbol(saved.id(), name.base() + '/' + name.quote(), name.base(), name.quote(), saved.price(),
+            saved.quantity(), saved.baseUnits(), saved.quoteUnits());
     }
 
     void forget(final int id) {

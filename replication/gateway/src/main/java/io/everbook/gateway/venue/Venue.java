@@ -1,6 +1,5 @@
 package io.everbook.gateway.venue;
 
-import io.everbook.api.ClientOrderId;
 import io.everbook.api.EventCursor;
 import io.everbook.api.EventDispatcher;
 import io.everbook.api.EventListener;
@@ -19,9 +18,11 @@ import org.agrona.collections.Int2ObjectHashMap;
 import org.agrona.collections.IntHashSet;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.UUID;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -31,9 +32,6 @@ import java.util.function.Supplier;
  */
 public final class Venue {
     private static final Memo NO_MEMO = new Memo();
-    private static final int UNIQUE_IDS_SINCE = 7;
-    private static final long IDS_PER_GENERATION = 100_000_000_000_000L;
-    private static final int GENERATION_COUNT_SHIFT = 53;
 
     private final Int2ObjectHashMap<Seat> seats = new Int2ObjectHashMap<>();
     private final List<VenueListener> listeners = new ArrayList<>();
@@ -45,7 +43,8 @@ public final class Venue {
     private final Map<Integer, SymbolName> names;
     private final IntHashSet paused = new IntHashSet();
     private final List<StatePart<?>> parts = new ArrayList<>();
-    private final List<LostRecords> losses = new ArrayList<>();
+    private final Promotions promotions = new Promotions();
+    private final Map<Integer, Seat> salvagedSeats = new TreeMap<>();
     private final Markets markets;
     private MatchingEngine engine;
     private VenueView view;
@@ -54,13 +53,23 @@ public final class Venue {
     private long firstSequence;
     private long firstExecutionId;
     private long sequence;
-    private long idOffset;
+    private long chain;
+    private State salvaged;
     private boolean isSettled;
+    private boolean isApplying;
+
+    record State(
+        long firstSequence, long firstExecutionId, long sequence, long chain, Set<Integer> paused,
+        Map<Integer, Seat.State> sessions, List<Market.State> markets) {
+    }
 
     /** Knows nothing before {@link #begin}. */
     public Venue(final Map<Integer, SymbolName> names, final int partition) {
         this.names = names;
         markets = new Markets(partition, listeners);
+        checkpointed(new StatePart<>("orders", State.class, this::save, this::restore, this::salvage));
+        checkpointed(new StatePart<>(
+            "promotions", Promotions.State.class, promotions::save, promotions::restore, promotions::salvage));
     }
 
     /** Listeners are told in the order in which they were added. */
@@ -79,12 +88,76 @@ public final class Venue {
     /** Registers state that is derived from records, so that checkpoints hold it. */
     public <T> void checkpointed(
         final String name, final Class<T> type, final Supplier<T> save, final Consumer<T> restore) {
-        parts.add(new StatePart<>(name, type, save, restore));
+        checkpointed(new StatePart<>(name, type, save, restore, state -> { }));
+    }
+
+    /** Registers state that can also be salvaged. */
+    public void checkpointed(final StatePart<?> part) {
+        parts.add(part);
+    }
+
+    /** Returns the registered parts of the state. */
+    public List<StatePart<?>> parts() {
+        return parts;
+    }
+
+    /** Whether the engine and all other state are at the same record. They are not after a record has failed. */
+    public boolean canSave() {
+        return isSettled && !isApplying && sequence == engine.sequence();
+    }
+
+    private State save() {
+        final Map<Integer, Seat.State> sessions = new HashMap<>();
+        seats.forEach((session, seat) -> sessions.put(session, seat.save()));
+        return new State(
+            firstSequence, firstExecutionId, sequence, chain, Set.copyOf(paused), sessions, markets.save());
+    }
+
+    private void restore(final State state) {
+        firstSequence = state.firstSequence();
+        firstExecutionId = state.firstExecutionId();
+        sequence = state.sequence();
+        chain = state.chain();
+        paused.addAll(state.paused());
+        state.sessions().forEach((session, saved) -> seat(session).restore(saved));
+        isSettled = true;
+        markets.beginBehind(sequence, view.instruments());
+        view.forEachOrder(markets::begunWith);
+        markets.restore(state.markets());
+    }
+
+    private void salvage(final State state) {
+        salvaged = state;
+        state.sessions().forEach((session, saved) ->
+            salvagedSeats.computeIfAbsent(session, id -> new Seat(0)).restore(saved));
+    }
+
+    /** Returns a saved symbol under its configured name. */
+    public Symbol named(final Symbol saved) {
+        return Symbols.named(saved, names.get(saved.id()));
+    }
+
+    /** Returns the checksum of the last record. */
+    public long chain() {
+        return chain;
+    }
+
+    /** Returns the sessions that have had an event or have live orders, in ascending order. */
+    public List<Integer> sessions() {
+        return seats.keySet().stream().sorted().toList();
+    }
+
+    /** Called when the gateway has read the whole journal, and needs no salvaged state any more. */
+    public void onCaughtUp() {
+        settle();
+        salvaged = null;
+        salvagedSeats.clear();
+        listeners.forEach(VenueListener::onCaughtUp);
     }
 
     /** Returns the id that customers see for an event of the current record. A lost record's ids are not reused. */
     public long executionId(final long engineId) {
-        return idOffset + engineId;
+        return promotions.idOffset() + engineId;
     }
 
     /** Whether all live orders are known at the current record. */
@@ -94,23 +167,26 @@ public final class Venue {
 
     /** Returns the most recent unplanned promotions, the oldest first. */
     public List<LostRecords> losses() {
-        return losses;
+        return promotions.losses();
     }
 
     /** Takes the next record. */
     public void onRecord(final JournalRecord record) {
+        isApplying = true;
+        final LostRecords loss = promotions.onRecord(record, engine.logicVersion(), salvagedSeats.values());
         if (firstSequence == 0) {
-            firstSequence = record.sequence();
-            firstExecutionId = record.firstExecutionId();
+            onFirstRecord(record);
         }
         sequence = record.sequence();
+        chain = record.checksum();
         if (sequence > engine.sequence()) {
             settle();
             replica.apply(record);
             markets.onRecord(record);
         }
-        idOffset = engine.logicVersion() < UNIQUE_IDS_SINCE ? 0
-            : (record.epoch() >>> GENERATION_COUNT_SHIFT) * IDS_PER_GENERATION;
+        if (loss != null) {
+            listeners.forEach(listener -> listener.onLoss(loss));
+        }
         final Decision decision = read(record);
         decision.executions().forEach(execution -> markets.onExecution(execution, record.timeNs()));
         for (final VenueListener listener : listeners) {
@@ -123,12 +199,21 @@ public final class Venue {
                 .wrapAndApplyHeader(record.buffer(), record.commandOffset(), new MessageHeaderDecoder()).participant();
             listeners.forEach(listener -> listener.onLoggedOut(participant));
         }
+        isApplying = false;
+    }
+
+    private void onFirstRecord(final JournalRecord record) {
+        firstSequence = record.sequence();
+        firstExecutionId = executionId(record.firstExecutionId());
+        if (salvaged != null && salvaged.sequence() < firstSequence) {
+            markets.restore(salvaged.markets());
+        }
     }
 
     private Decision read(final JournalRecord record) {
         final byte[] bytes = Memos.of(record);
         final Memo memo = bytes == null ? NO_MEMO : new Memo(bytes);
-        executions.begin(memo);
+        executions.begin(record, memo);
         answers.begin(record, memo);
         long answeredBy = 0;
         long answerNumber = 0;
@@ -160,14 +245,10 @@ public final class Venue {
     private void takeOver(final VenueView.LiveOrder live) {
         markets.begunWith(live);
         final Seat seat = seat(live.session());
-        if (seat.order(live.orderId()) == null) {
-            final Symbol symbol = symbols.of(live.instrument());
-            final long executed = live.quantity() - live.leaves();
-            seat.keep(new Order(live.orderId(), live.session(), symbol, new OrderTerms(
-                ClientOrderId.text(new UUID(live.clientIdHigh(), live.clientIdLow())), live.side(), live.type(),
-                live.timeInForce(), false, live.price(), live.stopPrice(), OrderTerms.NONE, live.quantity(), 0),
-                live.leaves(), executed, symbol.notional(live.price() == OrderTerms.NONE ? 0 : live.price(), executed),
-                live.stopPrice() == OrderTerms.NONE, null, 0, 0));
+        final Order known = seat.order(live.orderId());
+        if (known == null || known.enteredNs() == 0) {
+            final Order earlier = salvagedSeats.getOrDefault(live.session(), seat).order(live.orderId());
+            seat.keep(SnapshotOrders.of(view, symbols.of(live.instrument()), live, earlier == null ? known : earlier));
         }
     }
 

@@ -13,6 +13,10 @@ public interface VenueListener {
     default void onRecord(final JournalRecord record) {
     }
 
+    /** Called when the gateway has read the whole journal and begins to serve. */
+    default void onCaughtUp() {
+    }
+
     /** Called at an unplanned promotion, before its first record is processed. */
     default void onLoss(final LostRecords loss) {
     }

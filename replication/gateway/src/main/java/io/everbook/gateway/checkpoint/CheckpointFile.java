@@ -1,0 +1,121 @@
+package io.everbook.gateway.checkpoint;
+
+import com.google.gson.Gson;
+import com.google.gson.GsonBuilder;
+import io.everbook.engine.EngineConfig;
+import io.everbook.engine.MatchingEngine;
+import io.everbook.gateway.venue.StatePart;
+import io.everbook.gateway.venue.Symbol;
+import io.everbook.gateway.venue.Venue;
+
+import java.io.BufferedInputStream;
+import java.io.BufferedOutputStream;
+import java.io.BufferedWriter;
+import java.io.FileOutputStream;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.io.OutputStreamWriter;
+import java.io.Writer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.UnaryOperator;
+import java.util.zip.Deflater;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipInputStream;
+import java.util.zip.ZipOutputStream;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+/**
+ * A checkpoint on disk: a ZIP file with a header, one JSON document for each {@link StatePart}, and an engine snapshot.
+ * The documents' keys are the names of the records' components, so renaming a component changes the format.
+ *
+ * @param path   the file.
+ * @param header its first entry.
+ */
+record CheckpointFile(Path path, Header header) {
+    static final int FORMAT = 1;
+
+    private static final String JSON = ".json";
+    private static final String ENGINE = "engine";
+
+    /** Identifies the record up to which the checkpoint reaches, and the engine settings that produced it. */
+    record Header(int format, long sequence, long chain, String settings) {
+    }
+
+    /** The parts by name, and the engine if it was requested. */
+    record Content(Map<String, Object> parts, MatchingEngine engine) {
+    }
+
+    static CheckpointFile open(final Path path) throws IOException {
+        try (ZipInputStream zip = input(path)) {
+            final Header header = zip.getNextEntry() == null ? null : read(zip, Header.class, UnaryOperator.identity());
+            if (header == null || header.format() != FORMAT) {
+                throw new IOException("it is not a checkpoint of format " + FORMAT);
+            }
+            return new CheckpointFile(path, header);
+        }
+    }
+
+    /** Reads the parts that the venue has registered, and the engine unless the configuration is null. */
+    Content read(final Venue venue, final EngineConfig config) throws IOException {
+        final Map<String, Object> parts = new HashMap<>();
+        MatchingEngine engine = null;
+        try (ZipInputStream zip = input(path)) {
+            for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
+                for (final StatePart<?> part : venue.parts()) {
+                    if (entry.getName().equals(part.name() + JSON)) {
+                        parts.put(part.name(), read(zip, part.type(), venue::named));
+                    }
+                }
+                if (config != null && entry.getName().equals(ENGINE)) {
+                    engine = EngineImage.read(zip, config);
+                }
+            }
+        }
+        return new Content(parts, engine);
+    }
+
+    /** The file gets its name only after an fsync, so a crash leaves a complete checkpoint or none. */
+    void write(final Map<String, Object> parts, final EngineImage engine) throws IOException {
+        final Path unfinished = path.resolveSibling("unfinished");
+        try (FileOutputStream file = new FileOutputStream(unfinished.toFile());
+            ZipOutputStream zip = new ZipOutputStream(new BufferedOutputStream(file))) {
+            zip.setLevel(Deflater.BEST_SPEED);
+            write(zip, "header", header);
+            for (final Map.Entry<String, Object> part : parts.entrySet()) {
+                write(zip, part.getKey(), part.getValue());
+            }
+            zip.putNextEntry(new ZipEntry(ENGINE));
+            engine.write(zip);
+            zip.finish();
+            zip.flush();
+            file.getFD().sync();
+            Files.move(unfinished, path, StandardCopyOption.ATOMIC_MOVE);
+        } finally {
+            Files.deleteIfExists(unfinished);
+        }
+    }
+
+    private static void write(final ZipOutputStream zip, final String name, final Object state) throws IOException {
+        zip.putNextEntry(new ZipEntry(name + JSON));
+        final Writer out = new BufferedWriter(new OutputStreamWriter(zip, UTF_8));
+        gson(UnaryOperator.identity()).toJson(state, out);
+        out.flush();
+    }
+
+    private static <T> T read(final ZipInputStream zip, final Class<T> type, final UnaryOperator<Symbol> naming) {
+        return gson(naming).fromJson(new InputStreamReader(zip, UTF_8), type);
+    }
+
+    private static Gson gson(final UnaryOperator<Symbol> naming) {
+        return new GsonBuilder().registerTypeAdapter(Symbol.class, new SymbolAdapter(naming).nullSafe()).create();
+    }
+
+    private static ZipInputStream input(final Path path) throws IOException {
+        return new ZipInputStream(new BufferedInputStream(Files.newInputStream(path)));
+    }
+}

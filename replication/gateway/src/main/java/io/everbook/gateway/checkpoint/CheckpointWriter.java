@@ -1,0 +1,89 @@
+package io.everbook.gateway.checkpoint;
+
+import io.everbook.gateway.venue.Venue;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+
+/**
+ * Decides when to take a checkpoint. The gateway's thread copies the state, and another thread writes it. A failure is
+ * a warning, because it only makes the next start slower.
+ */
+public final class CheckpointWriter implements AutoCloseable {
+    private static final long INTERVAL_RECORDS = 100_000;
+    private static final long INTERVAL_NS = TimeUnit.MINUTES.toNanos(5);
+    /** The pause after a checkpoint, as a multiple of the time that it took. */
+    private static final int PAUSE_FACTOR = 10;
+
+    private final Venue venue;
+    private final Recovery recovery;
+    private final CheckpointDirectory directory;
+    private final Runnable sync;
+    private final Consumer<String> warnings;
+    private CompletableFuture<Long> notBeforeNs = CompletableFuture.completedFuture(System.nanoTime());
+    private long takenNs = System.nanoTime() - INTERVAL_NS;
+    private long takenSequence;
+
+    /** The sync action makes durable the files to which a checkpoint refers. It runs on the writing thread. */
+    public CheckpointWriter(
+        final Venue venue, final Recovery recovery, final Path directory, final Runnable sync,
+        final Consumer<String> warnings) {
+        this.venue = venue;
+        this.recovery = recovery;
+        this.directory = new CheckpointDirectory(directory);
+        this.sync = sync;
+        this.warnings = warnings;
+    }
+
+    /** Takes a checkpoint if one is due. The first is due at once. */
+    public void poll(final long nowNs) {
+        if (notBeforeNs.isDone() && nowNs - notBeforeNs.join() >= 0
+            && (newRecords() >= INTERVAL_RECORDS || nowNs - takenNs >= INTERVAL_NS)) {
+            take();
+        }
+    }
+
+    private long newRecords() {
+        return venue.sequence() - Math.max(takenSequence, recovery.resumedSequence());
+    }
+
+    private void take() {
+        takenNs = System.nanoTime();
+        if (newRecords() <= 0 || !venue.canSave()) {
+            return;
+        }
+        takenSequence = venue.sequence();
+        final long startNs = takenNs;
+        final CheckpointFile.Header header =
+            new CheckpointFile.Header(CheckpointFile.FORMAT, takenSequence, venue.chain(), recovery.settings());
+        final Map<String, Object> parts = new LinkedHashMap<>();
+        venue.parts().forEach(part -> parts.put(part.name(), part.save().get()));
+        final EngineImage engine = new EngineImage(venue.engine());
+        final List<Path> outdated = recovery.takeRejected();
+        notBeforeNs = CompletableFuture.supplyAsync(() -> {
+            try {
+                sync.run();
+                new CheckpointFile(directory.next(), header).write(parts, engine);
+                CheckpointDirectory.delete(outdated);
+                directory.prune();
+            } catch (final IOException | RuntimeException ex) {
+                warnings.accept("the gateway cannot write a checkpoint, so its next start will take longer: " + ex);
+            }
+            return System.nanoTime() + PAUSE_FACTOR * (System.nanoTime() - startNs);
+        }, task -> new Thread(task, "gateway-checkpoint").start());
+    }
+
+    /** Takes a last checkpoint and waits until it is written. */
+    @Override
+    public void close() {
+        notBeforeNs.join();
+        take();
+        notBeforeNs.join();
+    }
+}

@@ -1,0 +1,130 @@
+package io.everbook.gateway.checkpoint;
+
+import com.google.gson.JsonParseException;
+import io.everbook.api.EverbookException;
+import io.everbook.engine.EngineConfig;
+import io.everbook.engine.MatchingEngine;
+import io.everbook.gateway.venue.Venue;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.function.Consumer;
+
+/**
+ * Starts a venue from the newest checkpoint that fits the journal. The link compares each candidate with the journal.
+ *
+ * <p>The newest checkpoint that cannot be resumed is still useful. After a promotion it shows which reports are void,
+ * and after retention it has the names of old orders. Its parts are therefore offered for salvage. Used by the
+ * gateway's thread.
+ */
+public final class Recovery {
+    private final Deque<CheckpointFile> candidates = new ArrayDeque<>();
+    private final List<Path> rejected = new ArrayList<>();
+    private final Venue venue;
+    private final Consumer<String> warnings;
+    private String settings;
+    private boolean hasSalvaged;
+    private long resumedSequence;
+
+    /** Finds the checkpoints in a gateway's directory. */
+    public Recovery(final Venue venue, final Path directory, final Consumer<String> warnings) {
+        this.venue = venue;
+        this.warnings = warnings;
+        try {
+            new CheckpointDirectory(directory).list().forEach(this::add);
+        } catch (final IOException ex) {
+            throw new EverbookException("cannot list the checkpoints in " + directory + ": " + ex, ex);
+        }
+    }
+
+    private void add(final Path file) {
+        try {
+            candidates.add(CheckpointFile.open(file));
+        } catch (final IOException | JsonParseException ex) {
+            skip(file, ex.getMessage());
+        }
+    }
+
+    /** Returns the sequence of the current candidate, or 0 if none is left. */
+    public long sequence() {
+        return candidates.isEmpty() ? 0 : candidates.getFirst().header().sequence();
+    }
+
+    /** Returns the journal's checksum at that sequence, as the candidate has it. */
+    public long chain() {
+        return candidates.getFirst().header().chain();
+    }
+
+    /** Restores the current candidate if it fits the journal and can be read. Otherwise moves to the next one. */
+    public boolean tryResume(final boolean fitsJournal, final EngineConfig config) {
+        final CheckpointFile file = candidates.removeFirst();
+        final CheckpointFile.Content content = read(file, fitsJournal, config);
+        if (content == null) {
+            return false;
+        }
+        try {
+            // The newer checkpoints refer to stored FIX messages that are about to be overwritten.
+            CheckpointDirectory.delete(takeRejected());
+        } catch (final IOException ex) {
+            throw new EverbookException("cannot delete an outdated checkpoint: " + ex, ex);
+        }
+        begin(content.engine(), config);
+        venue.parts().forEach(part -> part.restoreFrom(content.parts()));
+        resumedSequence = file.header().sequence();
+        return true;
+    }
+
+    private CheckpointFile.Content read(final CheckpointFile file, final boolean fits, final EngineConfig config) {
+        final boolean isUsable = fits && config.canonical().equals(file.header().settings());
+        try {
+            if (isUsable || !hasSalvaged) {
+                final CheckpointFile.Content content = file.read(venue, isUsable ? config : null);
+                if (content.engine() != null && content.parts().size() == venue.parts().size()) {
+                    return content;
+                }
+                salvage(content);
+            }
+            skip(file.path(), fits ? "it was written with other engine settings, or without one of the protocols"
+                : "the journal does not continue its sequence " + file.header().sequence());
+        } catch (final IOException | RuntimeException ex) {
+            skip(file.path(), ex.getMessage());
+        }
+        return null;
+    }
+
+    private void salvage(final CheckpointFile.Content content) {
+        if (!hasSalvaged) {
+            hasSalvaged = true;
+            venue.parts().forEach(part -> part.salvageFrom(content.parts()));
+        }
+    }
+
+    private void skip(final Path file, final String reason) {
+        rejected.add(file);
+        warnings.accept("the gateway skips " + file + ": " + reason);
+    }
+
+    /** Starts the venue with an engine, when no candidate is left. */
+    public void begin(final MatchingEngine engine, final EngineConfig config) {
+        settings = config.canonical();
+        venue.begin(engine);
+    }
+
+    String settings() {
+        return settings;
+    }
+
+    long resumedSequence() {
+        return resumedSequence;
+    }
+
+    List<Path> takeRejected() {
+        final List<Path> files = List.copyOf(rejected);
+        rejected.clear();
+        return files;
+    }
+}

@@ -1,0 +1,77 @@
+package io.everbook.gateway.fix;
+
+import io.everbook.gateway.venue.LostRecords;
+import io.everbook.gateway.venue.Order;
+import io.everbook.gateway.venue.Venue;
+
+import java.math.BigDecimal;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Objects;
+
+/**
+ * Builds the messages that take back one session's void reports. They are sent newest first, so each shows the order
+ * as it was before the report that it takes back. Cancels and replaces need none, because the order is restated.
+ */
+final class ReportCorrections {
+    static final String LOST = "LOST";
+
+    private final Map<String, String> averagePrices = new HashMap<>();
+    private final Venue venue;
+    private final LostRecords loss;
+
+    ReportCorrections(final Venue venue, final LostRecords loss) {
+        this.venue = venue;
+        this.loss = loss;
+    }
+
+    /** Takes the void rows, the oldest first. Returns the body of the correction, or null if the row needs none. */
+    String of(final Row row) {
+        final String body = row.body();
+        final String execType = row.type() == '8' ? field(body, Tags.EXEC_TYPE) : "";
+        if (!"0".equals(execType) && !"F".equals(execType)) {
+            return null;
+        }
+        final Map<Integer, Object> changes = new LinkedHashMap<>();
+        changes.put(Tags.EXEC_ID, loss.lastVoidId() + 1 + row.executionId() - loss.firstVoidId());
+        changes.put(Tags.TEXT, LOST);
+        if ("F".equals(execType)) {
+            cancelTrade(row, changes);
+        } else {
+            changes.putAll(Map.of(Tags.EXEC_TYPE, '4', Tags.ORD_STATUS, '4', Tags.LEAVES_QTY, 0));
+        }
+        return with(body, changes);
+    }
+
+    private void cancelTrade(final Row row, final Map<Integer, Object> changes) {
+        final String body = row.body();
+        final String orderId = field(body, Tags.ORDER_ID);
+        final Order kept = venue.seat(row.session()).order(Long.parseLong(orderId));
+        final BigDecimal quantity = new BigDecimal(field(body, Tags.LAST_QTY));
+        final BigDecimal executed = new BigDecimal(field(body, Tags.CUM_QTY)).subtract(quantity);
+        changes.putAll(Map.of(Tags.EXEC_TYPE, 'H', Tags.EXEC_REF_ID, row.executionId(),
+            Tags.ORD_STATUS, executed.signum() == 0 ? '0' : '1', Tags.CUM_QTY, executed.toPlainString(),
+            Tags.LEAVES_QTY, new BigDecimal(field(body, Tags.LEAVES_QTY)).add(quantity).toPlainString(),
+            Tags.AVG_PX, Objects.requireNonNullElse(averagePrices.put(orderId, field(body, Tags.AVG_PX)),
+                kept == null ? "0" : kept.averagePrice().toPlainString())));
+    }
+
+    private static String field(final String body, final int tag) {
+        final String name = tag + "=";
+        final int start = (Body.END + body).indexOf(Body.END + name) + name.length();
+        return body.substring(start, body.indexOf(Body.END, start));
+    }
+
+    /** Replaces fields in place, which keeps repeating groups intact, and appends the new ones. */
+    private static String with(final String body, final Map<Integer, Object> changes) {
+        final Body changed = new Body();
+        for (final String field : body.split(String.valueOf(Body.END))) {
+            final String[] tagAndValue = field.split("=", 2);
+            final int tag = Integer.parseInt(tagAndValue[0]);
+            changed.add(tag, Objects.toString(changes.remove(tag), tagAndValue[1]));
+        }
+        changes.forEach((tag, value) -> changed.add(tag, value.toString()));
+        return changed.toString();
+    }
+}
