@@ -4,48 +4,39 @@ import io.everbook.api.KeyRight;
 import io.everbook.api.ParticipantKey;
 import io.everbook.engine.VenueView;
 import io.everbook.gateway.venue.Venue;
-import io.everbook.site.access.CredentialVerifier;
-import io.everbook.site.access.LogonBrake;
-import io.everbook.site.access.Networks;
-import io.everbook.site.access.Proofs;
 
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executor;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
-
 /**
- * Checks who customers are, against the keys of the log and those that the gateway was given. Proofs are checked on
- * other threads, and an address whose proofs are wrong is slowed down.
+ * Authenticates customers against the keys in the log and those in the gateway's configuration. Used by the gateway's
+ * thread; passwords and signatures are checked on other threads.
  */
 public final class Customers {
-    private final Executor signatures = CredentialVerifier.thread("gateway-signatures");
-    private final Executor secrets = CredentialVerifier.thread("gateway-secrets");
-    private final LogonBrake signatureBrake = new LogonBrake(100, 20);
-    private final LogonBrake secretBrake = new LogonBrake(10, 1);
-    private final Map<String, Proofs> proofs = new HashMap<>();
     private final Venue venue;
-    private final List<ParticipantKey> given;
-    private final Executor gateway;
+    private final Map<KeyName, ParticipantKey> configured = new HashMap<>();
+    private final ProofChecker checker;
 
-    /** What somebody shows: a secret, or else a signature of a message. */
+    /** What a customer presents: a password, or else a message and its signature. */
     public record Proof(String secret, byte[] message, byte[] signature) {
     }
 
-    /** Answers on the gateway's thread. */
-    public Customers(final Venue venue, final List<ParticipantKey> given, final Executor gateway) {
-        this.venue = venue;
-        this.given = given;
-        this.gateway = gateway;
+    private record KeyName(int participant, String name) {
     }
 
-    /** {@return the key of that name, if it opens the session for trading; else null} */
+    /** Delivers results through the executor, which must run them on the gateway's thread. */
+    public Customers(final Venue venue, final List<ParticipantKey> given, final Executor gateway) {
+        this.venue = venue;
+        checker = new ProofChecker(gateway);
+        given.forEach(key -> configured.putIfAbsent(new KeyName(key.participant(), key.name()), key));
+    }
+
+    /** {@return the key of that name if it is authorised to trade in the session, otherwise null} */
     public ParticipantKey trader(final int session, final String name) {
         final VenueView.SessionTerms terms = venue.view().session(session);
         final ParticipantKey key = terms == null ? null : find(terms.participant(), name);
@@ -53,7 +44,7 @@ public final class Customers {
             ? key : null;
     }
 
-    /** {@return the key of that name, if it shows the participant's drop copy; else null} */
+    /** {@return the key of that name if it is authorised for the participant's drop copy, otherwise null} */
     public ParticipantKey reader(final int participant, final String name) {
         final ParticipantKey key = find(participant, name);
         return key != null && key.has(KeyRight.DROP_COPY) ? key : null;
@@ -66,8 +57,7 @@ public final class Customers {
 
     private ParticipantKey find(final int participant, final String name) {
         final ParticipantKey defined = venue.view().key(participant, name);
-        final ParticipantKey key = defined != null ? defined : given.stream()
-            .filter(each -> each.participant() == participant && each.name().equals(name)).findAny().orElse(null);
+        final ParticipantKey key = defined != null ? defined : configured.get(new KeyName(participant, name));
         return key == null || key.isExpired(TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis())) ? null : key;
     }
 
@@ -79,34 +69,11 @@ public final class Customers {
     /** Checks a proof of a key, which may be null. The callback receives the refusal, or null on success. */
     public void verify(
         final ParticipantKey key, final String address, final Proof proof, final Consumer<Refusal> then) {
-        final boolean isSigned = proof.secret() == null;
-        final LogonBrake brake = isSigned ? signatureBrake : secretBrake;
-        final Proofs known = key == null ? Proofs.NONE
-            : proofs.computeIfAbsent(key.proof(), text -> Proofs.parse(key.name(), text));
-        final boolean isFromThere = key != null && Networks.hold(key.networks(), address + ":0");
-        try {
-            (isSigned ? signatures : secrets).execute(() -> {
-                final Refusal refusal = judge(brake, address + ":0", isFromThere ? known : Proofs.NONE, proof);
-                gateway.execute(() -> then.accept(refusal == null && !holds(key) ? Refusal.WRONG_KEY : refusal));
-            });
-        } catch (final RejectedExecutionException full) {
-            then.accept(Refusal.OVERLOAD);
-        }
+        checker.check(key, address, proof,
+            refusal -> then.accept(refusal == null && !holds(key) ? Refusal.WRONG_KEY : refusal));
     }
 
-    private static Refusal judge(final LogonBrake brake, final String source, final Proofs known, final Proof proof) {
-        if (!brake.allows(source, System.nanoTime())) {
-            return Refusal.THROTTLED;
-        }
-        if (proof.secret() == null ? known.hasSigned(proof.message(), proof.signature())
-            : known.hasSecret(proof.secret().getBytes(ISO_8859_1))) {
-            return null;
-        }
-        brake.failed(source, System.nanoTime());
-        return known == Proofs.NONE ? Refusal.WRONG_KEY : Refusal.WRONG_PROOF;
-    }
-
-    /** {@return the bytes of a signature in Base64; none where it is no such text} */
+    /** {@return the decoded signature, or no bytes if the text is not valid Base64} */
     public static byte[] signature(final String text) {
         try {
             return Base64.getDecoder().decode(text);

@@ -13,7 +13,7 @@ public record NewKey(String own, String known) {
         return of(io.everbook.site.access.NewKey.pair());
     }
 
-    /** {@return a secret and its slow digest} */
+    /** {@return a random secret and its digest} */
     public static NewKey secret() {
         return of(io.everbook.site.access.NewKey.secret());
     }

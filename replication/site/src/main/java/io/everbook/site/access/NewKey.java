@@ -30,12 +30,12 @@ public record NewKey(String own, String known) {
         }
     }
 
-    /** {@return a secret and its slow digest} */
+    /** {@return a random secret and its digest} */
     public static NewKey secret() {
         final byte[] bytes = new byte[SECRET_LENGTH];
         new SecureRandom().nextBytes(bytes);
         final String text = HexFormat.of().formatHex(bytes);
-        return new NewKey(text, SecretDigest.slow(text));
+        return new NewKey(text, SecretDigest.ofRandom(text));
     }
 
     /** An encoded key ends with the key itself. */

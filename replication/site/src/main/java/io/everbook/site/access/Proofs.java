@@ -89,6 +89,11 @@ public final class Proofs {
         return found;
     }
 
+    /** Whether {@link #hasSecret} takes about a millisecond or less, whatever secret it is given. */
+    public boolean isCheapToCheck() {
+        return secrets.stream().allMatch(SecretDigest::isCheapToCheck);
+    }
+
     /** Without the time that a slow digest takes. */
     boolean knowsSecret(final byte[] secret) {
         return secrets.stream().anyMatch(digest -> digest.isKnownOf(secret));

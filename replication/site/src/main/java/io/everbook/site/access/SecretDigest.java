@@ -11,8 +11,8 @@ import javax.crypto.SecretKeyFactory;
 import javax.crypto.spec.PBEKeySpec;
 
 /**
- * What a site keeps of a secret: its SHA-256, which a listed or short secret is guessed from at home in no time, or a
- * salted PBKDF2, which takes a tenth of a second a guess. A secret that was right once is known again at once.
+ * The stored form of a secret: its SHA-256, or a salted PBKDF2 digest that makes offline guessing slow. After the first
+ * successful check the secret's SHA-256 is kept in memory, and later checks compare with that. Thread-safe.
  */
 public final class SecretDigest {
     /** Behind it: iterations, salt and hash, in hexadecimal, between colons. */
@@ -54,12 +54,21 @@ public final class SecretDigest {
             + ITERATIONS_MAX + " iterations");
     }
 
-    /** What a configuration is to hold of a new secret. */
+    /** Returns the digest of a password that a person may have chosen. A check takes about 0.1 s. */
     public static String slow(final String secret) {
+        return digest(secret, ITERATIONS);
+    }
+
+    /** A secret of 128 random bits cannot be guessed at any speed, so it gets the fewest iterations allowed. */
+    static String ofRandom(final String secret) {
+        return digest(secret, ITERATIONS_MIN);
+    }
+
+    private static String digest(final String secret, final int iterations) {
         final byte[] salt = new byte[SALT_LENGTH];
         new SecureRandom().nextBytes(salt);
-        return SLOW + ITERATIONS + ':' + HexFormat.of().formatHex(salt) + ':'
-            + HexFormat.of().formatHex(pbkdf2(secret.getBytes(StandardCharsets.US_ASCII), salt, ITERATIONS));
+        return SLOW + iterations + ':' + HexFormat.of().formatHex(salt) + ':'
+            + HexFormat.of().formatHex(pbkdf2(secret.getBytes(StandardCharsets.US_ASCII), salt, iterations));
     }
 
     boolean isKnownOf(final byte[] secret) {
@@ -67,10 +76,17 @@ public final class SecretDigest {
     }
 
     boolean isOf(final byte[] secret) {
-        if (isSlow() && !isKnownOf(secret) && MessageDigest.isEqual(hash, pbkdf2(secret, salt, iterations))) {
+        final boolean isRight = isSlow() && known.length == 0
+            && MessageDigest.isEqual(hash, pbkdf2(secret, salt, iterations));
+        // HMAC pads its key with zeros, so a secret with trailing zeros matches too. It must not replace the real one.
+        if (isRight && (secret.length == 0 || secret[secret.length - 1] != 0)) {
             known = Proofs.sha256(secret, 0);
         }
-        return isKnownOf(secret);
+        return isRight || isKnownOf(secret);
+    }
+
+    boolean isCheapToCheck() {
+        return iterations <= ITERATIONS_MIN || known.length > 0;
     }
 
     boolean isSlow() {
