@@ -48,6 +48,10 @@ final class Connection extends SimpleChannelInboundHandler<String> {
         wire = new Wire(channel, door.compId(), "UNKNOWN", this::wake);
     }
 
+    Channel channel() {
+        return channel;
+    }
+
     Wire wire() {
         return wire;
     }

@@ -14,45 +14,48 @@ import quickfix.FieldNotFound;
 import quickfix.Message;
 import quickfix.UnsupportedMessageType;
 
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 
 /**
- * Books by price, trades and states. A reader that doesn't keep up is dropped.
+ * The market data service of one connection: books by price, trades, states and the security list. Messages are sent at
+ * the pace at which the subscriber reads them. Used by the gateway's thread.
  */
 final class MarketData extends PassingService implements VenueListener {
-    private static final int SUBSCRIPTIONS_MAX = 1_000;
-    private static final int LEVELS_MAX = 5_000;
-    private static final int ENTRIES_MAX = 100;
+    private static final int SUBSCRIPTIONS_PER_SYMBOL = 16;
+    private static final int DEPTH_MAX = 5_000;
+    private static final int BYTES_PER_CYCLE = 256 * 1_024;
 
-    private final Int2ObjectHashMap<Subscription> subscriptions = new Int2ObjectHashMap<>();
+    private final Map<String, List<BookSubscription>> byRequest = new HashMap<>();
+    private final Int2ObjectHashMap<List<BookSubscription>> byInstrument = new Int2ObjectHashMap<>();
+    private final MarketDataQueue queue = new MarketDataQueue(this::send);
     private final Venue venue;
-    private Subscription changing;
-    private Body entries = new Body();
-    private int entryCount;
-
-    /** With a depth, each change brings a whole snapshot, ten times a second at most. */
-    private static final class Subscription {
-        private String request;
-        private Symbol symbol;
-        private String types;
-        private int depth;
-        private long toldAt;
-    }
+    private final TradingStatus status;
+    private final OutputMeter meter;
+    private int bytesInCycle;
 
     MarketData(final Connection connection, final Venue venue) {
         super(connection);
         this.venue = venue;
+        status = new TradingStatus(venue, this::enqueue);
+        meter = new OutputMeter(connection.channel());
     }
 
     @Override
     public void onRequest(final char type, final Message request) throws FieldNotFound, UnsupportedMessageType {
         switch (type) {
             case 'V' -> onMarketDataRequest(request, Memo.printable(request.getString(Tags.MD_REQ_ID)));
-            case 'x' -> list(request);
+            case 'x' -> onSecurityListRequest(request);
+            case 'e' -> status.onSecurityRequest(request);
+            case 'g' -> status.onSessionRequest(request);
             default -> throw new UnsupportedMessageType();
         }
+        drain();
+        onQueued();
     }
 
     private void onMarketDataRequest(final Message request, final String id) throws FieldNotFound {
@@ -61,136 +64,105 @@ final class MarketData extends PassingService implements VenueListener {
         final List<Symbol> symbols =
             values(request, Tags.NO_RELATED_SYM, Tags.SYMBOL).stream().map(venue.symbols()::find).distinct().toList();
         final int depth = request.getInt(Tags.MARKET_DEPTH);
-        sendEntries();
         if (kind == '2') {
-            subscriptions.values().stream().filter(each -> each.request.equals(id)).map(each -> each.symbol.id())
-                .toList().forEach(subscriptions::remove);
+            unsubscribe(id);
+        } else if (byRequest.containsKey(id)) {
+            reject(id, "1", "MDReqID (262) is in use");
         } else if (symbols.isEmpty() || symbols.stream().anyMatch(Objects::isNull)) {
-            reject(id, '0', "unknown Symbol (55)");
-        } else if (depth < 0 || depth > LEVELS_MAX) {
-            reject(id, '5', "MarketDepth (264) is from 0 to " + LEVELS_MAX);
+            reject(id, "0", "unknown Symbol (55)");
+        } else if (depth < 0 || depth > DEPTH_MAX) {
+            reject(id, "5", "MarketDepth (264) must be from 0 to " + DEPTH_MAX);
         } else if (!types.matches("[012]+")) {
-            reject(id, '8', "MDEntryType (269) is 0, 1 or 2");
+            reject(id, "8", "MDEntryType (269) must be 0, 1 or 2");
         } else if ("N".equals(request.getOptionalString(Tags.AGGREGATED_BOOK).orElse(""))) {
-            reject(id, '7', "books are by price");
-        } else if (subscriptions.size() + symbols.size() > SUBSCRIPTIONS_MAX) {
-            reject(id, '2', "a connection has up to " + SUBSCRIPTIONS_MAX + " instruments");
+            reject(id, "7", "books are aggregated by price");
+        } else if (kind == '1'
+            && symbols.stream().anyMatch(symbol -> subscriptions(symbol.id()).size() == SUBSCRIPTIONS_PER_SYMBOL)) {
+            reject(id, "2", "at most " + SUBSCRIPTIONS_PER_SYMBOL + " subscriptions to one symbol");
         } else {
-            final boolean isWhole = depth == 0 && "0".equals(request.getOptionalString(Tags.MD_UPDATE_TYPE).orElse(""));
-            symbols.forEach(symbol -> subscribe(id, symbol, types, isWhole ? LEVELS_MAX : depth, kind == '1'));
+            final BookSubscription.Terms terms = new BookSubscription.Terms(
+                id, types, depth, depth == 0 && !"0".equals(request.getOptionalString(Tags.MD_UPDATE_TYPE).orElse("")));
+            symbols.forEach(symbol -> subscribe(terms, symbol, kind == '1'));
         }
     }
 
     private static List<String> values(final Message request, final int group, final int tag) {
-        return request.getGroups(group).stream().map(each -> each.getOptionalString(tag).orElse("")).toList();
+        return request.getGroups(group).stream().map(each -> each.getOptionalString(tag).orElse("")).distinct()
+            .toList();
     }
 
-    private void reject(final String id, final char code, final String text) {
-        send('Y', new Body().add(Tags.MD_REQ_ID, id).add(Tags.MD_REQ_REJ_REASON, code).add(Tags.TEXT, text).toString());
+    private void reject(final String id, final String code, final String text) {
+        enqueue('Y', new Body().add(Tags.MD_REQ_ID, id).add(Tags.MD_REQ_REJ_REASON, code).add(Tags.TEXT, text));
     }
 
-    private void subscribe(
-        final String id, final Symbol symbol, final String types, final int depth, final boolean goesOn) {
-        final Subscription subscription = new Subscription();
-        subscription.request = id;
-        subscription.symbol = symbol;
-        subscription.types = types;
-        subscription.depth = depth;
-        snapshot(subscription);
-        if (goesOn) {
-            subscriptions.put(symbol.id(), subscription);
-            onState(symbol, venue.view().instrument(symbol.id()).state(), StateReason.NOT_TOLD);
+    private void subscribe(final BookSubscription.Terms terms, final Symbol symbol, final boolean wantsUpdates) {
+        final BookSubscription subscription = new BookSubscription(terms, venue, symbol);
+        queue.addSnapshot(subscription);
+        if (wantsUpdates) {
+            byRequest.computeIfAbsent(terms.id(), id -> new ArrayList<>()).add(subscription);
+            byInstrument.computeIfAbsent(symbol.id(), (final int id) -> new ArrayList<>()).add(subscription);
+            enqueue('f', status.current(null, symbol));
         }
     }
 
-    private void snapshot(final Subscription to) {
-        final Market market = venue.market(to.symbol);
-        final Body levels = new Body();
-        int count = 0;
-        for (final Side side : List.of(Side.BUY, Side.SELL)) {
-            int left = to.types.indexOf(entryType(side)) < 0 ? 0 : to.depth == 0 ? Integer.MAX_VALUE : to.depth;
-            for (final var each = market.side(side).entrySet().iterator(); left-- > 0 && each.hasNext(); count++) {
-                final Map.Entry<Long, Market.Level> level = each.next();
-                level(levels.add(Tags.MD_ENTRY_TYPE, entryType(side)), to.symbol, level.getKey(), level.getValue());
-            }
-        }
-        to.toldAt = market.changedAt();
-        send('W', new Body().add(Tags.MD_REQ_ID, to.request).add(Tags.SYMBOL, to.symbol.name())
-            .add(Tags.NO_MD_ENTRIES, count) + levels.toString());
-    }
-
-    private static void level(final Body body, final Symbol symbol, final long price, final Market.Level level) {
-        body.add(Tags.MD_ENTRY_PX, symbol.price(), price);
-        if (level != null) {
-            body.add(Tags.MD_ENTRY_SIZE, symbol.quantity(), level.quantity())
-                .add(Tags.NUMBER_OF_ORDERS, level.orders());
+    private void unsubscribe(final String id) {
+        final List<BookSubscription> ended = byRequest.remove(id);
+        if (ended == null) {
+            reject(id, null, "unknown MDReqID (262)");
+        } else {
+            ended.forEach(subscription -> subscriptions(subscription.instrument()).remove(subscription));
+            queue.discard(Set.copyOf(ended));
         }
     }
 
-    private static char entryType(final Side side) {
-        return side == Side.BUY ? '0' : '1';
+    private List<BookSubscription> subscriptions(final int instrument) {
+        return byInstrument.getOrDefault(instrument, List.of());
     }
 
     @Override
     public void onLevel(
         final Market market, final Side side, final long price, final Market.Level level, final Market.Level before) {
-        final Subscription to = subscriptions.get(market.instrument());
-        if (to != null && to.depth == 0 && to.types.indexOf(entryType(side)) >= 0) {
-            level(entry(to, level == null ? '2' : before == null ? '0' : '1', entryType(side))
-                .add(Tags.SYMBOL, to.symbol.name()), to.symbol, price, level);
+        final boolean isNew = before == null;
+        for (final BookSubscription each : subscriptions(market.instrument())) {
+            if (each.needsIncrement(side) && connection.isOpen()) {
+                queue.addIncrement(each, false, body -> each.addChange(body, side, price, level, isNew));
+                onQueued();
+            }
         }
     }
 
     @Override
     public void onTrade(final Market market, final Market.Trade trade) {
-        final Subscription to = subscriptions.get(market.instrument());
-        if (to != null && to.types.contains("2")) {
-            entry(to, '0', '2').add(Tags.MD_ENTRY_ID, trade.id()).add(Tags.SYMBOL, to.symbol.name())
-                .add(Tags.MD_ENTRY_PX, to.symbol.price(), trade.price())
-                .add(Tags.MD_ENTRY_SIZE, to.symbol.quantity(), trade.quantity());
-        }
-    }
-
-    private Body entry(final Subscription to, final char action, final char type) {
-        if (to != changing || entryCount == ENTRIES_MAX) {
-            sendEntries();
-        }
-        changing = to;
-        entryCount++;
-        connection.wake();
-        return entries.add(Tags.MD_UPDATE_ACTION, action).add(Tags.MD_ENTRY_TYPE, type);
-    }
-
-    private void sendEntries() {
-        if (entryCount > 0) {
-            send('X', new Body().add(Tags.MD_REQ_ID, changing.request).add(Tags.NO_MD_ENTRIES, entryCount)
-                + entries.toString());
-            entries = new Body();
-            entryCount = 0;
+        for (final BookSubscription each : subscriptions(market.instrument())) {
+            if (each.includes(BookSubscription.TRADE) && connection.isOpen()) {
+                queue.addIncrement(each, true, body -> each.addTrade(body, trade));
+                onQueued();
+            }
         }
     }
 
     @Override
     public void onState(final Symbol symbol, final InstrumentState state, final StateReason reason) {
-        if (subscriptions.containsKey(symbol.id())) {
-            sendEntries();
-            send('f', new Body().add(Tags.SYMBOL, symbol.name()).add(Tags.SECURITY_TRADING_STATUS, switch (state) {
-                case CONTINUOUS, POST_ONLY, LIMIT_ONLY -> 17;
-                case HALTED, CANCEL_ONLY -> 2;
-                case CLOSED -> 18;
-                default -> 21;
-            }).add(Tags.TEXT, reason == StateReason.NOT_TOLD ? state.name() : state + " " + reason).toString());
+        if (!subscriptions(symbol.id()).isEmpty()) {
+            enqueue('f', TradingStatus.securityStatus(null, symbol, state, reason));
+        }
+        status.onState(symbol, state, reason);
+    }
+
+    private void onSecurityListRequest(final Message request) throws FieldNotFound {
+        final String id = Memo.printable(request.getString(Tags.SECURITY_REQ_ID));
+        final int type = request.getInt(Tags.SECURITY_LIST_REQUEST_TYPE);
+        if (type == 4 || type == 0 && !request.isSetField(Tags.SYMBOL)) {
+            queue.addList('y', venue.symbols().all().size(), () -> securityList(id, true, venue.symbols().all()));
+        } else {
+            final Symbol named = type == 0 ? venue.symbols().find(request.getString(Tags.SYMBOL)) : null;
+            queue.addMessage('y', securityList(id, type == 0, named == null ? List.of() : List.of(named)));
         }
     }
 
-    private void list(final Message request) throws FieldNotFound {
-        final int type = request.getInt(Tags.SECURITY_LIST_REQUEST_TYPE);
-        final Symbol named = venue.symbols().find(request.getOptionalString(Tags.SYMBOL).orElse(""));
-        final List<Symbol> symbols = type == 4 || type == 0 && !request.isSetField(Tags.SYMBOL) ? venue.symbols().all()
-            : type == 0 && named != null ? List.of(named) : List.of();
-        final Body body = new Body().add(Tags.SECURITY_REQ_ID, Memo.printable(request.getString(Tags.SECURITY_REQ_ID)))
-            .add(Tags.SECURITY_RESPONSE_ID, venue.sequence())
-            .add(Tags.SECURITY_REQUEST_RESULT, type != 0 && type != 4 ? 1 : symbols.isEmpty() ? 2 : 0)
+    private String securityList(final String id, final boolean isSupported, final List<Symbol> symbols) {
+        final Body body = new Body().add(Tags.SECURITY_REQ_ID, id).add(Tags.SECURITY_RESPONSE_ID, venue.sequence())
+            .add(Tags.SECURITY_REQUEST_RESULT, !isSupported ? 1 : symbols.isEmpty() ? 2 : 0)
             .add(Tags.NO_RELATED_SYM, symbols.isEmpty() ? null : Integer.toString(symbols.size()));
         for (final Symbol symbol : symbols) {
             final VenueView.Listing listing = venue.view().instrument(symbol.id());
@@ -199,24 +171,52 @@ final class MarketData extends PassingService implements VenueListener {
                 .add(Tags.MIN_TRADE_VOL, symbol.quantity(), Math.max(listing.lotSize(), listing.minQuantity()))
                 .add(Tags.TEXT, "tick " + symbol.price().format(listing.tickSize()));
         }
-        send('y', body.toString());
+        return body.toString();
+    }
+
+    private void enqueue(final char type, final Body body) {
+        queue.addMessage(type, body.toString());
+        onQueued();
+    }
+
+    private void onQueued() {
+        if (connection.isOpen() && (!queue.makeRoom() || meter.isOverrun())) {
+            connection.refuse("market data is not read fast enough");
+        } else if (!queue.isEmpty()) {
+            connection.wake();
+        }
     }
 
     @Override
     public void tick(final long nowNs) {
-        for (final Subscription each : subscriptions.values()) {
-            if (each.depth > 0 && !each.types.equals("2") && each.toldAt != venue.market(each.symbol).changedAt()) {
-                snapshot(each);
-            }
+        if (meter.isStalled(nowNs)) {
+            connection.refuse("market data has not been read for " + OutputMeter.STALL_S + " s");
+            return;
         }
+        status.tick();
+        byRequest.values().stream().flatMap(List::stream).filter(BookSubscription::isRefreshDue)
+            .forEach(queue::addSnapshot);
+        onQueued();
     }
 
     @Override
     public boolean pump() {
-        if (connection.wire().isSlow()) {
-            connection.refuse("market data isn't read fast enough");
+        drain();
+        final boolean hasMore = bytesInCycle >= BYTES_PER_CYCLE;
+        bytesInCycle = 0;
+        return hasMore;
+    }
+
+    private void drain() {
+        while (connection.isOpen() && !connection.wire().isSlow() && bytesInCycle < BYTES_PER_CYCLE) {
+            final int length = queue.sendNext(meter.hasRoomForLargeMessage());
+            if (length == 0) {
+                return;
+            }
+            bytesInCycle += length;
+            if (length >= BYTES_PER_CYCLE) {
+                connection.wire().flush(); // the meter must count it before the next subscriber's turn
+            }
         }
-        sendEntries();
-        return false;
     }
 }
