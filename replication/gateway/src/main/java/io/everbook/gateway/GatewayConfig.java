@@ -5,12 +5,14 @@ import io.everbook.api.FatalErrorHandler;
 import io.everbook.api.ParticipantKey;
 import io.everbook.client.ClientConfig;
 import io.everbook.engine.EngineConfig;
+import io.everbook.gateway.fix.FixSettings;
 import io.everbook.gateway.venue.SymbolName;
 import io.everbook.logging.Log;
 import io.everbook.site.access.Proofs;
 
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -27,12 +29,16 @@ public final class GatewayConfig {
 
     final Map<Integer, SymbolName> symbols = new TreeMap<>();
     final List<ParticipantKey> keys = new ArrayList<>();
+    final Map<String, Integer> sessionNames = new TreeMap<>();
+    final Map<String, Integer> dropCopyNames = new TreeMap<>();
     Path directory;
     InetSocketAddress fix;
     InetSocketAddress json;
     ClientConfig sites;
     EngineConfig engine = EngineConfig.defaults();
     String compId = "EVERBOOK";
+    int maxResendAgeSeconds = 60;
+    boolean hasMicroseconds;
     Path certificate;
     Path privateKey;
     int maxConnections = 16_384;
@@ -158,6 +164,64 @@ public final class GatewayConfig {
         require(COMP_ID.matcher(compId).matches(), "fix.compId=" + compId + " isn't up to 32 letters and digits");
         this.compId = compId;
         return this;
+    }
+
+    /**
+     * Lets a FIX client use a name as its SenderCompID for order entry. The session's number stays valid.
+     *
+     * @param name    up to 32 letters, digits, dots, dashes and underscores, but not only digits.
+     * @param session the session that the name stands for.
+     * @return this.
+     */
+    public GatewayConfig fixSession(final String name, final int session) {
+        return name("fix.session.", sessionNames, name, session);
+    }
+
+    /**
+     * Lets a FIX client use a name as its SenderCompID for drop copy. The participant's number stays valid.
+     *
+     * @param name        up to 32 letters, digits, dots, dashes and underscores, but not only digits.
+     * @param participant the participant that the name stands for.
+     * @return this.
+     */
+    public GatewayConfig fixDropCopy(final String name, final int participant) {
+        return name("fix.dropCopy.", dropCopyNames, name, participant);
+    }
+
+    private GatewayConfig name(final String prefix, final Map<String, Integer> names, final String name, final int id) {
+        require(COMP_ID.matcher(name).matches() && !name.matches("\\d+"), prefix + name
+            + ": a name must have 1 to 32 letters, digits, dots, dashes and underscores, and must not be a number");
+        require(id > 0, prefix + name + "=" + id + " must be above 0");
+        names.put(name, id);
+        return this;
+    }
+
+    /**
+     * Sets the age above which a resent FIX order is rejected as stale; 60 seconds unless set.
+     *
+     * @param seconds the longest time from OrigSendingTime to SendingTime, or 0 for no limit.
+     * @return this.
+     */
+    public GatewayConfig fixMaxResendAgeSeconds(final int seconds) {
+        require(seconds >= 0, "fix.maxResendAgeSeconds=" + seconds + " must not be negative");
+        maxResendAgeSeconds = seconds;
+        return this;
+    }
+
+    /**
+     * Sets the precision of timestamps in outgoing FIX messages; milliseconds unless set.
+     *
+     * @param isEnabled whether timestamps have microseconds.
+     * @return this.
+     */
+    public GatewayConfig fixMicroseconds(final boolean isEnabled) {
+        hasMicroseconds = isEnabled;
+        return this;
+    }
+
+    FixSettings fixSettings() {
+        return new FixSettings(compId, Map.copyOf(sessionNames), Map.copyOf(dropCopyNames),
+            Duration.ofSeconds(maxResendAgeSeconds), hasMicroseconds);
     }
 
     /**

@@ -46,10 +46,11 @@ final class GatewayProperties {
         optional("fix.listen", text -> config.fix(endpoint("fix.listen", text)));
         optional("json.listen", text -> config.json(endpoint("json.listen", text)));
         optional("fix.compId", config::compId);
-        optional("gateway.spin", text -> {
-            GatewayConfig.require(text.matches("(?i)true|false"), "gateway.spin is neither true nor false");
-            config.spins(Boolean.parseBoolean(text));
-        });
+        optional("fix.microseconds", text -> config.fixMicroseconds(flag("fix.microseconds", text)));
+        config.fixMaxResendAgeSeconds(number("fix.maxResendAgeSeconds", config.maxResendAgeSeconds));
+        all("fix.session.").forEach((name, id) -> config.fixSession(name, parse("fix.session." + name, id)));
+        all("fix.dropCopy.").forEach((name, id) -> config.fixDropCopy(name, parse("fix.dropCopy." + name, id)));
+        optional("gateway.spin", text -> config.spins(flag("gateway.spin", text)));
         if (unread.containsKey("tls.certificate") || unread.containsKey("tls.key")) {
             config.tls(Path.of(required("tls.certificate")), Path.of(required("tls.key")));
         }
@@ -99,6 +100,11 @@ final class GatewayProperties {
 
     private int number(final String key, final int otherwise) {
         return unread.containsKey(key) ? parse(key, unread.remove(key)) : otherwise;
+    }
+
+    private static boolean flag(final String key, final String text) {
+        GatewayConfig.require(text.matches("(?i)true|false"), key + " is neither true nor false");
+        return Boolean.parseBoolean(text);
     }
 
     private static int parse(final String key, final String text) {

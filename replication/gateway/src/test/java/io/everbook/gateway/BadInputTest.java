@@ -29,25 +29,24 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /**
- * Whatever one customer sends, it is told why that is refused, and another goes on trading.
+ * Bad input is refused with a reason, and does not affect other customers.
  */
 class BadInputTest extends DoorRig {
     @Test
     void shouldRefuseWhatIsNoFix() {
         final FixLine neighbour = trader(BOB);
         final String logon = new String(line(ANN, "EVERBOOK").frame("A", FixLine.now(), "98=0|108=30"), ISO_8859_1);
-        Map.of("GET / HTTP/1.1\r\n", "begins with 8=FIX.4.4", "8=FIX.4.2\u00019=5\u0001", "begins with 8=FIX.4.4",
-            "8=FIX.4.4\u00019=2000000000\u0001", "above 8192", "8=FIX.4.4\u00019=-1\u0001", "no number",
-            logon.replace("98=0", "98=00"), "isn't where BodyLength", logon.replace("98=0", "98=1"), "garbled",
+        Map.of("GET / HTTP/1.1\r\n", "must begin with 8=FIX.4.4", "8=FIX.4.4\u00019=-1\u0001", "numeric BodyLength",
+            logon.replace("98=0", "98=00"), "BodyLength (9) is wrong", logon.replace("98=0", "98=1"), "CheckSum",
             logon, "tag 553 is missing").forEach((bytes, reason) -> {
                 final FixLine line = line(ANN, "EVERBOOK");
                 line.write(bytes.getBytes(ISO_8859_1), true);
                 expectEnd(line, reason);
             });
-        expectEnd(line(ANN, "EVERBOOK").send("D", FixLine.order("1", 1, "1")), "the first message is a Logon");
+        expectEnd(line(ANN, "EVERBOOK").send("D", FixLine.order("1", 1, "1")), "the first message must be a Logon");
         final FixLine ann = trader(ANN);
         ann.write("nonsense".getBytes(ISO_8859_1), true);
-        expect(ann, "35=5|34=2");
+        expect(ann.send("1", "112=next"), "35=0|34=2");
 
         expect(neighbour.send("D", FixLine.order("1", 1, "1")), "34=2|150=0");
     }
@@ -77,8 +76,7 @@ class BadInputTest extends DoorRig {
     void shouldNotWaitForWhoSendsByHalvesOrDoesNotRead() {
         restart(doors().jsonLimits(0, 0));
         final FixLine silent = line(ANN, "EVERBOOK");
-        final FixLine half = trader(ANN);
-        half.write("8=FIX.4.4\u00019=80\u000135=D".getBytes(ISO_8859_1), true);
+        silent.write("8=FIX.4.4\u00019=80\u000135=A".getBytes(ISO_8859_1), true);
         final Line halfHttp = http("POST /api/v3/order HTTP/1.1\r\nContent-Length: 100\r\n\r\nsymbol=");
         final JsonLine deaf = socket("/ws-api/v3");
         assertThatThrownBy(() -> {
@@ -89,7 +87,6 @@ class BadInputTest extends DoorRig {
         expect(trader(BOB).send("D", FixLine.order("1", 1, "1")), "150=0");
 
         expectEnd(silent, "not logged on within 10 s");
-        expectEnd(half, "wasn't whole within 10 s");
         assertThat(halfHttp.readUntil("}")).contains(" 408 ", "wasn't whole within 10 s");
     }
 

@@ -8,44 +8,68 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.SimpleChannelInboundHandler;
-import io.netty.handler.codec.CorruptedFrameException;
 import io.netty.handler.codec.DecoderException;
-import org.agrona.CloseHelper;
 import quickfix.FieldNotFound;
 import quickfix.Message;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
- * One customer's socket, from its Logon to its end.
+ * The life cycle of one FIX client's socket. It joins the socket, the {@link SessionLayer} and the {@link Service}.
+ * Runs on the gateway's thread.
  */
-final class Connection extends SimpleChannelInboundHandler<String> {
-    private static final long PATIENCE_S = 10;
-    private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(PATIENCE_S);
-    private static final long FAREWELL_NS = TimeUnit.SECONDS.toNanos(2);
-    private static final int EARLY_MAX = 256;
+final class Connection extends SimpleChannelInboundHandler<Frames.Frame> {
+    private static final int HELD_MAX = 256;
 
-    private final Deque<String> early = new ArrayDeque<>();
+    /** Messages that arrived before the Logon response was written, or during a take-over. */
+    private final Deque<Frames.Frame> held = new ArrayDeque<>();
     private final FixDoor door;
     private final Channel channel;
-    private final Frames frames;
+    private State state = State.CONNECTED;
+    private long sinceNs = System.nanoTime();
+    private InboundMessage logon;
     private Wire wire;
     private Service service;
     private SessionLayer layer;
     private ParticipantKey key;
-    private long sinceNs = System.nanoTime();
-    private boolean isEnding;
+    private Connection successor;
+    private boolean explainsRefusal;
+    private boolean serviceReads = true;
     private boolean isAwake;
 
-    Connection(final FixDoor door, final Channel channel, final Frames frames) {
+    /** A connection only moves down this list. */
+    private enum State {
+        CONNECTED(10),
+        /** The check of the credentials always completes, but may wait for many others. */
+        AUTHENTICATING(Long.MAX_VALUE),
+        /** The Logon is on its way through the log. */
+        LOGGING_ON(60),
+        ACTIVE(Long.MAX_VALUE),
+        /** The gateway waits for the client to confirm a Logout. */
+        LOGGING_OUT(2),
+        /** The last messages are being written. */
+        CLOSING(2),
+        CLOSED(Long.MAX_VALUE);
+
+        private final long timeoutS;
+
+        State(final long timeoutS) {
+            this.timeoutS = timeoutS;
+        }
+    }
+
+    Connection(final FixDoor door, final Channel channel) {
         this.door = door;
         this.channel = channel;
-        this.frames = frames;
-        wire = new Wire(channel, door.compId(), "UNKNOWN", this::wake);
+    }
+
+    Channel channel() {
+        return channel;
     }
 
     Channel channel() {
@@ -56,8 +80,9 @@ final class Connection extends SimpleChannelInboundHandler<String> {
         return wire;
     }
 
+    /** Returns null unless the connection is logged on. */
     Service service() {
-        return layer == null || isEnding ? null : service;
+        return layer != null && isOpen() ? service : null;
     }
 
     ParticipantKey key() {
@@ -69,95 +94,159 @@ final class Connection extends SimpleChannelInboundHandler<String> {
     }
 
     boolean isOpen() {
-        return !isEnding && channel.isActive();
+        return state.compareTo(State.ACTIVE) <= 0 && channel.isActive();
     }
 
-    /** Whether a request is a retransmission that is too old to be executed. */
+    /** The MsgSeqNum that the client must send next, or 0 unless the connection is logged on. */
+    int nextIncoming() {
+        return service() == null ? 0 : layer.nextIncoming();
+    }
+
+    /** Whether a request is a retransmission that is too old to be executed. Both times are by the client's clock. */
     boolean isStale(final Message request) throws FieldNotFound {
         final Message.Header header = request.getHeader();
-        return header.isSetField(Tags.ORIG_SENDING_TIME) && header.getUtcTimeStamp(Tags.ORIG_SENDING_TIME)
-            .plusSeconds(60).isBefore(header.getUtcTimeStamp(Tags.SENDING_TIME));
+        final Duration maxAge = door.settings().maxResendAge();
+        return !maxAge.isZero() && header.isSetField(Tags.ORIG_SENDING_TIME) && maxAge.compareTo(Duration.between(
+            header.getUtcTimeStamp(Tags.ORIG_SENDING_TIME), header.getUtcTimeStamp(Tags.SENDING_TIME))) < 0;
     }
 
-    void reads(final boolean isSo) {
-        channel.config().setAutoRead(isSo);
+    /** Lets the service apply back pressure. */
+    void reads(final boolean isEnabled) {
+        serviceReads = isEnabled;
+        updateReading();
+    }
+
+    private void updateReading() {
+        channel.config().setAutoRead(serviceReads && held.size() < HELD_MAX);
+    }
+
+    /** Sets whether a refusal of the Logon may be explained in a Logout with MsgSeqNum 1. */
+    void explainsRefusal(final boolean isSafe) {
+        explainsRefusal = isSafe;
+    }
+
+    /** Pauses while a newer connection takes the session over, so that no request enters the log after that one. */
+    void yieldTo(final Connection newer) {
+        successor = newer;
+    }
+
+    private boolean isYielding() {
+        return successor != null && successor.isOpen();
+    }
+
+    private void advance(final State next) {
+        if (next.compareTo(state) > 0) {
+            state = next;
+            sinceNs = System.nanoTime();
+        }
     }
 
     @Override
-    protected void channelRead0(final ChannelHandlerContext context, final String text) {
-        if (isEnding) {
-            return;
-        }
-        if (layer != null) {
-            take(text);
-        } else if (early.size() == EARLY_MAX) {
-            refuse("too many messages before the answer to the Logon");
-        } else if (early.add(text) && early.size() == 1) {
-            door.logons().take(this, text);
+    protected void channelRead0(final ChannelHandlerContext context, final Frames.Frame frame) {
+        if (state == State.CONNECTED) {
+            advance(State.AUTHENTICATING);
+            logon = door.parser().parse(frame);
+            wire = new Wire(channel, logon, door.settings().hasMicroseconds(), this::onWritten);
+            door.logons().take(this, logon);
+        } else if (state == State.LOGGING_OUT) {
+            layer.onMessageAfterLogout(door.parser().parse(frame));
+        } else if (isOpen()) {
+            held.addLast(frame);
+            processHeld();
         }
     }
 
-    /** From now on it answers under these names. */
-    void address(final String own, final String other) {
-        wire = new Wire(channel, own, other, this::wake);
+    private void processHeld() {
+        while (state == State.ACTIVE && !isYielding() && !held.isEmpty()) {
+            layer.onMessage(door.parser().parse(held.removeFirst()));
+        }
+        updateReading();
     }
 
-    /** The key is null where none is needed. */
-    void serve(
-        final Service chosen, final ParticipantKey by, final Message logon, final String own, final String other) {
+    /** Starts the service for an accepted Logon. The key is null if the service needs none. */
+    void serve(final Service chosen, final ParticipantKey authenticated) {
         service = chosen;
-        key = by;
-        chosen.open(logon, owed -> {
-            layer = new SessionLayer(this, chosen, own, other, owed);
-            while (!isEnding && !early.isEmpty()) {
-                take(early.removeFirst());
+        key = authenticated;
+        advance(State.LOGGING_ON);
+        chosen.open(logon.fields(), expected -> {
+            if (isYielding()) {
+                refuse("the session has logged on by another connection");
+            } else if (!logon.isResetLogon() && logon.sequenceNumber() < expected) {
+                refuse(SessionLayer.tooLow(expected, logon.sequenceNumber()));
+            } else if (isOpen()) {
+                layer = new SessionLayer(this, chosen, logon, expected, System.nanoTime());
+                layer.acceptLogon(logon);
+                door.onLoggedOn(this);
             }
-            door.onLoggedOn(this);
         });
     }
 
-    private void take(final String text) {
-        try {
-            layer.onMessage(text);
-        } catch (final Exception ex) {
-            logOut("the message is garbled: " + Logons.cause(ex));
-        }
-    }
-
-    /** Has the service say something that the session layer doesn't know of. */
+    /** Sends a message with the service's next sequence number. */
     void say(final char type, final Map<Integer, String> fields) {
-        final Message message = new Message();
-        fields.forEach(message::setString);
-        service.say(type, message, layer.owed());
+        if (isOpen() && !isYielding()) {
+            final Message message = new Message();
+            fields.forEach(message::setString);
+            service.say(type, message, layer.nextIncoming());
+        }
     }
 
-    /** Ends with a Logout that has its place among the session's numbers, if there is a session by now. */
+    /** Sends a Logout, and closes when the client confirms it or a timeout passes. */
     void logOut(final String reason) {
-        if (layer == null || !layer.isLoggedOn()) {
+        if (state == State.ACTIVE) {
+            warn("logged out: " + reason);
+            say(MsgTypes.LOGOUT, Map.of(Tags.TEXT, reason));
+            advance(State.LOGGING_OUT);
+        } else if (isOpen()) {
             refuse(reason);
-        } else if (!isEnding) {
-            say('5', Map.of(Tags.TEXT, reason));
-            end();
         }
     }
 
-    /** Ends at once with a Logout of the number 0, which changes nobody's count. */
-    void refuse(final String reason) {
-        if (!isEnding) {
-            wire.send('5', 0, new Body().add(Tags.TEXT, Memo.printable(reason)).toString());
-            end();
-        }
-        wire.flush();
-        channel.close();
+    /** Sends a Logout because of a protocol error, and closes without waiting for a confirmation. */
+    void abort(final String reason) {
+        logOut(reason);
+        end();
     }
 
-    /** Closes once all is said. */
+    /** Closes when all pending messages have been written. */
     void end() {
-        isEnding = true;
-        sinceNs = System.nanoTime();
+        advance(State.CLOSING);
         wake();
     }
 
+    /** Logs the reason and closes at once. A Logout outside the sequence could make the client miss a report. */
+    void refuse(final String reason) {
+        if (isOpen()) {
+            warn((layer == null ? "logon refused: " : "disconnected: ") + reason);
+            if (layer == null && explainsRefusal) {
+                wire.send(MsgTypes.LOGOUT, 1, new Body().add(Tags.TEXT, Memo.printable(reason)).toString());
+            }
+        }
+        close();
+    }
+
+    /** Closes at once, without a message. */
+    void close() {
+        advance(State.CLOSED);
+        if (wire != null) {
+            wire.flush();
+        }
+        channel.close();
+    }
+
+    void warn(final String text) {
+        final String names = logon == null || logon.isGarbled() ? ""
+            : logon.get(Tags.SENDER_COMP_ID) + "->" + logon.get(Tags.TARGET_COMP_ID) + " ";
+        door.complain("FIX " + Memo.printable(names) + "from " + address() + ": " + Memo.printable(text));
+    }
+
+    private void onWritten() {
+        if (layer != null) {
+            layer.timer().onSent();
+        }
+        wake();
+    }
+
+    /** Schedules {@link #flush} for this duty cycle. */
     void wake() {
         if (!isAwake) {
             isAwake = true;
@@ -169,62 +258,55 @@ final class Connection extends SimpleChannelInboundHandler<String> {
         final boolean hasMore = layer != null && channel.isActive() && service.pump();
         isAwake = false;
         wire.flush();
-        if (hasMore) {
+        if (state == State.LOGGING_ON && wire.logonNumber() > 0) {
+            advance(State.ACTIVE);
+            layer.onLogonWritten();
+            processHeld();
             wake();
-        } else if (isEnding && (layer == null || !service.isSpeaking())) {
+        } else if (hasMore) {
+            wake();
+        } else if (state == State.CLOSING && !service.isSpeaking()) {
             channel.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(ChannelFutureListener.CLOSE);
         }
     }
 
     void tick(final long nowNs) {
-        if (isEnding) {
-            if (nowNs - sinceNs > FAREWELL_NS) {
-                channel.close();
-            }
-        } else if (layer == null) {
-            if (nowNs - sinceNs > PATIENCE_NS) {
-                refuse("not logged on within " + PATIENCE_S + " s");
-            }
-        } else if (frames.waitedNs(nowNs) > PATIENCE_NS && channel.config().isAutoRead()) {
-            logOut("a message wasn't whole within " + PATIENCE_S + " s");
-        } else {
-            tickSession(nowNs);
-        }
-    }
-
-    private void tickSession(final long nowNs) {
-        try {
+        if (nowNs - sinceNs > TimeUnit.SECONDS.toNanos(state.timeoutS)) {
+            refuse("not logged on within " + state.timeoutS + " s");
+        } else if (service() != null && !isYielding()) {
             service.tick(nowNs);
-            layer.tick();
-        } catch (final IOException ex) {
-            refuse(ex.toString());
+            processHeld();
+            if (!serviceReads && !wire.isSlow()) {
+                // The client's messages wait in the socket because of the gateway.
+                layer.timer().onReceived();
+            }
+            if (state == State.ACTIVE) {
+                layer.tick(nowNs);
+            }
         }
     }
 
     @Override
     public void channelWritabilityChanged(final ChannelHandlerContext context) {
-        wake();
+        if (wire != null) {
+            wake();
+        }
     }
 
     @Override
     public void exceptionCaught(final ChannelHandlerContext context, final Throwable cause) {
-        if (cause instanceof CorruptedFrameException) {
-            logOut(cause.getMessage());
-            return;
-        }
         if (!(cause instanceof IOException || cause instanceof DecoderException)) {
             door.complain("a FIX connection was closed because of " + cause);
         }
-        channel.close();
+        close();
     }
 
     @Override
     public void channelInactive(final ChannelHandlerContext context) {
-        isEnding = true;
+        advance(State.CLOSED);
         if (service != null) {
             service.onClosed();
         }
-        CloseHelper.quietClose(layer);
         door.onClosed(this);
     }
 }

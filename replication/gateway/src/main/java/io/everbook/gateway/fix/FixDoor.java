@@ -29,23 +29,30 @@ public final class FixDoor implements Door, AutoCloseable {
     private final List<MarketData> watchers = new CopyOnWriteArrayList<>();
     private final Deque<Connection> awake = new ArrayDeque<>();
     private final Lobby lobby;
-    private final String compId;
+    private final FixSettings settings;
+    private final MessageParser parser = new MessageParser();
+    private final ThrottledLog log;
     private final Spool spool;
     private final Outboxes outboxes;
     private final Logons logons;
     private long copiedEnd;
 
     /** Keeps so many megabytes of messages in the directory. */
-    public FixDoor(final Lobby lobby, final String compId, final Path directory, final int spoolMb) {
+    public FixDoor(final Lobby lobby, final FixSettings settings, final Path directory, final int spoolMb) {
         this.lobby = lobby;
-        this.compId = compId;
+        this.settings = settings;
+        log = new ThrottledLog(lobby.messages(), System.nanoTime());
         spool = new Spool(directory, spoolMb);
         outboxes = new Outboxes(lobby.venue(), spool);
-        logons = new Logons(lobby, compId, outboxes, spool);
+        logons = new Logons(lobby, settings, outboxes, spool);
     }
 
-    String compId() {
-        return compId;
+    FixSettings settings() {
+        return settings;
+    }
+
+    MessageParser parser() {
+        return parser;
     }
 
     Logons logons() {
@@ -53,15 +60,14 @@ public final class FixDoor implements Door, AutoCloseable {
     }
 
     void complain(final String what) {
-        lobby.messages().accept(what);
+        log.warn(what);
     }
 
     @Override
     public void accept(final Channel channel) {
-        final Frames frames = new Frames();
-        final Connection connection = new Connection(this, channel, frames);
+        final Connection connection = new Connection(this, channel);
         connections.add(connection);
-        channel.pipeline().addLast(frames, connection);
+        channel.pipeline().addLast(new Frames(), connection);
     }
 
     void onLoggedOn(final Connection connection) {
@@ -97,6 +103,7 @@ public final class FixDoor implements Door, AutoCloseable {
 
     @Override
     public void tick(final long nowNs) {
+        log.tick(nowNs);
         for (final Connection connection : List.copyOf(connections)) {
             if (connection.key() != null && connection.isOpen() && !lobby.customers().holds(connection.key())) {
                 connection.logOut("the key is revoked or has expired");
@@ -107,7 +114,7 @@ public final class FixDoor implements Door, AutoCloseable {
 
     @Override
     public void dismiss(final String reason) {
-        List.copyOf(connections).forEach(connection -> connection.refuse(reason));
+        List.copyOf(connections).forEach(Connection::close);
     }
 
     @Override

@@ -3,116 +3,145 @@ package io.everbook.gateway.fix;
 import io.everbook.api.ParticipantKey;
 import io.everbook.gateway.door.Customers;
 import io.everbook.gateway.door.Lobby;
-import quickfix.DataDictionary;
-import quickfix.FieldException;
-import quickfix.FieldNotFound;
-import quickfix.InvalidMessage;
-import quickfix.Message;
+import quickfix.field.EncryptMethod;
 import quickfix.field.HeartBtInt;
+import quickfix.field.NextExpectedMsgSeqNum;
 
-import java.time.Instant;
-import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.StringJoiner;
 import java.util.regex.Pattern;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 /**
- * Reads a connection's first message, checks its proof, and gives the connection the service that it asks for.
+ * Validates and authenticates a connection's first message, and starts the service that it asks for. A valid Logon
+ * takes the session over, so every check comes first: a refused Logon must not disturb the running connection.
  */
 final class Logons {
     private static final Pattern NAME = Pattern.compile("[!-~]{1,64}");
     private static final Pattern NUMBER = Pattern.compile("[1-9]\\d{0,8}");
-    private static final long CLOCKS_APART_S = 120;
     private static final int HEARTBEAT_MAX_S = 3_600;
 
-    private final DataDictionary dictionary = SessionLayer.dictionary();
+    /** This gateway's order entry connections by session. A session has several only during a take-over. */
+    private final Map<Integer, List<Connection>> trading = new HashMap<>();
     private final Lobby lobby;
-    private final String compId;
+    private final FixSettings settings;
     private final Outboxes outboxes;
     private final Spool spool;
 
-    Logons(final Lobby lobby, final String compId, final Outboxes outboxes, final Spool spool) {
+    Logons(final Lobby lobby, final FixSettings settings, final Outboxes outboxes, final Spool spool) {
         this.lobby = lobby;
-        this.compId = compId;
+        this.settings = settings;
         this.outboxes = outboxes;
         this.spool = spool;
     }
 
-    void take(final Connection connection, final String text) {
-        try {
-            final Message logon = SessionLayer.parse(dictionary, text);
-            final String own = logon.getHeader().getString(Tags.TARGET_COMP_ID);
-            final String other = logon.getHeader().getString(Tags.SENDER_COMP_ID);
-            if (NAME.matcher(own).matches() && NAME.matcher(other).matches()) {
-                connection.address(own, other);
-            }
-            final String fault = fault(logon, own, other);
-            if (fault == null) {
-                choose(connection, logon, own, other);
-            } else {
+    void take(final Connection connection, final InboundMessage logon) {
+        final String compId = settings.compId();
+        final String target = logon.get(Tags.TARGET_COMP_ID);
+        final String sender = logon.get(Tags.SENDER_COMP_ID);
+        final boolean trades = target.equals(compId);
+        final boolean isMarketData = target.equals(compId + "-MD");
+        final int id = NUMBER.matcher(sender).matches() ? Integer.parseInt(sender)
+            : (trades ? settings.sessions() : settings.dropCopies()).getOrDefault(sender, 0);
+        if (logon.isGarbled() || !logon.isFix44()) {
+            connection.refuse(logon.fault().getMessage());
+        } else if (logon.type() != MsgTypes.LOGON) {
+            connection.refuse("the first message must be a Logon");
+        } else if (!trades && !isMarketData && !target.equals(compId + "-DC")) {
+            connection.refuse("TargetCompID (56) must be " + compId + ", " + compId + "-DC or " + compId + "-MD");
+        } else if (isMarketData ? !NAME.matcher(sender).matches() : id == 0) {
+            connection.refuse("SenderCompID (49) is unknown");
+        } else {
+            // A Logout is safe if the client expects number 1, which is never a report, or if it receives no reports.
+            connection.explainsRefusal(isMarketData || logon.isResetLogon() && logon.sequenceNumber() == 1);
+            final String fault = Optional.ofNullable(fault(logon)).orElseGet(lobby.obstacle());
+            if (fault != null) {
                 connection.refuse(fault);
+            } else if (isMarketData) {
+                start(connection, logon, new MarketData(connection, lobby.venue()), null, new ArrayList<>());
+            } else {
+                authenticate(connection, logon, trades, id);
             }
-        } catch (final InvalidMessage | FieldException ex) {
-            connection.refuse("the message is garbled: " + cause(ex));
-        } catch (final FieldNotFound ex) {
-            connection.refuse("tag " + ex.field + " is missing");
         }
     }
 
-    /** QuickFIX/J's words, without the message that it quotes. */
-    static String cause(final Exception ex) {
-        return String.valueOf(ex.getMessage()).replaceFirst("(?s)( in )?8=FIX.*", "");
+    /** Returns what is wrong with the fields of a Logon, or null. */
+    static String fault(final InboundMessage logon) {
+        final int nextExpected = logon.number(NextExpectedMsgSeqNum.FIELD);
+        if (logon.fault() != null) {
+            return "Invalid Logon message: " + logon.fault().getMessage();
+        } else if (logon.hasInaccurateSendingTime()) {
+            return "Invalid Logon message: SendingTime accuracy problem, field=52 is more than "
+                + InboundMessage.CLOCK_TOLERANCE.toSeconds() + " s from the gateway's clock";
+        } else if (logon.number(HeartBtInt.FIELD) < 1 || logon.number(HeartBtInt.FIELD) > HEARTBEAT_MAX_S) {
+            return "HeartBtInt must not be negative, 0 or above " + HEARTBEAT_MAX_S;
+        } else if (logon.number(EncryptMethod.FIELD) != 0) {
+            return "EncryptMethod (98) must be 0; use TLS for encryption";
+        } else if (logon.sequenceNumber() < 1 || logon.isResetLogon() && logon.sequenceNumber() > 1) {
+            return "MsgSeqNum (34) must be positive, and 1 with ResetSeqNumFlag (141)";
+        } else if (logon.fields().isSetField(NextExpectedMsgSeqNum.FIELD) && nextExpected < 1) {
+            return "NextExpectedMsgSeqNum (789) must be positive";
+        }
+        return null;
     }
 
-    /** A Logon takes the session from whoever has it, so one that was overheard must not be good for long. */
-    private String fault(final Message logon, final String own, final String other) throws FieldNotFound {
-        if (!"A".equals(logon.getHeader().getString(Tags.MSG_TYPE))) {
-            return "the first message is a Logon";
-        }
-        if (!List.of(compId, compId + "-DC", compId + "-MD").contains(own) || !NAME.matcher(other).matches()) {
-            return "TargetCompID (56) is " + compId + ", " + compId + "-DC or " + compId + "-MD";
-        }
-        if (logon.getInt(HeartBtInt.FIELD) < 1 || logon.getInt(HeartBtInt.FIELD) > HEARTBEAT_MAX_S) {
-            return "HeartBtInt (108) is from 1 to " + HEARTBEAT_MAX_S;
-        }
-        final long sentS = logon.getHeader().getUtcTimeStamp(Tags.SENDING_TIME).toEpochSecond(ZoneOffset.UTC);
-        return Math.abs(sentS - Instant.now().getEpochSecond()) > CLOCKS_APART_S
-            ? "SendingTime (52) is more than " + CLOCKS_APART_S + " s from the gateway's clock"
-            : lobby.obstacle().get();
-    }
-
-    private void choose(final Connection connection, final Message logon, final String own, final String other)
-        throws FieldNotFound {
-        if (own.equals(compId + "-MD")) {
-            connection.serve(new MarketData(connection, lobby.venue()), null, logon, own, other);
+    private void authenticate(
+        final Connection connection, final InboundMessage logon, final boolean trades, final int id) {
+        final String name = logon.get(Tags.USERNAME);
+        if (name.isEmpty() || logon.get(Tags.PASSWORD).isEmpty() && logon.get(Tags.RAW_DATA).isEmpty()) {
+            connection.refuse("tag " + (name.isEmpty() ? Tags.USERNAME : Tags.PASSWORD) + " is missing");
             return;
         }
-        final int id = NUMBER.matcher(other).matches() ? Integer.parseInt(other) : 0;
-        final String name = logon.getString(Tags.USERNAME);
-        final boolean trades = own.equals(compId);
         final ParticipantKey key = trades ? lobby.customers().trader(id, name) : lobby.customers().reader(id, name);
-        lobby.customers().check(key, connection.address(), proof(logon), refusal -> {
+        lobby.customers().verify(key, connection.address(), proof(logon), refusal -> {
             if (refusal != null) {
-                connection.refuse(refusal);
+                connection.refuse(refusal.text());
+            } else if (connection.isOpen() && trades) {
+                start(connection, logon, new OrderEntry(connection, lobby, outboxes.of(id), id), key,
+                    trading.computeIfAbsent(id, session -> new ArrayList<>()));
             } else if (connection.isOpen()) {
-                connection.serve(trades ? new OrderEntry(connection, lobby, outboxes.of(id), id)
-                    : new DropCopy(connection, lobby.venue(), spool, id), key, logon, own, other);
+                start(connection, logon, new DropCopy(connection, lobby.venue(), spool, id), key, new ArrayList<>());
             }
         });
     }
 
-    private static Customers.Proof proof(final Message logon) throws FieldNotFound {
-        if (!logon.isSetField(Tags.RAW_DATA)) {
-            return new Customers.Proof(logon.getString(Tags.PASSWORD), null, null);
+    /** The log does not record a client's Heartbeats, so a running connection may expect a higher number. */
+    private static void start(
+        final Connection connection, final InboundMessage logon, final Service service, final ParticipantKey key,
+        final List<Connection> running) {
+        final int expected =
+            running.stream().mapToInt(Connection::nextIncoming).reduce(service.nextIncoming(), Math::max);
+        final long next = service.nextOutgoing();
+        final int requested = logon.number(NextExpectedMsgSeqNum.FIELD);
+        if (!logon.isResetLogon() && logon.sequenceNumber() < expected) {
+            connection.refuse(SessionLayer.tooLow(expected, logon.sequenceNumber()));
+        } else if (!logon.isResetLogon() && next > 0 && requested > next) {
+            connection.refuse("NextExpectedMsgSeqNum (789) is " + requested + ", but the next message is " + next);
+        } else {
+            connection.serve(service, key);
+        }
+        if (connection.isOpen()) {
+            running.forEach(earlier -> earlier.yieldTo(connection));
+            running.add(connection);
+            connection.channel().closeFuture().addListener(closed -> running.remove(connection));
+        }
+    }
+
+    private static Customers.Proof proof(final InboundMessage logon) {
+        if (logon.get(Tags.RAW_DATA).isEmpty()) {
+            return new Customers.Proof(logon.get(Tags.PASSWORD), null, null);
         }
         final StringJoiner signed = new StringJoiner(String.valueOf(Body.END));
         for (final int tag : new int[] {
             Tags.MSG_TYPE, Tags.SENDER_COMP_ID, Tags.TARGET_COMP_ID, Tags.MSG_SEQ_NUM, Tags.SENDING_TIME}) {
-            signed.add(logon.getHeader().getString(tag));
+            signed.add(logon.get(tag));
         }
         return new Customers.Proof(
-            null, signed.toString().getBytes(ISO_8859_1), Customers.signature(logon.getString(Tags.RAW_DATA)));
+            null, signed.toString().getBytes(ISO_8859_1), Customers.signature(logon.get(Tags.RAW_DATA)));
     }
 }

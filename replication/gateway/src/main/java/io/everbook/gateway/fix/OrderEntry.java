@@ -53,13 +53,30 @@ final class OrderEntry implements Service, Asker, Outbox.Reader {
     }
 
     @Override
+    public int nextIncoming() {
+        return outbox.isNumbered() ? outbox.nextIncoming() : 0;
+    }
+
+    @Override
+    public long nextOutgoing() {
+        return outbox.isNumbered() ? outbox.numberOf(outbox.count()) : lobby.venue().knowsAll() ? 1 : 0;
+    }
+
+    @Override
     public void open(final Message logon, final IntConsumer nextIncoming) {
         final String grace = logon.getOptionalString(Tags.CANCEL_ON_DISCONNECT).orElse("0");
         if (!grace.matches("0|[1-9]\\d{3,7}")) {
             connection.refuse("CancelOnDisconnect (9013) is 0, or from 1000 to 99999999 milliseconds");
             return;
         }
-        greeting = lobby.desk().submit(session, new Remark(), new Memo().add(Outboxes.GREETING, 1), connection::isOpen,
+        final boolean resets = "Y".equals(logon.getOptionalString(Tags.RESET_SEQ_NUM_FLAG).orElse(""));
+        final String number = logon.getHeader().getOptionalString(Tags.MSG_SEQ_NUM).orElseThrow();
+        if (nextOutgoing() == 0 && Integer.parseInt(number) > 1) {
+            connection.refuse("the session's numbers are older than the journal; log on with ResetSeqNumFlag (141)");
+            return;
+        }
+        final Memo memo = new Memo().add(Outboxes.GREETING, 1).add(Outboxes.LOGON_NUMBER, resets ? null : number);
+        greeting = lobby.desk().submit(session, new Remark(), memo, connection::isOpen,
             new Asker() {
                 @Override
                 public void onDecided(final Decision decision) {
@@ -74,10 +91,8 @@ final class OrderEntry implements Service, Asker, Outbox.Reader {
     }
 
     private void onGreeted(final Message logon, final long askedGraceNs, final IntConsumer nextIncoming) {
-        final boolean begins = "Y".equals(logon.getOptionalString(Tags.RESET_SEQ_NUM_FLAG).orElse(""))
-            || "1".equals(logon.getHeader().getOptionalString(Tags.MSG_SEQ_NUM).orElse(""));
-        if (!outbox.isNumbered() && !lobby.venue().knowsAll() && !begins) {
-            connection.refuse("the session's numbers are older than the journal; log on with ResetSeqNumFlag (141)");
+        if (!holdsSession.getAsBoolean()) {
+            connection.refuse("MsgSeqNum too low, expecting " + outbox.nextIncoming());
         } else if (connection.isOpen()) {
             outbox.reader(this);
             arm(askedGraceNs);

@@ -29,8 +29,11 @@ final class Outboxes {
     static final int ANEW = 9004;
     /** In a memo: the number of the next message that the customer owes. */
     static final int NEXT_INCOMING = 9005;
+    /** In a greeting: the MsgSeqNum of its Logon. If that is too low by now, the session is not taken over. */
+    static final int LOGON_NUMBER = 9030;
     /** The fields of the messages that gateways say by themselves, in their order. */
-    static final int[] SAID = {98, 108, 141, 112, 7, 16, 45, 371, 372, 373, 380, Tags.TEXT};
+    static final int[] SAID = {50, 57, 142, 143, 115, 116, 144, 128, 129, 145,
+        98, 108, 141, 789, 112, 7, 16, 45, 371, 372, 373, 380, Tags.TEXT};
 
     private static final String SAID_TYPES = "01235Aj";
 
@@ -104,7 +107,8 @@ final class Outboxes {
         final Memo memo = answer.memo();
         final long nextIncoming = memo.number(NEXT_INCOMING);
         if (nextIncoming == 0) {
-            if (memo.number(GREETING) != 0) {
+            final long logon = memo.number(LOGON_NUMBER);
+            if (memo.number(GREETING) != 0 && (logon == 0 || !outbox.isNumbered() || logon >= outbox.nextIncoming())) {
                 outbox.hold(memo.number(Memo.TICKET));
             }
             return;

@@ -6,12 +6,15 @@ import quickfix.Message;
 import java.util.function.IntConsumer;
 
 /**
- * A service whose numbers last as long as its connection, and which sends nothing again.
+ * A service whose sequence numbers last as long as its connection. It answers a ResendRequest with a gap fill.
  */
 abstract class PassingService implements Service {
+    private static final int UNREAD_MAX = 10_000;
+
     final Connection connection;
 
     private long next = 1;
+    private int unread;
 
     PassingService(final Connection connection) {
         this.connection = connection;
@@ -22,7 +25,7 @@ abstract class PassingService implements Service {
         if ("Y".equals(logon.getOptionalString(Tags.RESET_SEQ_NUM_FLAG).orElse(""))) {
             nextIncoming.accept(1);
         } else {
-            connection.refuse("drop copy and market data begin anew with each Logon: set ResetSeqNumFlag (141)");
+            connection.refuse("this service restarts its sequence numbers at each Logon: set ResetSeqNumFlag (141)");
         }
     }
 
@@ -34,6 +37,15 @@ abstract class PassingService implements Service {
         }
         next = message.isSetField(Tags.RESET_SEQ_NUM_FLAG) ? 1 : next;
         send(type, body.toString());
+        limitUnread();
+    }
+
+    /** Responses wait in memory, so a client must not keep requesting them without reading. */
+    private void limitUnread() {
+        unread = connection.wire().isSlow() ? unread + 1 : 0;
+        if (unread > UNREAD_MAX) {
+            connection.refuse("the client does not read its responses");
+        }
     }
 
     final void send(final char type, final String body) {
@@ -44,6 +56,7 @@ abstract class PassingService implements Service {
     public final void onResendRequest(final long from, final long to) {
         if (from < next) {
             connection.wire().gapFill(Math.max(1, from), to == 0 ? next : Math.min(next, Math.max(from, to) + 1));
+            limitUnread();
         }
     }
 }

@@ -7,24 +7,34 @@ import quickfix.UnsupportedMessageType;
 import java.util.function.IntConsumer;
 
 /**
- * What a connection is for: order entry, a drop copy, or market data.
+ * The application behind a FIX session: order entry, a drop copy, or market data.
  */
 interface Service {
-    /** Gets ready, and then has the connection go on with the number that the customer owes. */
+    /** The MsgSeqNum that the client must send next, or 0 if unknown. A Logon is checked before {@link #open}. */
+    default int nextIncoming() {
+        return 0;
+    }
+
+    /** The MsgSeqNum of the next message to the client, or 0 if unknown. */
+    default long nextOutgoing() {
+        return 0;
+    }
+
+    /** Either refuses the connection, or calls back, now or later, with the MsgSeqNum expected from the client. */
     void open(Message logon, IntConsumer nextIncoming);
 
-    /** Sends what the session layer has to say; the customer owes that number next. */
+    /** Numbers and sends a message of the session layer. All its fields, also those of the header, are in the body. */
     void say(char type, Message message, int nextIncoming);
 
     void onRequest(char type, Message request) throws FieldNotFound, UnsupportedMessageType;
 
-    /** Both inclusive; up to 0 is all. */
+    /** Both limits are inclusive. An upper limit of 0 means the newest message. */
     void onResendRequest(long from, long to);
 
-    /** Sends some of what waits; true if there is more that it could. */
+    /** Sends some of the waiting messages, and returns whether more could be sent at once. */
     boolean pump();
 
-    /** Whether something that it was told to say isn't on the wire yet. */
+    /** Whether a message of the session layer has not been written yet. */
     default boolean isSpeaking() {
         return false;
     }

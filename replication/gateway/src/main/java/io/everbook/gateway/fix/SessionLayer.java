@@ -1,208 +1,341 @@
 package io.everbook.gateway.fix;
 
-import io.everbook.api.EverbookException;
-import quickfix.ApplicationAdapter;
-import quickfix.ConfigError;
-import quickfix.DataDictionary;
-import quickfix.DefaultMessageFactory;
-import quickfix.DefaultSessionFactory;
-import quickfix.DefaultSessionScheduleFactory;
+import quickfix.FieldException;
 import quickfix.FieldNotFound;
-import quickfix.InvalidMessage;
-import quickfix.Log;
-import quickfix.Message;
-import quickfix.MessageFactory;
-import quickfix.MessageQueue;
-import quickfix.MessageSessionUtils;
-import quickfix.MessageUtils;
-import quickfix.NoopStore;
-import quickfix.Responder;
-import quickfix.Session;
-import quickfix.SessionFactory;
-import quickfix.SessionID;
-import quickfix.SessionSettings;
 import quickfix.UnsupportedMessageType;
-import quickfix.ValidationSettings;
+import quickfix.field.BusinessRejectReason;
+import quickfix.field.EncryptMethod;
+import quickfix.field.HeartBtInt;
+import quickfix.field.NextExpectedMsgSeqNum;
+import quickfix.field.RefSeqNum;
+import quickfix.field.RefTagID;
+import quickfix.field.SessionRejectReason;
+import quickfix.field.TestReqID;
 
-import java.io.IOException;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.TimeUnit;
 
 /**
- * QuickFIX/J's session for one connection. It checks numbers, times and fields of what comes, and keeps the heartbeats.
- * What it wants to send goes to the service, which numbers it and answers ResendRequests itself: QuickFIX/J would
- * gather a whole resend in memory.
+ * The FIX 4.4 session protocol of one logged-on connection. It checks headers, puts incoming messages in sequence and
+ * responds to session-level messages. The {@link Service} numbers, stores and resends outgoing messages, because their
+ * numbers come from the log. Runs on the gateway's thread.
  */
-final class SessionLayer extends ApplicationAdapter implements Responder, AutoCloseable {
-    private static final String DICTIONARY = "io/everbook/gateway/fix/FIX44.xml";
+final class SessionLayer {
     private static final int QUEUED_MAX = 256;
-    private static final AtomicLong QUALIFIERS = new AtomicLong();
-    private static final MessageFactory MESSAGES = new DefaultMessageFactory();
+    private static final int REF_MSG_TYPE_MAX = 8;
 
+    /** Messages after a sequence gap. Those that find no room come again, because a ResendRequest has no end. */
+    private final NavigableMap<Integer, InboundMessage> queued = new TreeMap<>();
     private final Connection connection;
     private final Service service;
-    private final Session session;
-    private Message outgoing;
+    private final InboundMessage logon;
+    private HeartbeatTimer timer;
+    private int expected;
+    private long nowNs;
+    /** The MsgSeqNum that revealed the last gap. */
+    private int gapEnd;
+    /** When the gap was last requested or became smaller. */
+    private long progressNs;
+    private boolean hasRequestedResend;
 
     SessionLayer(
-        final Connection connection, final Service service, final String own, final String other, final int owed) {
+        final Connection connection, final Service service, final InboundMessage logon, final int expected,
+        final long nowNs) {
         this.connection = connection;
         this.service = service;
-        final NoopStore store = new NoopStore();
-        store.setNextTargetMsgSeqNum(owed);
-        try {
-            session = new DefaultSessionFactory(this, id -> store, id -> new EarlyMessages(), id -> new Silent(),
-                MESSAGES, new DefaultSessionScheduleFactory())
-                .create(new SessionID("FIX.4.4", own, other, "everbook-" + QUALIFIERS.incrementAndGet()), settings());
-        } catch (final ConfigError ex) {
-            throw new EverbookException("QuickFIX/J can't make a session: " + ex.getMessage(), ex);
+        this.logon = logon;
+        this.expected = expected;
+        this.nowNs = nowNs;
+    }
+
+    static String tooLow(final int expected, final int received) {
+        return "MsgSeqNum too low, expecting " + expected + " but received " + received;
+    }
+
+    int nextIncoming() {
+        return expected;
+    }
+
+    HeartbeatTimer timer() {
+        return timer;
+    }
+
+    /** Responds to the connection's first Logon, or to a later one that resets the sequence numbers. */
+    void acceptLogon(final InboundMessage message) {
+        final int interval = message.number(HeartBtInt.FIELD);
+        final Map<Integer, String> response =
+            new HashMap<>(Map.of(EncryptMethod.FIELD, "0", HeartBtInt.FIELD, Integer.toString(interval)));
+        timer = new HeartbeatTimer(TimeUnit.SECONDS.toNanos(interval), nowNs);
+        if (message.isResetLogon()) {
+            response.put(Tags.RESET_SEQ_NUM_FLAG, "Y");
+            expected = 1;
+            gapEnd = 0;
+            queued.clear();
         }
-        session.setResponder(this);
-        session.logon();
-    }
-
-    static DataDictionary dictionary() {
-        try {
-            return new DataDictionary(DICTIONARY);
-        } catch (final ConfigError ex) {
-            throw new EverbookException("the dictionary of FIX 4.4 can't be read: " + ex.getMessage(), ex);
+        expected += message.sequenceNumber() == expected ? 1 : 0;
+        if (message.fields().isSetField(NextExpectedMsgSeqNum.FIELD)) {
+            // This field takes the place of a ResendRequest.
+            response.put(NextExpectedMsgSeqNum.FIELD, Integer.toString(expected));
+            gapEnd = message.sequenceNumber();
+            progressNs = nowNs;
         }
-    }
-
-    /** Throws InvalidMessage where it is garbled. */
-    static Message parse(final DataDictionary dictionary, final String text) throws InvalidMessage {
-        return MessageUtils.parse(MESSAGES, dictionary, new ValidationSettings(), text);
-    }
-
-    private static SessionSettings settings() {
-        final SessionSettings settings = new SessionSettings();
-        settings.setString(SessionFactory.SETTING_CONNECTION_TYPE, SessionFactory.ACCEPTOR_CONNECTION_TYPE);
-        settings.setString(Session.SETTING_DATA_DICTIONARY, DICTIONARY);
-        settings.setBool(Session.SETTING_NON_STOP_SESSION, true);
-        settings.setBool(Session.SETTING_PERSIST_MESSAGES, false);
-        settings.setBool(Session.SETTING_VALIDATE_USER_DEFINED_FIELDS, false);
-        settings.setBool(Session.SETTING_REJECT_MESSAGE_ON_UNHANDLED_EXCEPTION, true);
-        return settings;
-    }
-
-    void onMessage(final String text) throws Exception {
-        session.next(MessageSessionUtils.parse(session, text));
-    }
-
-    void tick() throws IOException {
-        session.next();
-    }
-
-    boolean isLoggedOn() {
-        return session.isLoggedOn();
-    }
-
-    int owed() {
-        return session.getExpectedTargetNum();
-    }
-
-    @Override
-    public void fromAdmin(final Message message, final SessionID id) throws FieldNotFound {
-        if (type(message) == '2') {
-            service.onResendRequest(message.getInt(Tags.BEGIN_SEQ_NO), message.getInt(Tags.END_SEQ_NO));
-            connection.wake();
+        connection.say(MsgTypes.LOGON, response);
+        if (message.sequenceNumber() > expected) {
+            onGap(message);
         }
     }
 
-    @Override
-    public void fromApp(final Message message, final SessionID id) throws FieldNotFound, UnsupportedMessageType {
-        service.onRequest(type(message), message);
-    }
-
-    @Override
-    public void toAdmin(final Message message, final SessionID id) {
-        outgoing = message;
-    }
-
-    @Override
-    public void toApp(final Message message, final SessionID id) {
-        outgoing = message;
-    }
-
-    @Override
-    public boolean send(final String text) {
-        if (type(outgoing) != '4') {
-            service.say(type(outgoing), outgoing, owed());
-        }
-        return true;
-    }
-
-    private static char type(final Message message) {
-        return MsgTypes.code(message.getHeader().getOptionalString(Tags.MSG_TYPE).orElse(""));
-    }
-
-    @Override
-    public void disconnect() {
-        connection.end();
-    }
-
-    @Override
-    public String getRemoteAddress() {
-        return "";
-    }
-
-    @Override
-    public void close() throws IOException {
-        session.close();
-    }
-
-    /** Those that came before their turn. What finds no room is sent again anyway, since a resend has no end. */
-    private static final class EarlyMessages implements MessageQueue {
-        private final NavigableMap<Integer, Message> messages = new TreeMap<>();
-
-        @Override
-        public void enqueue(final int number, final Message message) {
-            messages.put(number, message);
-            if (messages.size() > QUEUED_MAX) {
-                messages.pollLastEntry();
+    /** Resends what the client's NextExpectedMsgSeqNum asks for. */
+    void onLogonWritten() {
+        final int requested = logon.number(NextExpectedMsgSeqNum.FIELD);
+        if (requested > 0) {
+            connection.wire().mayHaveGap(false);
+            if (requested < connection.wire().logonNumber()) {
+                resend(requested, 0);
             }
         }
+    }
 
-        @Override
-        public Message dequeue(final int number) {
-            dequeueMessagesUpTo(number);
-            return messages.remove(number);
-        }
-
-        @Override
-        public void dequeueMessagesUpTo(final int number) {
-            if (!messages.isEmpty()) {
-                messages.headMap(number).clear();
-            }
-        }
-
-        @Override
-        public void clear() {
-            messages.clear();
+    void tick(final long timeNs) {
+        nowNs = timeNs;
+        switch (timer.poll(nowNs)) {
+            case HEARTBEAT -> connection.say(MsgTypes.HEARTBEAT, Map.of());
+            case TEST_REQUEST -> connection.say(MsgTypes.TEST_REQUEST, Map.of(TestReqID.FIELD, "TEST"));
+            case DISCONNECT -> connection.refuse("the client did not respond to a TestRequest");
+            default -> { }
         }
     }
 
-    /** The journal has every request and every refusal; a log would have customers' passwords. */
-    private static final class Silent implements Log {
-        @Override
-        public void clear() {
+    void onMessage(final InboundMessage message) {
+        final int number = message.sequenceNumber();
+        // A message that is garbled again when it is resent would block the session forever, so it is rejected then.
+        if (message.isGarbled() && !(number >= expected && message.isYes(Tags.POSS_DUP_FLAG))) {
+            connection.warn("ignored a garbled message: " + message.fault().getMessage());
+            return;
         }
+        timer.onReceived();
+        final char type = message.type();
+        hasRequestedResend |= type == MsgTypes.RESEND_REQUEST;
+        if (!hasRequestedResend) {
+            // An engine with a gap responds to the Logon with a ResendRequest before anything else.
+            connection.wire().mayHaveGap(false);
+        }
+        final FieldException fatal = fatalFault(message);
+        if (!message.isFix44()) {
+            connection.abort(message.fault().getMessage());
+        } else if (number == InboundMessage.NONE) {
+            connection.abort("Received message without MsgSeqNum, or with an invalid one");
+        } else if (fatal != null) {
+            expected += number == expected ? 1 : 0;
+            reject(message, fatal);
+            connection.abort(fatal.getMessage());
+        } else {
+            sequence(message, type, number);
+            processQueued();
+        }
+    }
 
-        @Override
-        public void onIncoming(final String message) {
+    /** After the gateway's Logout, the client may still ask for missed messages before it confirms. */
+    void onMessageAfterLogout(final InboundMessage message) {
+        if (message.type() == MsgTypes.LOGOUT) {
+            connection.end();
+        } else if (message.type() == MsgTypes.RESEND_REQUEST && fault(message) == null) {
+            resend(message.number(Tags.BEGIN_SEQ_NO), message.number(Tags.END_SEQ_NO));
         }
+    }
 
-        @Override
-        public void onOutgoing(final String message) {
+    /** Returns a fault that ends the connection, or null. */
+    private FieldException fatalFault(final InboundMessage message) {
+        if (differsFromLogon(message, Tags.SENDER_COMP_ID) || differsFromLogon(message, Tags.TARGET_COMP_ID)) {
+            return new FieldException(SessionRejectReason.COMPID_PROBLEM, "CompID problem", MessageParser.NO_TAG);
         }
+        if (message.hasInaccurateSendingTime()) {
+            return new FieldException(SessionRejectReason.SENDINGTIME_ACCURACY_PROBLEM, Tags.SENDING_TIME);
+        }
+        if (needsOrigSendingTime(message)) {
+            final Instant original = message.time(Tags.ORIG_SENDING_TIME);
+            final Instant sent = message.time(Tags.SENDING_TIME);
+            if (original != null && sent != null && original.isAfter(sent)) {
+                return new FieldException(SessionRejectReason.SENDINGTIME_ACCURACY_PROBLEM, Tags.ORIG_SENDING_TIME);
+            }
+        }
+        return null;
+    }
 
-        @Override
-        public void onEvent(final String text) {
-        }
+    private boolean differsFromLogon(final InboundMessage message, final int tag) {
+        final String value = message.get(tag);
+        return !value.isEmpty() && !value.equals(logon.get(tag));
+    }
 
-        @Override
-        public void onErrorEvent(final String text) {
+    private static boolean needsOrigSendingTime(final InboundMessage message) {
+        return message.isYes(Tags.POSS_DUP_FLAG) && message.type() != MsgTypes.SEQUENCE_RESET;
+    }
+
+    private static boolean lacksOrigSendingTime(final InboundMessage message) {
+        return needsOrigSendingTime(message) && message.get(Tags.ORIG_SENDING_TIME).isEmpty();
+    }
+
+    /** Returns a fault after which the session continues, or null. */
+    private static FieldException fault(final InboundMessage message) {
+        if (lacksOrigSendingTime(message)) {
+            return new FieldException(SessionRejectReason.REQUIRED_TAG_MISSING, Tags.ORIG_SENDING_TIME);
         }
+        if (message.fault() == null && message.type() == MsgTypes.RESEND_REQUEST) {
+            final int from = message.number(Tags.BEGIN_SEQ_NO);
+            final int to = message.number(Tags.END_SEQ_NO);
+            if (from < 0 || to > 0 && to < from) {
+                return new FieldException(SessionRejectReason.VALUE_IS_INCORRECT, Tags.BEGIN_SEQ_NO);
+            }
+        }
+        return message.fault();
+    }
+
+    /** Handles the messages that take effect out of sequence, and puts all others in sequence. */
+    private void sequence(final InboundMessage message, final char type, final int number) {
+        if (type == MsgTypes.SEQUENCE_RESET && !message.isYes(Tags.GAP_FILL_FLAG)) {
+            process(message);
+        } else if (number < expected && message.isYes(Tags.POSS_DUP_FLAG)) {
+            if (lacksOrigSendingTime(message)) {
+                reject(message, fault(message));
+            }
+        } else if (type == MsgTypes.LOGOUT && fault(message) == null) {
+            expected += number == expected ? 1 : 0;
+            connection.say(MsgTypes.LOGOUT, Map.of());
+            connection.end();
+        } else if (type == MsgTypes.LOGON && message.isResetLogon()) {
+            final String fault = Logons.fault(message);
+            if (fault == null) {
+                acceptLogon(message);
+            } else {
+                connection.abort(fault);
+            }
+        } else {
+            // Both sides may have a gap at once, so a ResendRequest does not wait for its turn.
+            if (type == MsgTypes.RESEND_REQUEST && fault(message) == null) {
+                resend(message.number(Tags.BEGIN_SEQ_NO), message.number(Tags.END_SEQ_NO));
+            }
+            if (number < expected) {
+                connection.abort(tooLow(expected, number));
+            } else if (number > expected) {
+                onGap(message);
+            } else {
+                expected++;
+                process(message);
+            }
+        }
+    }
+
+    private void resend(final int from, final int to) {
+        if (to <= 0 || to >= connection.wire().logonNumber() - 1) {
+            connection.wire().mayHaveGap(false);
+        }
+        service.onResendRequest(from, Math.max(0, to));
+        connection.wake();
+    }
+
+    /** Requests a gap once, and again if it has not become smaller for a heartbeat interval. */
+    private void onGap(final InboundMessage message) {
+        queued.putIfAbsent(message.sequenceNumber(), message);
+        if (queued.size() > QUEUED_MAX) {
+            queued.pollLastEntry();
+        }
+        if (expected > gapEnd || nowNs - progressNs >= timer.intervalNs()) {
+            gapEnd = message.sequenceNumber();
+            progressNs = nowNs;
+            connection.say(MsgTypes.RESEND_REQUEST,
+                Map.of(Tags.BEGIN_SEQ_NO, Integer.toString(expected), Tags.END_SEQ_NO, "0"));
+        }
+    }
+
+    private void processQueued() {
+        while (!queued.isEmpty() && queued.firstKey() <= expected && connection.isOpen()) {
+            final InboundMessage message = queued.pollFirstEntry().getValue();
+            if (message.sequenceNumber() == expected) {
+                expected++;
+                process(message);
+            }
+        }
+    }
+
+    private void process(final InboundMessage message) {
+        progressNs = nowNs;
+        final FieldException fault = fault(message);
+        if (fault != null) {
+            reject(message, fault);
+            return;
+        }
+        switch (message.type()) {
+            case MsgTypes.HEARTBEAT, MsgTypes.RESEND_REQUEST -> { }
+            case MsgTypes.REJECT, MsgTypes.BUSINESS_REJECT -> connection.warn("the client rejected a message of type "
+                + message.get(Tags.REF_MSG_TYPE) + ": " + message.get(Tags.TEXT));
+            case MsgTypes.TEST_REQUEST ->
+                connection.say(MsgTypes.HEARTBEAT, Map.of(TestReqID.FIELD, message.get(TestReqID.FIELD)));
+            case MsgTypes.SEQUENCE_RESET -> onSequenceReset(message);
+            case MsgTypes.LOGON -> {
+                if (message != logon) {
+                    reject(message, MessageParser.fault("the session is already logged on"));
+                }
+            }
+            default -> onRequest(message);
+        }
+    }
+
+    private void onSequenceReset(final InboundMessage message) {
+        final int next = message.number(Tags.NEW_SEQ_NO);
+        if (next < expected) {
+            reject(message, new FieldException(SessionRejectReason.VALUE_IS_INCORRECT, Tags.NEW_SEQ_NO));
+        } else {
+            expected = next;
+        }
+    }
+
+    private void onRequest(final InboundMessage message) {
+        try {
+            service.onRequest(message.type(), message.fields());
+        } catch (final FieldException ex) {
+            reject(message, ex);
+        } catch (final FieldNotFound ex) {
+            rejectRequest(message, BusinessRejectReason.CONDITIONALLY_REQUIRED_FIELD_MISSING,
+                "Conditionally Required Field Missing, field=" + ex.field);
+        } catch (final UnsupportedMessageType ex) {
+            rejectRequest(message, BusinessRejectReason.UNSUPPORTED_MESSAGE_TYPE, "Unsupported Message Type");
+        } catch (final RuntimeException ex) {
+            // Closing the connection would make the client resend the same request forever.
+            connection.warn("a request failed: " + ex);
+            rejectRequest(message, BusinessRejectReason.OTHER, "the gateway could not process the request");
+        }
+    }
+
+    /** A reject is never rejected, because two engines could otherwise continue forever. */
+    private void reject(final InboundMessage message, final FieldException fault) {
+        if (message.type() == MsgTypes.REJECT || message.type() == MsgTypes.BUSINESS_REJECT) {
+            connection.warn("ignored an invalid reject: " + fault.getMessage());
+            return;
+        }
+        final Map<Integer, String> fields = referenceTo(message, fault.getMessage());
+        fields.put(SessionRejectReason.FIELD, Integer.toString(fault.getSessionRejectReason()));
+        if (fault.getField() != MessageParser.NO_TAG) {
+            fields.put(RefTagID.FIELD, Integer.toString(fault.getField()));
+        }
+        connection.say(MsgTypes.REJECT, fields);
+    }
+
+    private void rejectRequest(final InboundMessage message, final int reason, final String text) {
+        final Map<Integer, String> fields = referenceTo(message, text);
+        fields.put(Tags.BUSINESS_REJECT_REASON, Integer.toString(reason));
+        connection.say(MsgTypes.BUSINESS_REJECT, fields);
+    }
+
+    private static Map<Integer, String> referenceTo(final InboundMessage message, final String text) {
+        final Map<Integer, String> fields = ReturnRoute.of(message);
+        final String type = message.get(Tags.MSG_TYPE);
+        fields.put(RefSeqNum.FIELD, Integer.toString(message.sequenceNumber()));
+        fields.put(Tags.REF_MSG_TYPE, type.substring(0, Math.min(type.length(), REF_MSG_TYPE_MAX)));
+        fields.put(Tags.TEXT, text);
+        return fields;
     }
 }

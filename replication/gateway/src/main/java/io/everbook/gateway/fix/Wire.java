@@ -2,11 +2,18 @@ package io.everbook.gateway.fix;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
+import org.agrona.concurrent.HighResolutionClock;
+
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 /**
- * Puts header and checksum around bodies, and sends those of one duty cycle together.
+ * Adds the header and the checksum to message bodies, and writes the messages of one duty cycle together.
+ *
+ * <p>QuickFIX C++ and QuickFIX/n count a Logout whatever its MsgSeqNum is. If such an engine has a sequence gap, it
+ * never requests the first missing message. A Logout is therefore withheld while the client may have a gap.
  */
 final class Wire {
     private static final int BATCH_MAX = 64 * 1_024;
@@ -14,17 +21,25 @@ final class Wire {
     private final Channel channel;
     private final String sender;
     private final String target;
+    private final Map<Integer, String> route;
+    private final boolean hasMicroseconds;
     private final Runnable onWritten;
     private ByteBuf unsent;
+    private long logonNumber;
+    private boolean mayHaveGap;
+    private boolean isLoggedOut;
 
-    Wire(final Channel channel, final String sender, final String target, final Runnable onWritten) {
+    /** Addresses all messages to the sender of the Logon. */
+    Wire(final Channel channel, final InboundMessage logon, final boolean hasMicroseconds, final Runnable onWritten) {
         this.channel = channel;
-        this.sender = sender;
-        this.target = target;
+        this.hasMicroseconds = hasMicroseconds;
         this.onWritten = onWritten;
+        sender = logon.get(Tags.TARGET_COMP_ID);
+        target = logon.get(Tags.SENDER_COMP_ID);
+        route = ReturnRoute.ofSession(logon);
     }
 
-    /** Whether its reader keeps up, and it hasn't had its share of this cycle. */
+    /** Whether the client keeps up, and the connection has not used its share of this duty cycle. */
     boolean hasRoom() {
         return channel.isWritable() && (unsent == null || unsent.readableBytes() < BATCH_MAX);
     }
@@ -33,29 +48,59 @@ final class Wire {
         return !channel.isWritable();
     }
 
-    void send(final char type, final long number, final String body) {
-        send(header(type, number).time(Tags.SENDING_TIME, System.currentTimeMillis()).addAll(body));
+    /** The MsgSeqNum of the Logon response, or 0 until that has been written. */
+    long logonNumber() {
+        return logonNumber;
     }
 
-    /** The exchange's clock may be ahead of the gateway's, and nothing is sent again before it was sent. */
+    void mayHaveGap(final boolean isPossible) {
+        mayHaveGap = isPossible;
+    }
+
+    /** The body may start with header fields. After a Logout, new messages are left for the next connection. */
+    void send(final char type, final long number, final String body) {
+        if (!isLoggedOut && !(type == MsgTypes.LOGOUT && mayHaveGap)) {
+            send(header(type, number, body).timeNs(Tags.SENDING_TIME, nowNs()).addAll(body));
+        }
+        isLoggedOut |= type == MsgTypes.LOGOUT;
+        if (type == MsgTypes.LOGON) {
+            logonNumber = number;
+            mayHaveGap = number > 1;
+        }
+    }
+
+    /** OrigSendingTime is limited to the present, because the exchange's clock may be ahead of the gateway's. */
     void resend(final char type, final long number, final String body, final long timeMs) {
-        final long nowMs = System.currentTimeMillis();
-        send(header(type, number).add(Tags.POSS_DUP_FLAG, 'Y').time(Tags.SENDING_TIME, nowMs)
-            .time(Tags.ORIG_SENDING_TIME, Math.min(timeMs, nowMs)).addAll(body));
+        final long nowNs = nowNs();
+        send(header(type, number, body).add(Tags.POSS_DUP_FLAG, 'Y').timeNs(Tags.SENDING_TIME, nowNs)
+            .timeNs(Tags.ORIG_SENDING_TIME, Math.min(TimeUnit.MILLISECONDS.toNanos(timeMs), nowNs)).addAll(body));
     }
 
     void gapFill(final long from, final long next) {
-        resend('4', from, new Body().add(Tags.GAP_FILL_FLAG, 'Y').add(Tags.NEW_SEQ_NO, next).toString(),
-            Long.MAX_VALUE);
+        resend(MsgTypes.SEQUENCE_RESET, from,
+            new Body().add(Tags.GAP_FILL_FLAG, 'Y').add(Tags.NEW_SEQ_NO, next).toString(), Long.MAX_VALUE);
     }
 
-    private Body header(final char type, final long number) {
-        return new Body().add(Tags.MSG_TYPE, MsgTypes.text(type)).add(Tags.MSG_SEQ_NUM, number)
+    private static long nowNs() {
+        return HighResolutionClock.epochNanos();
+    }
+
+    private Body header(final char type, final long number, final String body) {
+        final Body header = new Body().add(Tags.MSG_TYPE, MsgTypes.text(type)).add(Tags.MSG_SEQ_NUM, number)
             .add(Tags.SENDER_COMP_ID, sender).add(Tags.TARGET_COMP_ID, target);
+        route.forEach((tag, value) -> {
+            final String start = tag + "=";
+            if (!body.startsWith(start) && !body.contains(Body.END + start)) {
+                header.add(tag, value);
+            }
+        });
+        return header;
     }
 
     private void send(final Body fields) {
-        fields.truncateToMillis();
+        if (!hasMicroseconds) {
+            fields.truncateToMillis();
+        }
         final byte[] bytes = (Frames.BEGIN + fields.length() + Body.END + fields).getBytes(ISO_8859_1);
         int sum = 0;
         for (final byte each : bytes) {

@@ -100,21 +100,21 @@ class FixDoorTest extends DoorRig {
 
         final FixLine again = line(ANN, "EVERBOOK").next(5).logOn(signers.get(ANN), "");
         expect(again, "35=A|34=5");
-        expect(again, "35=2|34=6|7=3|16=0");
+        expect(again, "35=2|34=6|7=4|16=0");
         expect(again.send("2", "7=1|16=5"), "35=4|34=1|36=2|123=Y");
         assertThat(body(expect(again, "34=2|43=Y"))).isEqualTo(body(accepted));
         expect(again, "35=4|34=3|36=4");
         expect(again, "34=4|43=Y|150=F|11=" + LONG);
         expect(again, "35=4|34=5|36=6");
-        again.next(3).send("4", "43=Y|122=" + FixLine.now() + "|123=Y|36=4");
+        again.next(4);
         expect(again.send("D", "43=Y|122=" + FixLine.now() + '|' + FixLine.order("late", 2, "100")),
             "34=7|150=0|11=late");
 
         expect(again.next(7).send("D", "97=Y|" + FixLine.order(LONG, 2, "100")), "150=I|39=2");
         expect(again.send("D", FixLine.order(LONG, 2, "100")), "150=8|103=6");
         expectEnd(line(ANN, "EVERBOOK").next(8).logOn(signers.get(ANN), ""), "MsgSeqNum too low, expecting 9");
-        expectEnd(again, "logged on by another connection");
         expect(line(ANN, "EVERBOOK").logOn(signers.get(ANN), "|141=Y"), "35=A|34=1|141=Y");
+        expectEnd(again, "logged on by another connection");
     }
 
     @Test

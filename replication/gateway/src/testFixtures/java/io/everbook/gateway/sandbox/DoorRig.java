@@ -11,6 +11,7 @@ import quickfix.MessageUtils;
 import quickfix.ValidationSettings;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.net.URLEncoder;
@@ -23,6 +24,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -31,13 +33,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /**
- * An exchange to practise on with two traders, and their ways in. Every FIX message that comes is held against the
- * dictionary, as an initiator does.
+ * A practice exchange with two traders, and clients for both protocols. Every received FIX message is validated against
+ * the dictionary, as an initiator would do.
  */
 public abstract class DoorRig {
     protected static final int ANN = 2;
     protected static final int BOB = 3;
 
+    private static final List<String> WARNINGS = new CopyOnWriteArrayList<>();
     private static final HttpClient HTTP = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     private static final DataDictionary FIX44 = dictionary();
 
@@ -59,9 +62,15 @@ public abstract class DoorRig {
         }
     }
 
+    protected static void warn(final String text) {
+        WARNINGS.add(text);
+        System.err.println(text);
+    }
+
     @BeforeEach
     void open() {
-        served = new Served(directory, doors(), System.err::println);
+        WARNINGS.clear();
+        served = new Served(directory, doors(), DoorRig::warn);
         IntStream.of(ANN, BOB).forEach(id -> signers.put(id, served.addTrader(id)));
     }
 
@@ -78,7 +87,7 @@ public abstract class DoorRig {
     /** Another gateway, which knows nothing but the journal. */
     protected void restart(final GatewayConfig doors) {
         close();
-        served = new Served(directory, doors, System.err::println);
+        served = new Served(directory, doors, DoorRig::warn);
     }
 
     protected <T extends Line> T closedLater(final T line) {
@@ -96,7 +105,8 @@ public abstract class DoorRig {
         return line;
     }
 
-    protected static String expect(final FixLine line, final String fields) {
+    /** Returns the next message, which must be valid and have these fields. */
+    public static String expect(final FixLine line, final String fields) {
         final String message = line.receive();
         assertThat(message).contains(Stream.of(fields.split("\\|")).map(field -> '|' + field + '|').toList());
         try {
@@ -108,8 +118,19 @@ public abstract class DoorRig {
         return message;
     }
 
+    /** Expects the connection to end, with the reason in a Logout or else in the operator's log. */
     protected static void expectEnd(final FixLine line, final String reason) {
-        assertThat(FixLine.field(expect(line, "35=5"), 58)).contains(reason);
+        try {
+            assertThat(FixLine.field(expect(line, "35=5"), 58)).contains(reason);
+        } catch (final UncheckedIOException ex) {
+            assertThat(ex.getCause()).isNotInstanceOf(SocketTimeoutException.class);
+            assertThat(WARNINGS).anyMatch(warning -> warning.contains(reason));
+        }
+        expectClosed(line);
+    }
+
+    /** Expects the gateway to close the connection without another message. */
+    public static void expectClosed(final FixLine line) {
         assertThatThrownBy(line::receive).hasCauseInstanceOf(IOException.class)
             .cause().isNotInstanceOf(SocketTimeoutException.class);
     }

@@ -1,0 +1,74 @@
+package io.everbook.gateway.fix;
+
+import io.everbook.api.EverbookException;
+import quickfix.ConfigError;
+import quickfix.DataDictionary;
+import quickfix.FieldException;
+import quickfix.FieldNotFound;
+import quickfix.IncorrectDataFormat;
+import quickfix.IncorrectTagValue;
+import quickfix.InvalidMessage;
+import quickfix.Message;
+import quickfix.ValidationSettings;
+import quickfix.field.SecureData;
+import quickfix.field.SessionRejectReason;
+
+/**
+ * Parses frames with QuickFIX/J and validates them against the FIX 4.4 dictionary. User-defined fields are allowed.
+ */
+final class MessageParser {
+    static final int NO_TAG = Integer.MIN_VALUE;
+
+    private final ValidationSettings validation = new ValidationSettings();
+    private final DataDictionary dictionary;
+
+    MessageParser() {
+        validation.setCheckUserDefinedFields(false);
+        try {
+            dictionary = new DataDictionary("io/everbook/gateway/fix/FIX44.xml");
+        } catch (final ConfigError ex) {
+            throw new EverbookException("cannot read the FIX 4.4 dictionary: " + ex.getMessage(), ex);
+        }
+    }
+
+    static FieldException fault(final String text) {
+        return new FieldException(SessionRejectReason.OTHER, text, NO_TAG);
+    }
+
+    InboundMessage parse(final Frames.Frame frame) {
+        final Message fields = new Message();
+        final String text = frame.text();
+        try {
+            return switch (frame.kind()) {
+                case GARBLED -> new InboundMessage("", fields, fault(text), true);
+                case OVERSIZED -> new InboundMessage(text, fields, new FieldException(
+                    SessionRejectReason.VALUE_IS_INCORRECT, "BodyLength (9) is above " + Frames.BODY_MAX, 9), false);
+                case MESSAGE -> new InboundMessage(text, fields, read(text, fields), false);
+            };
+        } catch (final InvalidMessage | RuntimeException ex) {
+            // The exception quotes the message, which may contain a password.
+            return new InboundMessage(text, fields, fault("a field is malformed or MsgType (35) is not third"), true);
+        }
+    }
+
+    /** Fills in the fields and returns the first fault, or null. */
+    private FieldException read(final String text, final Message fields) throws InvalidMessage {
+        if (!text.startsWith(Frames.BEGIN)) {
+            return fault("Incorrect BeginString, expecting FIX.4.4");
+        }
+        try {
+            fields.fromString(text, dictionary, validation, true, false);
+            dictionary.validate(fields, validation);
+            return fields.getHeader().isSetField(SecureData.FIELD)
+                ? new FieldException(SessionRejectReason.DECRYPTION_PROBLEM, SecureData.FIELD) : null;
+        } catch (final FieldException ex) {
+            return ex;
+        } catch (final FieldNotFound ex) {
+            return new FieldException(SessionRejectReason.REQUIRED_TAG_MISSING, ex.field);
+        } catch (final IncorrectTagValue ex) {
+            return new FieldException(ex.getSessionRejectReason(), ex.getField());
+        } catch (final IncorrectDataFormat ex) {
+            return new FieldException(ex.getSessionRejectReason(), ex.getField());
+        }
+    }
+}
