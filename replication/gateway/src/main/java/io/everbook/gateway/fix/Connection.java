@@ -72,10 +72,6 @@ final class Connection extends SimpleChannelInboundHandler<Frames.Frame> {
         return channel;
     }
 
-    Channel channel() {
-        return channel;
-    }
-
     Wire wire() {
         return wire;
     }
