@@ -98,7 +98,7 @@ public final class Tour {
     }
 
     private static String logonWithoutKey() {
-        final String body = "35=A|49=2|56=EVERBOOK|34=1|52=20260101-00:00:00|98=0|108=30|";
+        final String body = "35=A|49=2|56=EVERBOOK|34=1|52=20260101-00:00:00|98=0|108=30|141=Y|";
         final String message = ("8=FIX.4.4|9=" + body.length() + "|" + body).replace('|', '\u0001');
         return message + "10=%03d\u0001".formatted(message.chars().sum() % 256);
     }
