@@ -1,5 +1,6 @@
 package io.everbook.gateway.link;
 
+import io.everbook.api.Command;
 import io.everbook.api.EventListener;
 import io.everbook.api.EverbookException;
 import io.everbook.api.TradingSession;
@@ -12,11 +13,16 @@ import io.everbook.journal.JournalReader;
 import io.everbook.journal.RecordView;
 import org.agrona.CloseHelper;
 import org.agrona.collections.Int2ObjectHashMap;
+import org.agrona.collections.IntHashSet;
 import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.AgentTerminationException;
 
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -31,7 +37,7 @@ public final class EmbeddedLink extends Link implements VenueListener {
     };
 
     private final Int2ObjectHashMap<TradingSession> sessions = new Int2ObjectHashMap<>();
-    private final Deque<Callable<Integer>> unsent = new ArrayDeque<>();
+    private final Deque<Unsent> unsent = new ArrayDeque<>();
     private final RecordView record = new RecordView();
     private final Venue venue;
     private final EmbeddedExchange exchange;
@@ -39,6 +45,9 @@ public final class EmbeddedLink extends Link implements VenueListener {
     private final Agent agent;
     private final JournalReader journal;
     private boolean isLevel;
+
+    private record Unsent(Request request, BiConsumer<Request, String> back) {
+    }
 
     /** The calling thread is the exchange's from now on. */
     public EmbeddedLink(final Venue venue, final EmbeddedExchange exchange, final Consumer<String> messages) {
@@ -83,11 +92,27 @@ public final class EmbeddedLink extends Link implements VenueListener {
     /** What others have decided is read first: it may have ended a session's connection. */
     @Override
     public int poll() {
-        int work = guarded(agent::doWork) + read();
-        for (int left = isAtEnd() ? unsent.size() : 0; left > 0; left--) {
-            work += guarded(unsent.removeFirst());
+        final int work = guarded(agent::doWork) + read();
+        return work + (isAtEnd() && !unsent.isEmpty() ? submitAll() : 0) + read();
+    }
+
+    /** A request that has to wait for the records of earlier ones holds back its own session until the next poll. */
+    private int submitAll() {
+        final Map<Integer, List<Request>> inFlight = new HashMap<>();
+        final IntHashSet heldSessions = new IntHashSet();
+        final Deque<Unsent> held = new ArrayDeque<>();
+        final int count = unsent.size();
+        for (int i = 0; i < count; i++) {
+            final Unsent next = unsent.removeFirst();
+            final int session = next.request().session();
+            if (heldSessions.contains(session)
+                || guarded(() -> offer(next, inFlight.computeIfAbsent(session, id -> new ArrayList<>()))) == 0) {
+                heldSessions.add(session);
+                held.addFirst(next);
+            }
         }
-        return work + read();
+        held.forEach(unsent::addFirst);
+        return count;
     }
 
     private int read() {
@@ -133,25 +158,37 @@ public final class EmbeddedLink extends Link implements VenueListener {
 
     @Override
     void send(final Request request, final BiConsumer<Request, String> back) {
-        unsent.addLast(() -> {
-            final String refusal = request.isWanted().getAsBoolean() ? submit(request) : "it was withdrawn";
-            if (refusal != null) {
-                back.accept(request, refusal);
-            }
-            return 1;
-        });
+        unsent.addLast(new Unsent(request, back));
     }
 
-    private String submit(final Request request) {
+    /** Returns 0 if the request has to wait, otherwise 1. */
+    private int offer(final Unsent next, final List<Request> inFlight) {
+        final Request request = next.request();
+        String refusal = "it was withdrawn";
+        if (request.isWanted().getAsBoolean()) {
+            final Command<?> command = request.checkedCommand(inFlight);
+            if (command == null) {
+                return 0;
+            }
+            inFlight.add(request);
+            refusal = submit(request, command);
+        }
+        if (refusal != null) {
+            next.back().accept(request, refusal);
+        }
+        return 1;
+    }
+
+    private String submit(final Request request, final Command<?> command) {
         final TradingSession known = sessions.get(request.session());
-        long result = known == null ? TradingSession.CLOSED : known.submit(request.command());
+        long result = known == null ? TradingSession.CLOSED : known.submit(command);
         if (result == TradingSession.CLOSED) {
             try {
                 sessions.put(request.session(), exchange.logon(request.session(), NOBODY));
             } catch (final EverbookException ex) {
                 return ex.getMessage();
             }
-            result = sessions.get(request.session()).submit(request.command());
+            result = sessions.get(request.session()).submit(command);
         }
         return result > 0 ? null : "the exchange is short of disk space, and takes cancels alone";
     }

@@ -1,5 +1,6 @@
 package io.everbook.gateway.link;
 
+import io.everbook.api.Command;
 import io.everbook.protocol.Reason;
 
 import java.util.ArrayDeque;
@@ -67,7 +68,10 @@ final class Lane {
         while (state == State.BOUND && !unsent.isEmpty() && sent.size() < IN_FLIGHT_MAX) {
             if (!unsent.getFirst().isWanted().getAsBoolean()) {
                 back.accept(unsent.removeFirst(), "it was withdrawn");
-            } else if (batch.add(unsent.getFirst().command(), session, nextNumber)) {
+                continue;
+            }
+            final Command<?> command = unsent.getFirst().checkedCommand(sent);
+            if (command != null && batch.add(command, session, nextNumber)) {
                 sinceNs = sent.isEmpty() ? nowNs : sinceNs;
                 sent.addLast(unsent.removeFirst());
                 nextNumber++;
