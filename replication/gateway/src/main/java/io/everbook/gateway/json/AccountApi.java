@@ -1,12 +1,11 @@
 package io.everbook.gateway.json;
 
 import com.google.gson.JsonElement;
-import io.everbook.api.Remark;
+import com.google.gson.JsonObject;
 import io.everbook.engine.VenueView;
 import io.everbook.gateway.door.Lobby;
 import io.everbook.gateway.venue.Decimals;
 import io.everbook.gateway.venue.Execution;
-import io.everbook.gateway.venue.Memo;
 import io.everbook.gateway.venue.Order;
 import io.everbook.gateway.venue.Seat;
 import io.everbook.gateway.venue.Symbol;
@@ -16,43 +15,76 @@ import java.math.BigDecimal;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * What a customer may ask of its session and account.
+ * The queries about a customer's session and account.
  */
 final class AccountApi {
     private final Lobby lobby;
     private final Venue venue;
+    private final OrderChecks checks;
+    private final OrderLists lists;
+    private final OrderShapes shapes;
 
-    AccountApi(final Lobby lobby) {
+    AccountApi(final Lobby lobby, final OrderChecks checks, final OrderLists lists, final OrderShapes shapes) {
         this.lobby = lobby;
         venue = lobby.venue();
+        this.checks = checks;
+        this.lists = lists;
+        this.shapes = shapes;
     }
 
-    /** That there is no such order is said only behind a remark, which fences a gateway that died with it. */
     void order(final Call call) {
         final Symbol symbol = call.params.symbol(venue);
         final Target target = new Target(call.params, "orderId", "origClientOrderId");
-        final Supplier<JsonElement> status = () -> {
-            final Order order = target.in(seat(call));
-            Fault.NO_SUCH_ORDER.unless(order != null && order.symbol().id() == symbol.id(), "Order does not exist.");
-            return OrderShapes.status(order);
-        };
-        if (target.in(seat(call)) == null) {
-            TradingApi.submit(lobby, call, new Remark(), new Memo(), decision -> status.get());
-        } else {
-            reply(call, status.get());
+        lookUp(call, () -> shapes.status(Optional.ofNullable(target.in(seat(call), symbol))
+            .orElseThrow(() -> checks.notFound(call.session(), target, symbol))));
+    }
+
+    void list(final Call call) {
+        final Target target = new Target(call.params, "orderListId", "origClientOrderId");
+        lookUp(call, () -> shapes.list(Optional.ofNullable(target.in(lists, call.session()))
+            .orElseThrow(() -> checks.listNotFound(call.session(), target))));
+    }
+
+    /** A failed lookup is repeated after a fence, because the order may be in flight here or at another gateway. */
+    private void lookUp(final Call call, final Supplier<JsonElement> result) {
+        call.params.requireAllRead();
+        try {
+            call.reply(result.get());
+        } catch (final ApiException notYet) {
+            Submission.afterFence(lobby.desk(), call, () -> call.reply(result.get()));
         }
+    }
+
+    void openLists(final Call call) {
+        reply(call, Json.array(lists.live(call.session()).values().stream()
+            .filter(list -> venue.symbols().of(list.instrument()).isNamed()).map(shapes::list)));
+    }
+
+    void voidedReports(final Call call) {
+        reply(call, Json.array(
+            venue.losses().stream().map(loss -> OrderShapes.loss(new JsonObject(), loss, call.session()))));
+    }
+
+    /** The wallet API's view of the balances. Deposits and withdrawals do not go through the gateway. */
+    void coins(final Call call) {
+        final int account = venue.view().session(call.session()).account();
+        reply(call, Json.array(balances(venue, account, venue.symbols().all()).stream().map(each -> Json.object(
+            "coin", each.asset(), "name", each.asset(), "free", each.free(), "locked", each.locked(), "freeze", "0",
+            "withdrawing", "0", "trading", true, "depositAllEnable", false, "withdrawAllEnable", false,
+            "networkList", Json.array()))));
     }
 
     void openOrders(final Call call) {
         final int only = call.params.has("symbol") ? call.params.symbol(venue).id() : 0;
         reply(call, Json.array(seat(call).liveOrders().stream()
             .filter(order -> only == 0 ? order.symbol().isNamed() : order.symbol().id() == only)
-            .map(OrderShapes::status)));
+            .map(shapes::status)));
     }
 
     /** Ids of orders don't rise with time, so there is no paging by them. */
@@ -60,8 +92,8 @@ final class AccountApi {
         final int only = call.params.symbol(venue).id();
         final Stream<Order> orders = Stream.concat(seat(call).endedOrders().stream(), seat(call).liveOrders().stream())
             .filter(order -> order.symbol().id() == only).sorted(Comparator.comparingLong(Order::enteredNs));
-        reply(call, Json.array(MarketApi.page(call.params, "startTime", orders, order -> Json.ms(order.enteredNs()),
-            order -> Json.ms(order.enteredNs())).map(OrderShapes::status)));
+        reply(call, Json.array(MarketApi.page(call.params, "startTime", orders, order -> order.enteredNs(),
+            order -> order.enteredNs()).map(shapes::status)));
     }
 
     void trades(final Call call) {
@@ -70,24 +102,24 @@ final class AccountApi {
         final Stream<Execution> trades = seat(call).trades().stream()
             .filter(trade -> trade.order().symbol().id() == only && (orderId == 0 || trade.order().id() == orderId));
         reply(call, Json.array(MarketApi.page(call.params, "fromId", trades, trade -> trade.fill().tradeId(),
-            trade -> Json.ms(trade.order().changedNs())).map(OrderShapes::trade)));
+            trade -> trade.order().changedNs()).map(OrderShapes::trade)));
     }
 
     void balances(final Call call) {
-        final boolean omitsZero = "true".equals(call.params.word("omitZeroBalances", "false", "true"));
+        final boolean omitsZero = call.params.flag("omitZeroBalances", false);
         final int account = venue.view().session(call.customer.session()).account();
         reply(call, Json.object("canTrade", true, "canWithdraw", false, "canDeposit", false, "accountType", "SPOT",
-            "updateTime", Json.ms(venue.engine().timeNs()), "permissions", Json.array("SPOT"), "uid", account,
+            "updateTime", Json.time(venue.engine().timeNs()), "permissions", Json.array("SPOT"), "uid", account,
             "balances", Json.array(balances(venue, account, venue.symbols().all()).stream()
                 .filter(each -> !omitsZero || each.free().signum() != 0 || each.locked().signum() != 0)
                 .map(each -> Json.object("asset", each.asset(), "free", each.free(), "locked", each.locked())))));
     }
 
     /** What an account has of one asset. */
-    record Balance(String asset, BigDecimal free, BigDecimal locked) {
+    record Balance(int id, String asset, Decimals units, BigDecimal free, BigDecimal locked) {
     }
 
-    /** Of the assets of some instruments; none for account 0, which is nobody's. */
+    /** Returns the balances in the assets of some instruments. Account 0 means that the session has no account. */
     static Collection<Balance> balances(final Venue venue, final int account, final Collection<Symbol> symbols) {
         final Map<Integer, Balance> balances = new TreeMap<>();
         for (final Symbol symbol : symbols) {
@@ -106,7 +138,8 @@ final class AccountApi {
     private static Balance balance(
         final Venue venue, final int account, final int asset, final String name, final Decimals units) {
         final BigDecimal locked = units.of(venue.engine().reserved(account, asset));
-        return new Balance(name, units.of(venue.engine().balance(account, asset)).subtract(locked), locked);
+        return new Balance(
+            asset, name, units, units.of(venue.engine().balance(account, asset)).subtract(locked), locked);
     }
 
     private Seat seat(final Call call) {

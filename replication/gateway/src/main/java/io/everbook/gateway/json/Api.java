@@ -28,19 +28,21 @@ final class Api {
     private record Method(int weight, boolean isSigned, int orders, Consumer<Call> handler) {
     }
 
-    Api(final Lobby lobby, final Streams streams, final int weightLimit, final int orderLimit) {
+    Api(
+        final Lobby lobby, final TradingApi trading, final AccountApi account, final UserStreams users,
+        final int weightLimit, final int orderLimit) {
         this.lobby = lobby;
         weights = new Limit<>("REQUEST_WEIGHT", 1, TimeUnit.MINUTES, weightLimit);
         orders = new Limit<>("ORDERS", 10, TimeUnit.SECONDS, orderLimit);
         signatures = new Signatures(lobby.customers());
         addMarkets(new MarketApi(lobby.venue(), Json.array(weights.terms(), orders.terms())));
-        addTrading(new TradingApi(lobby), new AccountApi(lobby));
-        addSockets(streams);
+        addTrading(trading, account);
+        addSockets(users);
     }
 
     private void addMarkets(final MarketApi markets) {
         open("ping", "GET" + V3 + "ping", 1, params -> new JsonObject());
-        open("time", "GET" + V3 + "time", 1, params -> Json.object("serverTime", System.currentTimeMillis()));
+        open("time", "GET" + V3 + "time", 1, params -> Json.object("serverTime", Json.now()));
         open("exchangeInfo", "GET" + V3 + "exchangeInfo", 20, markets::exchangeInfo);
         open("depth", "GET" + V3 + "depth", 25, markets::depth);
         open("trades.recent", "GET" + V3 + "trades", 25, markets::trades);
@@ -49,13 +51,13 @@ final class Api {
         open("ticker.book", "GET" + V3 + "ticker/bookTicker", 4, params -> markets.each(params, markets::best));
         open("ticker.price", "GET" + V3 + "ticker/price", 4, params -> markets.each(params, markets::price));
         open("ticker.24hr", "GET" + V3 + "ticker/24hr", 40, params -> markets.each(params, markets::day));
-        // Libraries ask for every kind of market before they trade in one.
+        // Libraries ask for every kind of market before they trade. There are no futures or margin markets.
         for (final String path : List.of("fapi/v1/exchangeInfo", "dapi/v1/exchangeInfo",
             "sapi/v1/equity/market/exchangeInfo")) {
             methods.put("GET /" + path,
                 new Method(1, false, 0, call -> call.reply(Json.object("symbols", Json.array()))));
         }
-        for (final String path : List.of("margin/allPairs", "margin/isolated/allPairs", "capital/config/getall")) {
+        for (final String path : List.of("margin/allPairs", "margin/isolated/allPairs")) {
             methods.put("GET /sapi/v1/" + path, new Method(1, false, 0, call -> call.reply(Json.array())));
         }
     }
@@ -76,22 +78,27 @@ final class Api {
         signed("allOrders", "GET" + V3 + "allOrders", 20, 0, account::allOrders);
         signed("myTrades", "GET" + V3 + "myTrades", 20, 0, account::trades);
         signed("account.status", "GET" + V3 + "account", 20, 0, account::balances);
+        signed("orderList.cancel", "DELETE" + V3 + "orderList", 1, 0, trading::cancelList);
+        signed("orderList.status", "GET" + V3 + "orderList", 4, 0, account::list);
+        signed("openOrderLists.status", "GET" + V3 + "openOrderList", 6, 0, account::openLists);
+        signed("voidedReports", "GET" + V3 + "voidedReports", 20, 0, account::voidedReports);
+        methods.put("GET /sapi/v1/capital/config/getall", new Method(10, true, 0, account::coins));
     }
 
-    private void addSockets(final Streams streams) {
+    private void addSockets(final UserStreams users) {
         signed("session.logon", null, 2, 0, call -> call.reply(call.socket().logOn(call.customer)));
         methods.put("session.status", new Method(2, false, 0, call -> call.reply(call.socket().status())));
         methods.put("session.logout", new Method(2, false, 0, call -> call.reply(call.socket().logOn(null))));
-        signed("userDataStream.subscribe.signature", null, 2, 0,
-            call -> call.reply(streams.follow(call.socket(), call.customer)));
+        methods.put("session.subscriptions", new Method(2, false, 0, call -> call.reply(
+            Json.array(call.socket().subscriptions().keySet().stream().map(id -> Json.object("subscriptionId", id))))));
+        signed("userDataStream.subscribe.signature", null, 2, 0, call -> users.subscribe(call, call.customer, false));
         methods.put("userDataStream.subscribe", new Method(2, false, 0, call -> {
-            Fault.KEY_REJECTED.unless(call.socket().customer() != null, "That needs session.logon first.");
-            call.reply(streams.follow(call.socket(), call.socket().customer()));
+            final Call.Customer customer = call.socket().customer();
+            Fault.KEY_REJECTED.unless(customer != null && lobby.customers().holds(customer.key()),
+                "This method needs session.logon with a valid key.");
+            users.subscribe(call, customer, true);
         }));
-        methods.put("userDataStream.unsubscribe", new Method(2, false, 0, call -> {
-            streams.unfollow(call.socket());
-            call.reply(new JsonObject());
-        }));
+        methods.put("userDataStream.unsubscribe", new Method(2, false, 0, users::unsubscribe));
     }
 
     private void open(
@@ -144,14 +151,13 @@ final class Api {
         }
         signatures.check(call, () -> {
             requireReady();
-            Fault.TOO_MANY_ORDERS.unless(orders.takes(call.customer.session(), method.orders()),
-                "Too many new orders.");
+            orders.take(call.session(), method.orders(), Fault.TOO_MANY_ORDERS, "Too many new orders.");
             method.handler().accept(call);
         });
     }
 
     void weigh(final String address, final int weight) {
-        Fault.TOO_MANY_REQUESTS.unless(weights.takes(address, weight), "Too much request weight used in this minute.");
+        weights.take(address, weight, Fault.TOO_MANY_REQUESTS, "Too much request weight used in this minute.");
     }
 
     void requireReady() {

@@ -1,6 +1,5 @@
 package io.everbook.gateway.json;
 
-import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import io.everbook.protocol.Reason;
 
@@ -11,17 +10,21 @@ final class ApiException extends RuntimeException {
     private static final long serialVersionUID = 1;
 
     private final Fault fault;
-    private final transient JsonElement data;
+    private final transient JsonObject data;
 
-    ApiException(final Fault fault, final String message, final JsonElement data) {
+    ApiException(final Fault fault, final String message, final JsonObject data) {
         super(message, null, false, false);
         this.fault = fault;
         this.data = data;
     }
 
-    /** Where Binance has words for a reason, programs know those; the engine's name of it goes with them. */
+    /**
+     * Translates the engine's reason into Binance's wording, on which client libraries match. Another session's order
+     * looks exactly like one that does not exist.
+     */
     static ApiException rejected(final Fault otherwise, final Reason reason, final JsonObject order) {
-        final JsonObject data = Json.object("reason", reason.name());
+        final JsonObject data =
+            Json.object("reason", (reason == Reason.NOT_OWNER ? Reason.UNKNOWN_ORDER : reason).name());
         final ApiException said = switch (reason) {
             case STALE -> Fault.OUTSIDE_WINDOW.of(Signatures.OUTSIDE);
             case UNKNOWN_INSTRUMENT -> Fault.UNKNOWN_SYMBOL.of("Invalid symbol.");
@@ -46,6 +49,15 @@ final class ApiException extends RuntimeException {
 
     private static ApiException filter(final String name) {
         return Fault.FILTER.of("Filter failure: " + name);
+    }
+
+    /** Returns the same error with one more field in its data. */
+    ApiException with(final String name, final Object value) {
+        return new ApiException(fault, getMessage(), Json.with(data == null ? new JsonObject() : data, name, value));
+    }
+
+    Fault fault() {
+        return fault;
     }
 
     int status() {

@@ -9,29 +9,42 @@ import io.everbook.api.ParticipantKey;
 abstract class Call {
     final Params params = new Params();
     final String address;
-    /** Who asks; null while nobody has proved that. */
+    /** The sender; null until it is authenticated. */
     Customer customer;
     /** The last engine time at which its command may be decided. */
     long validUntilNs;
+    /** Whether a request of several commands has had an effect already. */
+    boolean isPartlyDone;
 
     /** A trading session, and the key that has opened it. */
     record Customer(int session, ParticipantKey key) {
+        String apiKey() {
+            return session + "." + key.name();
+        }
     }
 
     Call(final String address) {
         this.address = address;
     }
 
+    final int session() {
+        return customer.session();
+    }
+
     /** The API key that it names; null if none. */
     abstract String apiKey();
 
-    /** The text that its signature is of. */
+    /** The text that was signed. */
     abstract String signed();
 
     /** The WebSocket that it came by; null over HTTP. */
     abstract Socket socket();
 
     abstract void answer(int status, JsonElement body);
+
+    /** Holds or releases the connection's later requests, so that none overtakes this one's signature check. */
+    void holdLaterRequests(final boolean holds) {
+    }
 
     /** Runs a step of it, which may end it with an error. */
     final void attempt(final Runnable step) {

@@ -1,17 +1,22 @@
 package io.everbook.gateway.json;
 
 import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
 import io.everbook.gateway.venue.Memo;
 import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.ChannelOption;
+import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.handler.codec.TooLongFrameException;
 import io.netty.handler.codec.http.DefaultFullHttpResponse;
 import io.netty.handler.codec.http.FullHttpRequest;
 import io.netty.handler.codec.http.FullHttpResponse;
+import io.netty.handler.codec.http.HttpDecoderConfig;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpMessage;
 import io.netty.handler.codec.http.HttpObjectAggregator;
@@ -24,9 +29,11 @@ import io.netty.handler.codec.http.websocketx.WebSocketHandshakeException;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -37,13 +44,20 @@ final class Http extends Peer<FullHttpRequest> {
     private static final long PATIENCE_S = 10;
     private static final long IDLE_NS = TimeUnit.SECONDS.toNanos(120);
     private static final int WAITING_MAX = 64;
+    /** Reading pauses at WAITING_MAX requests, but the last read may hold many more. */
+    private static final int PIPELINE_MAX = 4_096;
     private static final Pattern SIGNATURE = Pattern.compile("(^|&)signature=[^&]*");
+    private static final Pattern ORIGIN = Pattern.compile("^https?://[^/?]*");
     private static final Pattern OF_SOCKET = Pattern.compile("/ws-api/v3|/stream|/ws(/.*)?");
 
     private final Deque<Request> waiting = new ArrayDeque<>();
     private long heardNs = System.nanoTime();
     private boolean isBegun = true;
     private boolean isEnding;
+    private boolean isServing;
+    private boolean isInputClosed;
+    /** The error that ends the connection once all earlier requests have their responses. */
+    private ApiException lastError;
 
     private Http(final JsonDoor door, final Channel channel) {
         super(door, channel);
@@ -51,14 +65,15 @@ final class Http extends Peer<FullHttpRequest> {
 
     static void accept(final JsonDoor door, final Channel channel) {
         final Http http = new Http(door, channel);
+        channel.config().setOption(ChannelOption.ALLOW_HALF_CLOSURE, true);
         channel.pipeline().addLast("arrivals", http.new Arrivals())
-            .addLast(new HttpServerCodec(), http.new Aggregator(), http);
+            .addLast(new HttpServerCodec(new HttpDecoderConfig(), PIPELINE_MAX), http.new Aggregator(), http);
     }
 
     @Override
     protected void channelRead0(final ChannelHandlerContext context, final FullHttpRequest request) {
         isBegun = false;
-        if (isEnding) {
+        if (isEnding || lastError != null) {
             return;
         }
         final Throwable malformed = request.decoderResult().cause();
@@ -67,10 +82,40 @@ final class Http extends Peer<FullHttpRequest> {
                 .of("The request can't be read: " + Memo.printable(String.valueOf(malformed.getMessage()))));
         } else if (waiting.isEmpty() && request.headers().containsValue(HttpHeaderNames.UPGRADE, "websocket", true)) {
             upgrade(request);
-        } else if (waiting.size() == WAITING_MAX || !channel.isWritable()) {
-            end(Fault.TOO_MANY_REQUESTS.of("Too many requests wait on this connection, or answers aren't read."));
-        } else if (waiting.add(new Request(request)) && waiting.size() == 1) {
+        } else {
+            waiting.add(new Request(request));
+            serveNext();
+        }
+    }
+
+    @Override
+    public void userEventTriggered(final ChannelHandlerContext context, final Object event) {
+        if (event instanceof ChannelInputShutdownEvent) {
+            isInputClosed = true;
+            serveNext();
+        }
+        context.fireUserEventTriggered(event);
+    }
+
+    @Override
+    public void channelWritabilityChanged(final ChannelHandlerContext context) {
+        channel.eventLoop().execute(this::serveNext);
+    }
+
+    /** A client matches responses to requests by position, so nothing is ever written out of turn. */
+    private void serveNext() {
+        channel.config().setAutoRead(waiting.size() < WAITING_MAX);
+        if (isServing || isEnding || !channel.isWritable()) {
+            return;
+        }
+        if (!waiting.isEmpty()) {
+            isServing = true;
             waiting.getFirst().begin();
+        } else if (lastError != null) {
+            respond(response(lastError.status(), lastError.json(), false), false);
+        } else if (isInputClosed) {
+            isEnding = true;
+            channel.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(ChannelFutureListener.CLOSE);
         }
     }
 
@@ -82,34 +127,45 @@ final class Http extends Peer<FullHttpRequest> {
             door.api().weigh(address, 2);
             door.api().requireReady();
             new Socket(door, channel, uri.path()).begin(this, request, uri);
+            channel.config().setOption(ChannelOption.ALLOW_HALF_CLOSURE, false);
         } catch (final ApiException ex) {
             end(ex);
         } catch (final IllegalArgumentException | WebSocketHandshakeException ex) {
-            end(Fault.MALFORMED.of("That is no handshake of WebSocket: " + Memo.printable(ex.getMessage())));
+            end(Fault.MALFORMED.of("Invalid WebSocket handshake: " + Memo.printable(ex.getMessage())));
         }
     }
 
     private void end(final ApiException error) {
-        if (!isEnding) {
-            respond(response(error.status(), error.json()), false);
+        if (lastError == null) {
+            lastError = error;
+            serveNext();
         }
     }
 
-    private FullHttpResponse response(final int status, final JsonElement body) {
+    private FullHttpResponse response(final int status, final JsonElement body, final boolean usesMicros) {
         final FullHttpResponse response = new DefaultFullHttpResponse(HttpVersion.HTTP_1_1,
-            HttpResponseStatus.valueOf(status), ByteBufUtil.writeUtf8(channel.alloc(), body.toString()));
+            HttpResponseStatus.valueOf(status), ByteBufUtil.writeUtf8(channel.alloc(), Json.text(body, usesMicros)));
         response.headers().set(HttpHeaderNames.CONTENT_TYPE, "application/json;charset=UTF-8")
             .setInt(HttpHeaderNames.CONTENT_LENGTH, response.content().readableBytes())
             .setInt("X-MBX-USED-WEIGHT-1M", door.api().weightLimit().used(address));
+        if (status == Fault.TOO_MANY_REQUESTS.status() || status == Fault.BUSY.status()) {
+            response.headers().set(HttpHeaderNames.RETRY_AFTER, retrySeconds(body.getAsJsonObject()));
+        }
         return response;
     }
 
-    private void respond(final FullHttpResponse response, final boolean goesOn) {
-        HttpUtil.setKeepAlive(response, goesOn);
+    private static long retrySeconds(final JsonObject error) {
+        return error.get("data") instanceof JsonObject data && data.has("retryAfter")
+            ? 1 + (data.get("retryAfter").getAsLong() - data.get("serverTime").getAsLong() - 1) / 1_000 : 1;
+    }
+
+    private void respond(final FullHttpResponse response, final boolean keepsAlive) {
+        // An HTTP/1.0 client waits for the connection to close unless keep-alive is explicit.
+        response.headers().set(HttpHeaderNames.CONNECTION, keepsAlive ? "keep-alive" : "close");
         heardNs = System.nanoTime();
-        isEnding |= !goesOn;
+        isEnding |= !keepsAlive;
         final ChannelFuture written = channel.writeAndFlush(response);
-        if (!goesOn) {
+        if (!keepsAlive) {
             written.addListener(ChannelFutureListener.CLOSE);
         }
     }
@@ -117,7 +173,7 @@ final class Http extends Peer<FullHttpRequest> {
     @Override
     void tick(final long nowNs) {
         final boolean isLate = nowNs - heardNs > TimeUnit.SECONDS.toNanos(PATIENCE_S);
-        if (isEnding ? isLate : waiting.isEmpty() && nowNs - heardNs > IDLE_NS) {
+        if (isEnding ? isLate : !isServing && nowNs - heardNs > IDLE_NS) {
             channel.close();
         } else if (isBegun && waiting.isEmpty() && isLate) {
             end(Fault.TOO_SLOW.of("The request wasn't whole within " + PATIENCE_S + " s."));
@@ -134,12 +190,15 @@ final class Http extends Peer<FullHttpRequest> {
         private final String uri;
         private final String body;
         private final String apiKey;
+        private final String timeUnit;
         private final boolean keepsAlive;
+        private boolean usesMicros;
 
         private Request(final FullHttpRequest request) {
             super(Http.this.address);
             method = request.method().name();
-            uri = request.uri();
+            uri = ORIGIN.matcher(request.uri()).replaceFirst("");
+            timeUnit = request.headers().get("X-MBX-TIME-UNIT");
             body = request.content().toString(UTF_8);
             apiKey = request.headers().get("X-MBX-APIKEY");
             keepsAlive = HttpUtil.isKeepAlive(request);
@@ -149,12 +208,15 @@ final class Http extends Peer<FullHttpRequest> {
             attempt(() -> door.api().take(method + ' ' + read(), this));
         }
 
-        /** Takes the parameters, and gives the path. */
+        /** Reads the parameters and returns the path. As at Binance, the query takes precedence over the body. */
         private String read() {
+            usesMicros = Timestamp.isMicros(timeUnit);
             try {
-                final QueryStringDecoder query = new QueryStringDecoder(uri);
-                Stream.of(query, new QueryStringDecoder(body, false)).forEach(each -> each.parameters()
-                    .forEach((name, values) -> values.forEach(value -> params.put(name, value))));
+                final QueryStringDecoder query = new QueryStringDecoder(uri, UTF_8, true, LENGTH_MAX, true);
+                final Map<String, List<String>> all =
+                    new HashMap<>(new QueryStringDecoder(body, UTF_8, false, LENGTH_MAX, true).parameters());
+                all.putAll(query.parameters());
+                all.forEach((name, values) -> values.forEach(value -> params.put(name, value)));
                 return query.path();
             } catch (final IllegalArgumentException ex) {
                 throw Fault.MALFORMED.of("The parameters aren't URL-encoded.");
@@ -182,23 +244,20 @@ final class Http extends Peer<FullHttpRequest> {
 
         @Override
         void answer(final int status, final JsonElement result) {
-            final FullHttpResponse response = response(status, result);
+            final FullHttpResponse response = response(status, result, usesMicros);
             if (customer != null) {
                 response.headers().setInt("X-MBX-ORDER-COUNT-10S", door.api().orderLimit().used(customer.session()));
             }
-            if (status == Fault.TOO_MANY_REQUESTS.status()) {
-                response.headers().set(HttpHeaderNames.RETRY_AFTER,
-                    (customer == null ? door.api().weightLimit() : door.api().orderLimit()).secondsLeft());
-            }
             respond(response, keepsAlive);
             waiting.removeFirst();
-            if (!waiting.isEmpty() && !isEnding) {
-                channel.eventLoop().execute(waiting.getFirst()::begin);
+            isServing = false;
+            if (!waiting.isEmpty() || lastError != null || isInputClosed) {
+                channel.eventLoop().execute(Http.this::serveNext);
             }
         }
     }
 
-    /** Notes when a request begins to come: however slowly it goes on, it has its time from then. */
+    /** Notes the arrival of a request's first byte, from which its timeout counts. */
     private final class Arrivals extends ChannelInboundHandlerAdapter {
         @Override
         public void channelRead(final ChannelHandlerContext context, final Object bytes) {

@@ -41,8 +41,20 @@ final class Json {
         return array;
     }
 
-    static long ms(final long timeNs) {
-        return TimeUnit.NANOSECONDS.toMillis(timeNs);
+    static Timestamp time(final long timeNs) {
+        return new Timestamp(TimeUnit.NANOSECONDS.toMicros(timeNs));
+    }
+
+    static Timestamp timeMs(final long timeMs) {
+        return new Timestamp(TimeUnit.MILLISECONDS.toMicros(timeMs));
+    }
+
+    static Timestamp now() {
+        return timeMs(System.currentTimeMillis());
+    }
+
+    static String text(final JsonElement tree, final boolean usesMicros) {
+        return (usesMicros ? Timestamp.inMicros(tree) : tree).toString();
     }
 
     private static JsonElement of(final Object value) {

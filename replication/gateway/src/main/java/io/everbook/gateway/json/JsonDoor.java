@@ -1,10 +1,13 @@
 package io.everbook.gateway.json;
 
+import io.everbook.api.JournalRecord;
 import io.everbook.api.ParticipantKey;
 import io.everbook.gateway.door.Door;
 import io.everbook.gateway.door.Lobby;
 import io.everbook.gateway.venue.Decision;
+import io.everbook.gateway.venue.LostRecords;
 import io.everbook.gateway.venue.Market;
+import io.everbook.gateway.venue.Venue;
 import io.everbook.protocol.Side;
 import io.netty.channel.Channel;
 import io.netty.handler.codec.http.websocketx.WebSocketCloseStatus;
@@ -16,20 +19,37 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The door for JSON: HTTP and WebSocket on one port.
+ * The JSON endpoint: HTTP and WebSocket on one port.
  */
 public final class JsonDoor implements Door {
     private final Set<Peer<?>> peers = new LinkedHashSet<>();
     private final Deque<Socket> awake = new ArrayDeque<>();
     private final Lobby lobby;
     private final Streams streams;
+    private final OrderStatuses statuses;
+    private final OrderLists lists;
+    private final RecentNames names;
+    private final UserStreams users;
     private final Api api;
 
     /** With the weight that an address may use in a minute, and the orders of a session in ten seconds; 0: any. */
     public JsonDoor(final Lobby lobby, final int weightLimit, final int orderLimit) {
         this.lobby = lobby;
-        streams = new Streams(lobby.venue());
-        api = new Api(lobby, streams, weightLimit, orderLimit);
+        final Venue venue = lobby.venue();
+        streams = new Streams(venue);
+        statuses = new OrderStatuses(venue);
+        lists = new OrderLists(venue);
+        names = new RecentNames(statuses, RecentNames.SESSION_MAX);
+        venue.checkpointed("json.names", RecentNames.State.class, names::save, names::restore);
+        final OrderShapes shapes = new OrderShapes(venue, statuses);
+        final OrderChecks checks = new OrderChecks(lobby, names, lists, shapes);
+        users = new UserStreams(venue, shapes);
+        api = new Api(lobby, new TradingApi(lobby, checks, lists, shapes), new AccountApi(lobby, checks, lists, shapes),
+            users, weightLimit, orderLimit);
+    }
+
+    UserStreams users() {
+        return users;
     }
 
     Api api() {
@@ -98,7 +118,19 @@ public final class JsonDoor implements Door {
 
     @Override
     public void onDecision(final Decision decision) {
-        streams.onDecision(decision);
+        statuses.onDecision(decision);
+        names.onDecision(decision);
+        users.onDecision(decision, lists.onDecision(decision));
+    }
+
+    @Override
+    public void onRecord(final JournalRecord record) {
+        users.onRecord(record);
+    }
+
+    @Override
+    public void onLoss(final LostRecords loss) {
+        users.onLoss(loss);
     }
 
     @Override

@@ -7,9 +7,9 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Counts what each of some askers uses within intervals of the clock.
+ * Counts the usage of each address or session in fixed time intervals.
  *
- * @param <K> who asks.
+ * @param <K> the address or session.
  */
 final class Limit<K> {
     private final Map<K, Integer> used = new HashMap<>();
@@ -18,7 +18,7 @@ final class Limit<K> {
     private final int most;
     private long interval;
 
-    /** Without a limit where the most is 0. */
+    /** A maximum of 0 means no limit. */
     Limit(final String type, final int count, final TimeUnit unit, final int most) {
         this.most = most;
         intervalMs = unit.toMillis(count);
@@ -26,27 +26,22 @@ final class Limit<K> {
             "intervalNum", count, "limit", most == 0 ? Integer.MAX_VALUE : most);
     }
 
-    /** Whether there is so much left, which is used then. */
-    boolean takes(final K asker, final int amount) {
-        final int after = used(asker) + amount;
+    /** Uses the amount, or throws if too little is left in this interval. */
+    void take(final K user, final int amount, final Fault fault, final String message) {
+        final int after = used(user) + amount;
         if (most != 0 && after > most) {
-            return false;
+            throw fault.retryIn(intervalMs - System.currentTimeMillis() % intervalMs, message);
         }
-        used.put(asker, after);
-        return true;
+        used.put(user, after);
     }
 
-    int used(final K asker) {
+    int used(final K user) {
         final long now = System.currentTimeMillis() / intervalMs;
         if (now != interval) {
             interval = now;
             used.clear();
         }
-        return used.getOrDefault(asker, 0);
-    }
-
-    long secondsLeft() {
-        return 1 + (intervalMs - System.currentTimeMillis() % intervalMs) / 1_000;
+        return used.getOrDefault(user, 0);
     }
 
     JsonObject terms() {

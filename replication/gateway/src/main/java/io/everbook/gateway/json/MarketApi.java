@@ -18,6 +18,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
 import java.util.function.UnaryOperator;
@@ -25,7 +26,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * What anybody may ask of markets.
+ * The public market data requests.
  */
 final class MarketApi {
     private static final Pattern INTERVAL = Pattern.compile("1s|(1|3|5|15|30)m|(1|2|4|6|8|12)h|[13]d|1w|1M");
@@ -46,9 +47,10 @@ final class MarketApi {
 
     JsonElement exchangeInfo(final Params params) {
         params.text("showPermissionSets", null);
-        params.text("permissions", null);
-        return Json.object("timezone", "UTC", "serverTime", System.currentTimeMillis(), "rateLimits", limits,
-            "exchangeFilters", Json.array(), "symbols", Json.array(symbols(params).stream().map(this::info)));
+        final boolean wantsSpot = params.text("permissions", "SPOT").contains("SPOT");
+        return Json.object("timezone", "UTC", "serverTime", Json.now(), "rateLimits", limits,
+            "exchangeFilters", Json.array(),
+            "symbols", Json.array(symbols(params).stream().filter(symbol -> wantsSpot).map(this::info)));
     }
 
     private List<Symbol> symbols(final Params params) {
@@ -114,7 +116,7 @@ final class MarketApi {
         return Json.array(last(List.copyOf(venue.market(symbol).trades()), params.limit(ROWS, ROWS_MAX)).map(trade ->
             Json.object("id", trade.id(), "price", symbol.price().of(trade.price()),
                 "qty", symbol.quantity().of(trade.quantity()),
-                "quoteQty", symbol.notional(trade.price(), trade.quantity()), "time", Json.ms(trade.timeNs()),
+                "quoteQty", symbol.notional(trade.price(), trade.quantity()), "time", Json.time(trade.timeNs()),
                 "isBuyerMaker", trade.isBuyerMaker(), "isBestMatch", true)));
     }
 
@@ -122,22 +124,22 @@ final class MarketApi {
     JsonElement aggregateTrades(final Params params) {
         final Symbol symbol = params.symbol(venue);
         return Json.array(page(params, "fromId", venue.market(symbol).trades().stream(), Market.Trade::id,
-            trade -> Json.ms(trade.timeNs())).map(trade -> Json.object("a", trade.id(),
+            trade -> trade.timeNs()).map(trade -> Json.object("a", trade.id(),
             "p", symbol.price().of(trade.price()), "q", symbol.quantity().of(trade.quantity()), "f", trade.id(),
-            "l", trade.id(), "T", Json.ms(trade.timeNs()), "m", trade.isBuyerMaker(), "M", true)));
+            "l", trade.id(), "T", Json.time(trade.timeNs()), "m", trade.isBuyerMaker(), "M", true)));
     }
 
     /** The first rows from an id or a time on; without either, the last. */
     static <T> Stream<T> page(
         final Params params, final String fromId, final Stream<T> rows, final ToLongFunction<T> id,
-        final ToLongFunction<T> timeMs) {
+        final ToLongFunction<T> timeNs) {
         final boolean hasStart = params.has(fromId) || params.has("startTime");
+        final long startNs = params.firstNs("startTime");
+        final long endNs = params.lastNs("endTime");
         final long firstId = params.whole(fromId, 0);
-        final long startMs = params.whole("startTime", 0);
-        final long endMs = params.whole("endTime", Long.MAX_VALUE);
         final int limit = params.limit(ROWS, ROWS_MAX);
         final Stream<T> within = rows.filter(row -> id.applyAsLong(row) >= firstId
-            && timeMs.applyAsLong(row) >= startMs && timeMs.applyAsLong(row) <= endMs);
+            && timeNs.applyAsLong(row) >= startNs && timeNs.applyAsLong(row) <= endNs);
         return hasStart ? within.limit(limit) : last(within.toList(), limit);
     }
 
@@ -158,10 +160,12 @@ final class MarketApi {
         final UnaryOperator<Long> begin = timeMs -> unit == 'M' ? month(timeMs, 0)
             : timeMs - Math.floorMod(timeMs - (unit == 'w' ? MONDAY_MS : 0), lengthMs);
         return Json.array(page(params, "fromId", venue.market(symbol).candles().of(lengthMs, begin).stream(),
-            Candles.Candle::openMs, Candles.Candle::openMs).map(candle -> Json.array(candle.openMs(),
+            Candles.Candle::openMs, candle -> TimeUnit.MILLISECONDS.toNanos(candle.openMs()))
+            .map(candle -> Json.array(Json.timeMs(candle.openMs()),
             symbol.price().of(candle.open()), symbol.price().of(candle.high()), symbol.price().of(candle.low()),
             symbol.price().of(candle.close()), candle.volume(),
-            (unit == 'M' ? month(candle.openMs(), 1) : candle.openMs() + lengthMs) - 1, candle.notional(),
+            Json.time(TimeUnit.MILLISECONDS.toNanos(
+                unit == 'M' ? month(candle.openMs(), 1) : candle.openMs() + lengthMs) - 1), candle.notional(),
             candle.trades(), candle.boughtVolume(), candle.boughtNotional(), "0")));
     }
 
@@ -207,6 +211,6 @@ final class MarketApi {
         return Json.with(best(symbol), "priceChange", price.of(day.close()).subtract(price.of(day.open())),
             "openPrice", price.of(day.open()), "highPrice", price.of(day.high()), "lowPrice", price.of(day.low()),
             "lastPrice", price.of(day.close()), "volume", day.volume(), "quoteVolume", day.notional(),
-            "openTime", openMs, "closeTime", nowMs, "count", day.trades());
+            "openTime", Json.timeMs(openMs), "closeTime", Json.timeMs(nowMs), "count", day.trades());
     }
 }

@@ -7,17 +7,21 @@ import io.everbook.gateway.venue.Symbol;
 import io.everbook.gateway.venue.Venue;
 
 import java.util.Arrays;
+import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * The parameters of a request. One that nobody reads is an error, so that nothing is ignored.
+ * The parameters of a request. One that no handler reads is an error, so that nothing is ignored.
  */
 final class Params {
     private static final Pattern WHOLE = Pattern.compile("\\d{1,18}");
+    /** Larger times are microseconds: this is the year 5138 in milliseconds, and 1973 in microseconds. */
+    private static final long MILLIS_MAX = 100_000_000_000_000L;
 
     private final Map<String, String> unread = new TreeMap<>();
 
@@ -34,7 +38,12 @@ final class Params {
     }
 
     boolean has(final String name) {
-        return !unread.getOrDefault(name, "").isEmpty();
+        return !peek(name).isEmpty();
+    }
+
+    /** Returns a value without marking it as read; empty if it was not sent. */
+    String peek(final String name) {
+        return unread.getOrDefault(name, "");
     }
 
     String text(final String name, final String otherwise) {
@@ -66,7 +75,7 @@ final class Params {
     long whole(final String name) {
         final String text = text(name);
         if (!WHOLE.matcher(text).matches()) {
-            throw malformed(name, "is no whole number");
+            throw malformed(name, "is not an integer");
         }
         return Long.parseLong(text);
     }
@@ -77,6 +86,25 @@ final class Params {
         }
         unread.remove(name);
         return otherwise;
+    }
+
+    /** Returns a time given in milliseconds or microseconds as nanoseconds; 0 if it was not sent. */
+    long firstNs(final String name) {
+        return nanos(whole(name, 0));
+    }
+
+    /** Returns the last nanosecond of such a time; the end of time if it was not sent. */
+    long lastNs(final String name) {
+        return nanos(whole(name, Long.MAX_VALUE - 1) + 1) - 1;
+    }
+
+    static long nanos(final long time) {
+        return (time > MILLIS_MAX ? TimeUnit.MICROSECONDS : TimeUnit.MILLISECONDS).toNanos(time);
+    }
+
+    boolean flag(final String name, final boolean otherwise) {
+        put(name, text(name, String.valueOf(otherwise)).toLowerCase(Locale.ROOT));
+        return "true".equals(word(name, "true", "false"));
     }
 
     int limit(final int otherwise, final int most) {

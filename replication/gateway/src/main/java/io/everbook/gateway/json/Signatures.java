@@ -2,7 +2,9 @@ package io.everbook.gateway.json;
 
 import io.everbook.api.ParticipantKey;
 import io.everbook.gateway.door.Customers;
+import io.everbook.gateway.door.Refusal;
 
+import java.math.BigDecimal;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -10,15 +12,16 @@ import java.util.regex.Pattern;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 /**
- * Finds out whose a request is, and whether it is in time.
+ * Authenticates a request and checks its timestamp.
  */
 final class Signatures {
     static final String OUTSIDE = "Timestamp for this request is outside of the recvWindow.";
 
     private static final Pattern API_KEY = Pattern.compile("(\\d{1,9})\\.(.{1,64})");
-    private static final long WINDOW_MS = 5_000;
-    private static final long WINDOW_MAX_MS = 60_000;
-    private static final long AHEAD_MAX_MS = 1_000;
+    private static final Pattern WINDOW = Pattern.compile("\\d{1,9}(\\.\\d{1,3})?");
+    private static final long WINDOW_MAX_NS = TimeUnit.SECONDS.toNanos(60);
+    private static final long AHEAD_MAX_NS = TimeUnit.SECONDS.toNanos(1);
+    private static final long RETRY_MS = 1_000;
 
     private final Customers customers;
 
@@ -26,12 +29,13 @@ final class Signatures {
         this.customers = customers;
     }
 
-    /** Goes on at once where its WebSocket is logged on, else when the signature is checked. */
+    /** Continues at once if the WebSocket is logged on, otherwise when the signature has been verified. */
     void check(final Call call, final Runnable then) {
         final Call.Customer known = call.socket() == null ? null : call.socket().customer();
-        final boolean isSigned = known == null || call.params.has("signature");
-        final String signed = isSigned ? call.signed() : null;
         final String apiKey = call.apiKey();
+        // A request that names another key must never act for the session that is logged on.
+        final boolean isSigned =
+            known == null || call.params.has("signature") || apiKey != null && !apiKey.equals(known.apiKey());
         checkTime(call);
         if (!isSigned) {
             Fault.KEY_REJECTED.unless(customers.holds(known.key()), "The key is revoked or has expired.");
@@ -40,26 +44,43 @@ final class Signatures {
             return;
         }
         final Matcher named = API_KEY.matcher(String.valueOf(apiKey));
-        Fault.KEY_REJECTED.unless(named.matches(), "An API key is a session's number, a point, and a key's name.");
+        Fault.KEY_FORMAT.unless(named.matches(), "API-key format invalid. Expected SESSION.NAME, such as 2.api.");
         final int session = Integer.parseInt(named.group(1));
         final ParticipantKey key = customers.trader(session, named.group(2));
         final byte[] signature = Customers.signature(call.params.text("signature"));
-        customers.check(key, call.address, new Customers.Proof(null, signed.getBytes(UTF_8), signature),
-            refusal -> call.attempt(() -> {
-                Fault.KEY_REJECTED.unless(refusal == null, "Refused: " + refusal + ". Requests are signed by Ed25519.");
+        final Customers.Proof proof = new Customers.Proof(null, call.signed().getBytes(UTF_8), signature);
+        call.holdLaterRequests(true);
+        customers.verify(key, call.address, proof, refusal -> {
+            call.attempt(() -> {
+                if (refusal != null) {
+                    throw error(refusal);
+                }
                 call.customer = new Call.Customer(session, key);
                 then.run();
-            }));
+            });
+            call.holdLaterRequests(false);
+        });
+    }
+
+    static ApiException error(final Refusal refusal) {
+        return switch (refusal) {
+            case WRONG_KEY -> Fault.KEY_REJECTED.of("Invalid API-key, IP, or permissions for action.");
+            case WRONG_PROOF -> Fault.INVALID_SIGNATURE.of("Signature for this request is not valid.");
+            case OVERLOAD -> Fault.BUSY.retryIn(RETRY_MS, "Server is currently overloaded with other requests.");
+            case THROTTLED -> Fault.TOO_MANY_REQUESTS.retryIn(RETRY_MS, "Too many wrong signatures from this address.");
+        };
     }
 
     private static void checkTime(final Call call) {
-        final long nowMs = System.currentTimeMillis();
-        final long sentMs = call.params.whole("timestamp");
-        final long windowMs = call.params.whole("recvWindow", WINDOW_MS);
-        if (windowMs > WINDOW_MAX_MS) {
-            throw Params.malformed("recvWindow", "is above " + WINDOW_MAX_MS);
+        final long nowNs = TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis());
+        final long sentNs = Params.nanos(call.params.whole("timestamp"));
+        final String window = call.params.text("recvWindow", "5000");
+        final long windowNs =
+            WINDOW.matcher(window).matches() ? new BigDecimal(window).movePointRight(6).longValue() : Long.MAX_VALUE;
+        if (windowNs > WINDOW_MAX_NS) {
+            throw Params.malformed("recvWindow", "must be 0 to 60000 milliseconds, with up to three decimals");
         }
-        Fault.OUTSIDE_WINDOW.unless(sentMs < nowMs + AHEAD_MAX_MS && nowMs <= sentMs + windowMs, OUTSIDE);
-        call.validUntilNs = TimeUnit.MILLISECONDS.toNanos(sentMs + windowMs);
+        Fault.OUTSIDE_WINDOW.unless(sentNs < nowNs + AHEAD_MAX_NS && nowNs <= sentNs + windowNs, OUTSIDE);
+        call.validUntilNs = sentNs + windowNs;
     }
 }

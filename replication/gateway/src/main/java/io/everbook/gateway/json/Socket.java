@@ -27,6 +27,8 @@ import io.netty.handler.codec.http.websocketx.WebSocketServerHandshaker;
 import io.netty.handler.codec.http.websocketx.WebSocketServerHandshaker13;
 import io.netty.handler.codec.http.websocketx.WebSocketServerHandshakerFactory;
 
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -42,17 +44,22 @@ final class Socket extends Peer<WebSocketFrame> {
     private static final int UNANSWERED_MAX = 1_024;
 
     private final Map<String, Integer> streams = new TreeMap<>();
+    private final Map<Long, UserStreams.Subscription> subscriptions = new TreeMap<>();
+    private final Deque<String> held = new ArrayDeque<>();
     private final long sinceMs = System.currentTimeMillis();
     private final String path;
     private Call.Customer customer;
-    private Call.Customer follows;
     private long authorisedMs;
     private long heardNs = System.nanoTime();
     private long pingedNs = heardNs;
     private int unanswered;
-    private boolean tellsLimits = true;
+    private boolean returnsLimits = true;
+    private long nextSubscriptionId;
+    private boolean usesMicros;
+    private boolean isVerifying;
     private boolean isAwake;
     private boolean isEnding;
+    private boolean isDismissed;
 
     Socket(final JsonDoor door, final Channel channel, final String path) {
         super(door, channel);
@@ -64,7 +71,8 @@ final class Socket extends Peer<WebSocketFrame> {
         final WebSocketServerHandshaker handshaker = new WebSocketServerHandshakerFactory(path, null,
             WebSocketDecoderConfig.newBuilder().maxFramePayloadLength(LENGTH_MAX).build()).newHandshaker(request);
         Fault.MALFORMED.unless(handshaker instanceof WebSocketServerHandshaker13, "WebSocket has the version 13.");
-        tellsLimits = !List.of("false").equals(uri.parameters().get("returnRateLimits"));
+        returnsLimits = !List.of("false").equals(uri.parameters().get("returnRateLimits"));
+        usesMicros = uri.parameters().getOrDefault("timeUnit", List.of()).stream().anyMatch(Timestamp::isMicros);
         final String named = isCombined() ? String.join("/", uri.parameters().getOrDefault("streams", List.of()))
             : path.replaceFirst("^/ws(-api/v3)?", "");
         door.streams().subscribe(this, Stream.of(named.split("/")).filter(name -> name.contains("@")).toList());
@@ -77,7 +85,14 @@ final class Socket extends Peer<WebSocketFrame> {
 
     private void leave() {
         door.streams().unsubscribe(this, streams.keySet());
-        door.streams().unfollow(this);
+        door.users().end(this, subscription -> true);
+    }
+
+    private void serveHeld() {
+        while (!isVerifying && !held.isEmpty() && !isDismissed) {
+            final Request request = new Request();
+            request.attempt(() -> request.take(held.removeFirst()));
+        }
     }
 
     @Override
@@ -87,8 +102,8 @@ final class Socket extends Peer<WebSocketFrame> {
             if (++unanswered == UNANSWERED_MAX) {
                 channel.config().setAutoRead(false);
             }
-            final Request request = new Request();
-            request.attempt(() -> request.take(text.text()));
+            held.addLast(text.text());
+            serveHeld();
         } else if (frame instanceof PingWebSocketFrame) {
             write(new PongWebSocketFrame(frame.content().retain()));
         } else if (frame instanceof CloseWebSocketFrame) {
@@ -137,6 +152,7 @@ final class Socket extends Peer<WebSocketFrame> {
     void end(final WebSocketCloseStatus status, final String reason) {
         if (!isEnding) {
             isEnding = true;
+            isDismissed = !WebSocketCloseStatus.NORMAL_CLOSURE.equals(status);
             channel.writeAndFlush(new CloseWebSocketFrame(status, Memo.printable(reason)));
             channel.close();
         }
@@ -144,7 +160,7 @@ final class Socket extends Peer<WebSocketFrame> {
 
     @Override
     void tick(final long nowNs) {
-        if (follows != null && !door.holds(follows.key())) {
+        if (subscriptions.values().stream().anyMatch(each -> !door.holds(each.customer().key()))) {
             end(WebSocketCloseStatus.POLICY_VIOLATION, "the key is revoked or has expired");
         } else if (nowNs - heardNs > SILENCE_NS) {
             end(WebSocketCloseStatus.POLICY_VIOLATION, "neither a whole request nor a pong for a minute");
@@ -160,14 +176,15 @@ final class Socket extends Peer<WebSocketFrame> {
     }
 
     boolean isOf(final int participant) {
-        return Stream.of(customer, follows).anyMatch(each -> each != null && each.key().participant() == participant);
+        return Stream.concat(Stream.of(customer), subscriptions.values().stream().map(each -> each.customer()))
+            .anyMatch(each -> each != null && each.key().participant() == participant);
     }
 
     boolean isCombined() {
         return "/stream".equals(path);
     }
 
-    /** The instrument of each that it follows. */
+    /** The instrument of each subscribed market stream. */
     Map<String, Integer> streams() {
         return streams;
     }
@@ -176,32 +193,39 @@ final class Socket extends Peer<WebSocketFrame> {
         return customer;
     }
 
-    Call.Customer follows() {
-        return follows;
+    /** The active user stream subscriptions by id. */
+    Map<Long, UserStreams.Subscription> subscriptions() {
+        return subscriptions;
     }
 
-    void follows(final Call.Customer owner) {
-        follows = owner;
+    long nextSubscriptionId() {
+        return nextSubscriptionId++;
     }
 
-    /** With null, out. */
-    JsonObject logOn(final Call.Customer who) {
-        customer = who;
+    boolean usesMicros() {
+        return usesMicros;
+    }
+
+    /** Logs on, or out if the customer is null. A subscription ends with the logon that authorised it. */
+    JsonObject logOn(final Call.Customer next) {
+        door.users().end(this, subscription -> subscription.isByLogon() && !subscription.customer().equals(next));
+        customer = next;
         authorisedMs = System.currentTimeMillis();
         return status();
     }
 
     JsonObject status() {
-        return Json.object("apiKey", customer == null ? null : customer.session() + "." + customer.key().name(),
-            "authorizedSince", customer == null ? null : authorisedMs, "connectedSince", sinceMs,
-            "returnRateLimits", tellsLimits, "serverTime", System.currentTimeMillis(), "userDataStream",
-                follows != null);
+        return Json.object("apiKey", customer == null ? null : customer.apiKey(),
+            "authorizedSince", customer == null ? null : Json.timeMs(authorisedMs),
+            "connectedSince", Json.timeMs(sinceMs), "returnRateLimits", returnsLimits, "serverTime", Json.now(),
+            "userDataStream", !subscriptions.isEmpty());
     }
 
     private final class Request extends Call {
         private final boolean isOfApi = path.startsWith("/ws-api");
         private JsonElement id = JsonNull.INSTANCE;
-        private boolean wantsLimits = tellsLimits;
+        private String signed;
+        private boolean wantsLimits = returnsLimits;
 
         private Request() {
             super(Socket.this.address);
@@ -215,6 +239,8 @@ final class Socket extends Peer<WebSocketFrame> {
             if (isOfApi) {
                 Fault.UNSUPPORTED.unless(!method.contains(" "), "There is no such method.");
                 read(request.get("params"));
+                signed = params.has("signature") ? params.signed() : null;
+                wantsLimits = params.flag("returnRateLimits", wantsLimits);
                 door.api().take(method.startsWith("v3/") ? method.substring("v3/".length()) : method, this);
             } else {
                 door.api().weigh(address, 1);
@@ -256,13 +282,20 @@ final class Socket extends Peer<WebSocketFrame> {
 
         @Override
         String apiKey() {
-            wantsLimits = "true".equals(params.text("returnRateLimits", String.valueOf(wantsLimits)));
             return params.text("apiKey", null);
         }
 
         @Override
         String signed() {
-            return params.signed();
+            return signed;
+        }
+
+        @Override
+        void holdLaterRequests(final boolean holds) {
+            isVerifying = holds;
+            if (!holds && !held.isEmpty()) {
+                channel.eventLoop().execute(Socket.this::serveHeld);
+            }
         }
 
         @Override
@@ -277,7 +310,7 @@ final class Socket extends Peer<WebSocketFrame> {
             if (isOfApi && wantsLimits) {
                 answer.add("rateLimits", limits());
             }
-            send(answer.toString());
+            send(Json.text(answer, usesMicros));
             if (--unanswered == UNANSWERED_MAX / 2) {
                 channel.config().setAutoRead(true);
             }

@@ -1,8 +1,6 @@
 package io.everbook.gateway.json;
 
 import com.google.gson.JsonObject;
-import io.everbook.gateway.venue.Decision;
-import io.everbook.gateway.venue.Execution;
 import io.everbook.gateway.venue.Market;
 import io.everbook.gateway.venue.Memo;
 import io.everbook.gateway.venue.Symbol;
@@ -14,12 +12,10 @@ import org.agrona.collections.Int2ObjectHashMap;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.IntFunction;
@@ -29,7 +25,7 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /**
- * Who follows what over WebSocket: markets by the names of their streams, and sessions by their owners.
+ * The market data streams and their subscribers.
  */
 final class Streams implements VenueListener {
     private static final Pattern NAME =
@@ -38,17 +34,16 @@ final class Streams implements VenueListener {
     private static final Market.Level GONE = new Market.Level(0, 0);
 
     private final Int2ObjectHashMap<Followed> markets = new Int2ObjectHashMap<>();
-    private final Int2ObjectHashMap<Set<Socket>> owners = new Int2ObjectHashMap<>();
     private final Set<Followed> changed = new LinkedHashSet<>();
     private final Venue venue;
 
-    /** A market that has followers, and what they weren't told yet. */
+    /** A market that has subscribers, with the changes that are not published yet. */
     private static final class Followed {
         private final Map<String, Set<Socket>> byStream = new HashMap<>();
         private final Map<Long, Market.Level> bids = new TreeMap<>(Comparator.reverseOrder());
         private final Map<Long, Market.Level> asks = new TreeMap<>();
         private Symbol symbol;
-        private long toldAt;
+        private long publishedAt;
         private JsonObject best;
     }
 
@@ -72,7 +67,7 @@ final class Streams implements VenueListener {
     private Followed begin(final Symbol symbol) {
         final Followed followed = new Followed();
         followed.symbol = symbol;
-        followed.toldAt = venue.market(symbol).changedAt();
+        followed.publishedAt = venue.market(symbol).changedAt();
         return followed;
     }
 
@@ -100,62 +95,15 @@ final class Streams implements VenueListener {
         }
     }
 
-    /** A connection follows one session. */
-    JsonObject follow(final Socket socket, final Call.Customer customer) {
-        unfollow(socket);
-        socket.follows(customer);
-        owners.computeIfAbsent(customer.session(), (IntFunction<Set<Socket>>) id -> new LinkedHashSet<>()).add(socket);
-        return Json.object("subscriptionId", 0);
-    }
-
-    void unfollow(final Socket socket) {
-        if (socket.follows() != null) {
-            final Set<Socket> sockets = owners.get(socket.follows().session());
-            if (sockets.remove(socket) && sockets.isEmpty()) {
-                owners.remove(socket.follows().session());
-            }
-            socket.follows(null);
-        }
-    }
-
-    @Override
-    public void onDecision(final Decision decision) {
-        if (owners.isEmpty()) {
-            return;
-        }
-        final Map<Integer, Set<Symbol>> touched = new HashMap<>();
-        for (final Execution execution : decision.executions()) {
-            final int session = execution.order().session();
-            if (owners.containsKey(session) && execution.order().symbol().isNamed()) {
-                tell(session, OrderShapes.report(execution, decision.timeNs()));
-                touched.computeIfAbsent(session, first -> new HashSet<>()).add(execution.order().symbol());
-            }
-        }
-        touched.forEach((session, symbols) -> tellBalances(session, symbols, Json.ms(decision.timeNs())));
-    }
-
-    private void tellBalances(final int session, final Set<Symbol> symbols, final long timeMs) {
-        final Collection<AccountApi.Balance> balances =
-            AccountApi.balances(venue, venue.view().session(session).account(), symbols);
-        if (!balances.isEmpty()) {
-            tell(session, Json.object("e", "outboundAccountPosition", "E", timeMs, "u", timeMs, "B", Json.array(
-                balances.stream().map(each -> Json.object("a", each.asset(), "f", each.free(), "l", each.locked())))));
-        }
-    }
-
-    private void tell(final int session, final JsonObject event) {
-        final String text = Json.object("subscriptionId", 0, "event", event).toString();
-        owners.get(session).forEach(socket -> socket.send(text));
-    }
-
     @Override
     public void onTrade(final Market market, final Market.Trade trade) {
         final Followed followed = markets.get(market.instrument());
         if (followed != null) {
             final Symbol symbol = followed.symbol;
-            tell(followed, "trade", () -> Json.object("e", "trade", "E", Json.ms(trade.timeNs()), "s", symbol.pair(),
-                "t", trade.id(), "p", symbol.price().of(trade.price()), "q", symbol.quantity().of(trade.quantity()),
-                "T", Json.ms(trade.timeNs()), "m", trade.isBuyerMaker(), "M", true));
+            publish(followed, "trade", () -> Json.object("e", "trade", "E", Json.time(trade.timeNs()),
+                "s", symbol.pair(), "t", trade.id(), "p", symbol.price().of(trade.price()),
+                "q", symbol.quantity().of(trade.quantity()),
+                "T", Json.time(trade.timeNs()), "m", trade.isBuyerMaker(), "M", true));
         }
     }
 
@@ -169,10 +117,10 @@ final class Streams implements VenueListener {
         }
     }
 
-    /** Best prices are told at once. */
+    /** Best prices are published at once. */
     void flush() {
         for (final Followed followed : changed) {
-            tell(followed, "bookTicker", () -> {
+            publish(followed, "bookTicker", () -> {
                 final JsonObject best = MarketApi.best(
                     venue, followed.symbol, Json.object("s", followed.symbol.pair()), "b", "B", "a", "A");
                 final boolean isNew = !best.equals(followed.best);
@@ -188,30 +136,33 @@ final class Streams implements VenueListener {
         for (final Followed followed : markets.values()) {
             final Symbol symbol = followed.symbol;
             final long changedAt = venue.market(symbol).changedAt();
-            if (changedAt != followed.toldAt) {
-                tell(followed, "depth", () -> Json.object("e", "depthUpdate", "E", System.currentTimeMillis(),
-                    "s", symbol.pair(), "U", followed.toldAt + 1, "u", changedAt,
+            if (changedAt != followed.publishedAt) {
+                publish(followed, "depth", () -> Json.object("e", "depthUpdate", "E", Json.now(),
+                    "s", symbol.pair(), "U", followed.publishedAt + 1, "u", changedAt,
                     "b", MarketApi.levels(symbol, followed.bids, Integer.MAX_VALUE),
                     "a", MarketApi.levels(symbol, followed.asks, Integer.MAX_VALUE)));
                 IntStream.of(5, 10, 20).forEach(
-                    levels -> tell(followed, "depth" + levels, () -> MarketApi.book(venue, symbol, levels)));
-                followed.toldAt = changedAt;
+                    levels -> publish(followed, "depth" + levels, () -> MarketApi.book(venue, symbol, levels)));
+                followed.publishedAt = changedAt;
                 followed.bids.clear();
                 followed.asks.clear();
             }
         }
     }
 
-    /** The event is made once, and only if somebody follows; it may be null. */
-    private static void tell(final Followed followed, final String kind, final Supplier<JsonObject> event) {
-        String text = null;
-        for (final Map.Entry<String, Set<Socket>> stream : followed.byStream.entrySet()) {
-            if (stream.getKey().split("@")[1].equals(kind)) {
-                text = text == null ? Objects.toString(event.get(), "") : text;
-                for (final Socket socket : text.isEmpty() ? Set.<Socket>of() : stream.getValue()) {
-                    socket.send(socket.isCombined()
-                        ? "{\"stream\":\"" + stream.getKey() + "\",\"data\":" + text + '}' : text);
-                }
+    /** The event is built once, and only if it has a subscriber. The supplier returns null to publish nothing. */
+    private static void publish(final Followed followed, final String kind, final Supplier<JsonObject> supplier) {
+        final List<String> names =
+            followed.byStream.keySet().stream().filter(name -> name.split("@")[1].equals(kind)).toList();
+        final JsonObject event = names.isEmpty() ? null : supplier.get();
+        if (event == null) {
+            return;
+        }
+        final Map<Boolean, String> texts = new HashMap<>();
+        for (final String name : names) {
+            for (final Socket socket : followed.byStream.get(name)) {
+                final String text = texts.computeIfAbsent(socket.usesMicros(), micros -> Json.text(event, micros));
+                socket.send(socket.isCombined() ? "{\"stream\":\"" + name + "\",\"data\":" + text + '}' : text);
             }
         }
     }

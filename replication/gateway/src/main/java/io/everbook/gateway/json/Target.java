@@ -3,9 +3,12 @@ package io.everbook.gateway.json;
 import io.everbook.gateway.venue.Memo;
 import io.everbook.gateway.venue.Order;
 import io.everbook.gateway.venue.Seat;
+import io.everbook.gateway.venue.Symbol;
+
+import java.util.function.Predicate;
 
 /**
- * The order that a request names: by the exchange's id, or else by the client's.
+ * The order or list that a request names by the exchange's id, the client's id, or both.
  */
 final class Target {
     final long id;
@@ -19,8 +22,31 @@ final class Target {
         }
     }
 
-    Order in(final Seat seat) {
-        return id == 0 ? seat.order(name) : seat.order(id);
+    /** Returns the order, or null if it is not known. Throws if the request has its id and another name. */
+    Order in(final Seat seat, final Symbol symbol) {
+        final Order order = id == 0 ? seat.order(name) : seat.order(id);
+        if (order == null || order.symbol().id() != symbol.id()) {
+            return null;
+        }
+        requireName(order.terms()::hasName);
+        return order;
+    }
+
+    OrderLists.OrderList in(final OrderLists lists, final int session) {
+        final OrderLists.OrderList list = id == 0 ? lists.find(session, name) : lists.find(session, id);
+        if (list != null) {
+            requireName(list.name()::equals);
+        }
+        return list;
+    }
+
+    boolean hasBoth() {
+        return id != 0 && name != null;
+    }
+
+    private void requireName(final Predicate<String> isCurrent) {
+        Fault.WRONG_CLIENT_ID.unless(!hasBoth() || isCurrent.test(name),
+            "Client order ID is not correct for this order ID.");
     }
 
     Memo memo() {

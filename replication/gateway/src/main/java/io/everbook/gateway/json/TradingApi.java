@@ -9,7 +9,7 @@ import io.everbook.api.CancelReplace;
 import io.everbook.api.Command;
 import io.everbook.api.MassCancel;
 import io.everbook.gateway.door.Lobby;
-import io.everbook.gateway.link.Asker;
+import io.everbook.gateway.link.Desk;
 import io.everbook.gateway.venue.Answer;
 import io.everbook.gateway.venue.ClientIds;
 import io.everbook.gateway.venue.Decision;
@@ -23,36 +23,68 @@ import io.everbook.protocol.Contingency;
 import io.everbook.protocol.EndReason;
 import io.everbook.protocol.Reason;
 
+import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * The requests that enter, change and end orders. Each is one command, and is answered by its record.
+ * The requests that enter, change and end orders. The response is built from the record of the command.
  */
 final class TradingApi {
-    private final Lobby lobby;
-    private final Venue venue;
+    private static final int BUSY_RETRIES_MAX = 1_000;
 
-    TradingApi(final Lobby lobby) {
-        this.lobby = lobby;
+    private final Desk desk;
+    private final Venue venue;
+    private final OrderChecks checks;
+    private final OrderLists lists;
+    private final OrderShapes shapes;
+
+    TradingApi(final Lobby lobby, final OrderChecks checks, final OrderLists lists, final OrderShapes shapes) {
+        desk = lobby.desk();
         venue = lobby.venue();
+        this.checks = checks;
+        this.lists = lists;
+        this.shapes = shapes;
     }
 
     void place(final Call call) {
         final Symbol symbol = call.params.symbol(venue);
         final Memo memo = new Memo();
         final String detail = detail(call);
-        submit(lobby, call, new OrderForms(call.params, symbol, memo).order().instrument(symbol.id()), memo,
+        final OrderForms form = new OrderForms(call.params, symbol, memo);
+        submit(call, form.order().instrument(symbol.id()), memo, submission -> checkNew(submission, form),
             decision -> placed(accepted(decision, Fault.ORDER_REJECTED), detail));
     }
 
-    /** Holds it to its form alone: whether the engine takes it depends on the moment. */
+    private void submit(
+        final Call call, final Command<?> command, final Memo memo, final Consumer<Submission> check,
+        final Function<Decision, JsonElement> result) {
+        checks.prepare(call);
+        Submission.send(desk, call, command, memo, check, decision -> call.reply(result.apply(decision)));
+    }
+
+    private void checkNew(final Submission submission, final OrderForms form) {
+        checks.requireNew(submission, form.chosenNames(), Fault.ORDER_REJECTED);
+        form.requireNotActivated(venue);
+    }
+
+    /** The engine looks an order up by one id alone. */
+    private void checkIds(final Submission submission, final Target target, final Symbol symbol) {
+        if (target.hasBoth()) {
+            checks.resolve(submission, target, symbol);
+        }
+    }
+
     void test(final Call call) {
+        final Symbol symbol = call.params.symbol(venue);
+        final OrderForms form = new OrderForms(call.params, symbol, new Memo());
         detail(call);
-        new OrderForms(call.params, call.params.symbol(venue), new Memo()).order();
+        form.order();
         call.params.requireAllRead();
+        form.requireFilters(venue.view().instrument(symbol.id()));
         call.reply(new JsonObject());
     }
 
@@ -66,7 +98,7 @@ final class TradingApi {
         if ("ACK".equals(detail)) {
             return OrderShapes.ack(order, decision.timeNs());
         }
-        final JsonObject result = OrderShapes.result(order, decision.timeNs());
+        final JsonObject result = shapes.result(order, decision.timeNs());
         if ("RESULT".equals(detail)) {
             return result;
         }
@@ -84,28 +116,36 @@ final class TradingApi {
         final String request = call.params.name("newClientOrderId", OrderForms::newName);
         final CancelOrder cancel = target.id == 0 ? new CancelOrder().clientOrderId(ClientIds.of(target.name))
             : new CancelOrder().orderId(target.id);
-        submit(lobby, call, cancel.instrument(symbol.id()), target.memo().add(Memo.CL_ORD_ID, request), decision ->
-            OrderShapes.cancelled(answering(accepted(decision, Fault.CANCEL_REJECTED)).order(), request,
+        submit(call, cancel.instrument(symbol.id()), target.memo().add(Memo.CL_ORD_ID, request),
+            submission -> checkIds(submission, target, symbol),
+            decision -> shapes.cancelled(answering(accepted(decision, Fault.CANCEL_REJECTED)).order(), request,
                 decision.timeNs()));
     }
 
     void cancelAll(final Call call) {
-        cancelAll(call, call.params.symbol(venue).id(), new JsonArray());
+        cancelAll(call, call.params.symbol(venue).id(), new JsonArray(), BUSY_RETRIES_MAX);
     }
 
     /** One command cancels at most 10,000 orders, so it is repeated until none remains. */
-    private void cancelAll(final Call call, final int instrument, final JsonArray cancelled) {
-        send(lobby, call, new MassCancel().instrument(instrument), new Memo(), decision -> {
+    private void cancelAll(final Call call, final int instrument, final JsonArray cancelled, final int retries) {
+        Submission.send(desk, call, new MassCancel().instrument(instrument), new Memo(), none -> { }, decision -> {
             final Reason reason = decision.answer().reason();
-            if (reason != Reason.NONE && !cancelled.isEmpty()) {
+            if (reason == Reason.BUSY && call.isPartlyDone && retries > 0) {
+                cancelAll(call, instrument, cancelled, retries - 1);
+                return;
+            }
+            if (reason != Reason.NONE && call.isPartlyDone) {
                 throw Fault.IN_DOUBT.of("Stopped by " + reason + " after " + cancelled.size()
                     + " orders were cancelled. Send it again.");
             }
             own(accepted(decision, Fault.CANCEL_REJECTED), Execution.Kind.ENDED)
                 .filter(each -> each.order().symbol().id() == instrument)
-                .forEach(each -> cancelled.add(OrderShapes.cancelled(each.order(), each.before(), decision.timeNs())));
+                .forEach(each -> cancelled.add(shapes.cancelled(each.order(), each.before(), decision.timeNs())));
             if (decision.answer().remaining() > 0) {
-                cancelAll(call, instrument, cancelled);
+                // The request began within its recvWindow, which must not stop it half-way.
+                call.validUntilNs = 0;
+                call.isPartlyDone = true;
+                cancelAll(call, instrument, cancelled, retries);
             } else {
                 call.reply(cancelled);
             }
@@ -117,47 +157,73 @@ final class TradingApi {
         final Target target = new Target(call.params, "orderId", "origClientOrderId");
         final String name = call.params.name("newClientOrderId", () -> null);
         final long quantity = call.params.decimal("newQty", symbol.quantity());
-        final Order known = target.in(venue.seat(call.customer.session()));
-        Fault.AMEND_REJECTED.unless(known == null || quantity < known.terms().quantity(),
-            "Order amend (quantity increase) is not supported.");
         final AmendOrder amend = (target.id == 0 ? new AmendOrder().clientOrderId(ClientIds.of(target.name))
             : new AmendOrder().orderId(target.id)).quantity(quantity).instrument(symbol.id());
-        if (name != null && (known == null || !name.equals(known.terms().name()))) {
-            amend.newClientOrderId(ClientIds.of(name));
-        }
-        submit(lobby, call, amend, target.memo().add(Memo.CL_ORD_ID, name), decision -> {
-            final Execution amended = answering(accepted(decision, Fault.AMEND_REJECTED));
-            final JsonObject order = OrderShapes.result(amended.order(), decision.timeNs());
-            return Json.object("transactTime", Json.ms(decision.timeNs()), "executionId", amended.id(), "amendedOrder",
-                Json.with(order, "origClientOrderId", amended.before(), "qty", order.get("origQty")));
-        });
+        submit(call, amend, target.memo().add(Memo.CL_ORD_ID, name), submission -> {
+            final Order order = checks.resolve(submission, target, symbol);
+            if (order == null || !order.isLive()) {
+                throw ApiException.rejected(
+                    Fault.AMEND_REJECTED, Reason.UNKNOWN_ORDER, order == null ? null : shapes.status(order));
+            }
+            Fault.AMEND_REJECTED.unless(quantity <= order.terms().quantity(),
+                "Order amend (quantity increase) is not supported.");
+            Fault.AMEND_REJECTED.unless(quantity < order.terms().quantity(),
+                "The requested action would change no state; rejecting");
+            amend.newClientOrderId(0, 0);
+            if (name != null && !order.terms().hasName(name)) {
+                checks.requireNew(submission, List.of(name), Fault.AMEND_REJECTED);
+                amend.newClientOrderId(ClientIds.of(name));
+            }
+        }, this::amended);
     }
 
-    /** Where the new order is rejected the old one stays, which is less than Binance does. */
+    private JsonObject amended(final Decision decision) {
+        final Execution amended = answering(accepted(decision, Fault.AMEND_REJECTED));
+        final JsonObject order = shapes.result(amended.order(), decision.timeNs());
+        final JsonObject result = Json.object("transactTime", Json.time(decision.timeNs()), "executionId", amended.id(),
+            "amendedOrder", Json.with(order, "origClientOrderId", amended.before(), "qty", order.get("origQty"),
+                "quoteOrderQty", order.get("origQuoteOrderQty"), "cumulativeQuoteQty", amended.order().notional()));
+        final long listId = amended.order().terms().listId();
+        final OrderLists.OrderList list = listId == 0 ? null : lists.find(amended.order().session(), listId);
+        return list == null ? result : Json.with(result, "listStatus", shapes.list(list));
+    }
+
+    /** Unlike at Binance, the old order stays if the new one is rejected. */
     void replace(final Call call) {
         final Symbol symbol = call.params.symbol(venue);
         final Target target = new Target(call.params, "cancelOrderId", "cancelOrigClientOrderId");
         final String request = call.params.name("cancelNewClientOrderId", OrderForms::newName);
         final String mode = call.params.requiredWord("cancelReplaceMode", "STOP_ON_FAILURE", "ALLOW_FAILURE");
         final String detail = detail(call);
-        final Memo memo = target.memo();
+        final Memo memo = target.memo().add(OrderForms.CANCEL_NAME, request);
+        final OrderForms form = new OrderForms(call.params, symbol, memo);
         final CancelReplace replace = (target.id == 0 ? new CancelReplace().origClientOrderId(ClientIds.of(target.name))
             : new CancelReplace().origOrderId(target.id)).mode(CancelReplaceMode.valueOf(mode))
-            .with(new OrderForms(call.params, symbol, memo).special()).instrument(symbol.id());
-        submit(lobby, call, replace, memo, decision -> replaced(decision, request, detail));
+            .with(form.special()).instrument(symbol.id());
+        submit(call, replace, memo, submission -> {
+            try {
+                checkNew(submission, form);
+                checkIds(submission, target, symbol);
+            } catch (final ApiException ex) {
+                throw replaceFailed(ex);
+            }
+        }, decision -> replaced(decision, request, detail));
+    }
+
+    private static ApiException replaceFailed(final ApiException cause) {
+        final JsonObject parts = switch (cause.fault()) {
+            case BUSY, UNAVAILABLE, TOO_MANY_ORDERS, OUTSIDE_WINDOW -> null;
+            case CANCEL_REJECTED, WRONG_CLIENT_ID -> both("FAILURE", cause.json(), "NOT_ATTEMPTED", null);
+            default -> both("NOT_ATTEMPTED", null, "FAILURE", cause.json());
+        };
+        return parts == null ? cause : new ApiException(Fault.REPLACE_FAILED, "Order cancel-replace failed.", parts);
     }
 
     private JsonObject replaced(final Decision decision, final String request, final String detail) {
         final Answer answer = decision.answer();
-        if (answer.reason() == Reason.BUSY) {
-            throw rejection(answer, Fault.BUSY);
-        }
         if (answer.reason() != Reason.NONE) {
             final boolean isOfCancel = answer.reason() == Reason.UNKNOWN_ORDER || answer.reason() == Reason.NOT_OWNER;
-            final JsonObject error =
-                rejection(answer, isOfCancel ? Fault.CANCEL_REJECTED : Fault.ORDER_REJECTED).json();
-            throw new ApiException(Fault.REPLACE_FAILED, "Order cancel-replace failed.", isOfCancel
-                ? both("FAILURE", error, "NOT_ATTEMPTED", null) : both("NOT_ATTEMPTED", null, "FAILURE", error));
+            throw replaceFailed(rejection(answer, isOfCancel ? Fault.CANCEL_REJECTED : Fault.ORDER_REJECTED));
         }
         if (answer.cancelFailure() != Reason.NONE) {
             throw new ApiException(Fault.REPLACE_PARTLY_FAILED, "Order cancel-replace partially failed.",
@@ -167,7 +233,7 @@ final class TradingApi {
         final Order old = own(decision, Execution.Kind.ENDED).map(Execution::order)
             .filter(order -> order.ended() == EndReason.REPLACED).findFirst().orElseThrow();
         return both(
-            "SUCCESS", OrderShapes.cancelled(old, request, decision.timeNs()), "SUCCESS", placed(decision, detail));
+            "SUCCESS", shapes.cancelled(old, request, decision.timeNs()), "SUCCESS", placed(decision, detail));
     }
 
     private static JsonObject both(
@@ -178,38 +244,95 @@ final class TradingApi {
 
     void list(final Call call, final Contingency kind) {
         final Symbol symbol = call.params.symbol(venue);
+        final boolean isNamed = call.params.has("listClientOrderId");
         final String name = call.params.name("listClientOrderId", OrderForms::newName);
-        final Memo memo = new Memo();
+        final Memo memo = new Memo().add(OrderForms.LIST_NAME, name);
+        final OrderForms form = new OrderForms(call.params, symbol, memo);
         detail(call);
-        submit(lobby, call, new OrderForms(call.params, symbol, memo).list(kind).instrument(symbol.id()), memo,
-            decision -> {
-                final List<Order> legs = own(accepted(decision, Fault.ORDER_REJECTED), Execution.Kind.ACCEPTED)
-                    .map(leg -> latest(decision, leg.order().id())).toList();
-                final boolean isLive = legs.stream().anyMatch(Order::isLive);
-                return Json.object("orderListId", legs.get(0).id(),
-                    "contingencyType", kind == Contingency.OCO ? "OCO" : "OTO",
-                    "listStatusType", isLive ? "EXEC_STARTED" : "ALL_DONE",
-                    "listOrderStatus", isLive ? "EXECUTING" : "ALL_DONE", "listClientOrderId", name,
-                    "transactionTime", Json.ms(decision.timeNs()), "symbol", symbol.pair(),
-                    "orders", Json.array(legs.stream().map(leg -> Json.object(
-                        "symbol", symbol.pair(), "orderId", leg.id(), "clientOrderId", leg.terms().name()))),
-                    "orderReports", Json.array(legs.stream().map(leg -> OrderShapes.result(leg, decision.timeNs()))));
-            });
+        submit(call, form.list(kind).instrument(symbol.id()), memo, submission -> {
+            if (isNamed) {
+                checks.requireNewList(submission, name);
+            }
+            checkNew(submission, form);
+        }, decision -> {
+            final List<Order> legs = own(accepted(decision, Fault.ORDER_REJECTED), Execution.Kind.ACCEPTED)
+                .map(leg -> latest(decision, leg.order().id())).toList();
+            return listed(new OrderLists.OrderList(legs.get(0)), legs, leg -> shapes.result(leg, decision.timeNs()));
+        });
     }
 
-    private static Decision accepted(final Decision decision, final Fault otherwise) {
+    private JsonObject listed(
+        final OrderLists.OrderList before, final List<Order> legs, final Function<Order, JsonObject> report) {
+        OrderLists.OrderList list = before;
+        for (final Order leg : legs) {
+            list = list.with(leg);
+        }
+        return Json.with(shapes.list(list), "orderReports", Json.array(legs.stream().map(report)));
+    }
+
+    void cancelList(final Call call) {
+        new ListCancel(call).send();
+    }
+
+    /** Cancels a list's first live order, which ends the others. If that order fills first, the next is cancelled. */
+    private final class ListCancel {
+        private final Call call;
+        private final Symbol symbol;
+        private final Target target;
+        private final String request;
+        private OrderLists.OrderList list;
+        private long legId;
+
+        private ListCancel(final Call call) {
+            this.call = call;
+            symbol = call.params.symbol(venue);
+            target = new Target(call.params, "orderListId", "listClientOrderId");
+            request = call.params.name("newClientOrderId", OrderForms::newName);
+        }
+
+        private void send() {
+            final CancelOrder cancel = new CancelOrder().instrument(symbol.id());
+            Submission.send(desk, call, cancel, new Memo().add(Memo.CL_ORD_ID, request),
+                submission -> cancel.orderId(chooseLeg(submission)), this::onDecided);
+        }
+
+        private long chooseLeg(final Submission submission) {
+            list = target.in(lists, call.session());
+            if (list == null || !list.isLive() || list.instrument() != symbol.id()) {
+                submission.awaitAll();
+                throw Fault.CANCEL_REJECTED.of("Unknown order list sent.");
+            }
+            legId = list.legs().stream().filter(OrderLists.Leg::isLive)
+                .min(Comparator.comparing(leg -> leg.id() != list.id())).orElseThrow().id();
+            return legId;
+        }
+
+        private void onDecided(final Decision decision) {
+            final OrderLists.OrderList now = Objects.requireNonNullElse(lists.find(call.session(), list.id()), list);
+            if (decision.answer().reason() == Reason.UNKNOWN_ORDER
+                && now.legs().stream().noneMatch(leg -> leg.isLive() && leg.id() == legId)) {
+                send();
+                return;
+            }
+            final List<Order> legs = own(accepted(decision, Fault.CANCEL_REJECTED), Execution.Kind.ENDED)
+                .map(Execution::order).filter(order -> order.terms().listId() == list.id()).toList();
+            call.reply(listed(now, legs, leg -> shapes.cancelled(leg, request, decision.timeNs())));
+        }
+    }
+
+    private Decision accepted(final Decision decision, final Fault otherwise) {
         if (decision.answer().reason() != Reason.NONE) {
             throw rejection(decision.answer(), otherwise);
         }
         return decision;
     }
 
-    /** With the order that it repeats or comes too late for, so that a retry needs no second question. */
-    private static ApiException rejection(final Answer answer, final Fault otherwise) {
+    /** Includes the order that the request repeats or comes too late for, so that a retry needs no query. */
+    private ApiException rejection(final Answer answer, final Fault otherwise) {
         final boolean concernsIt =
             answer.reason() == Reason.DUPLICATE_CLIENT_ORDER_ID || answer.reason() == Reason.UNKNOWN_ORDER;
         return ApiException.rejected(otherwise, answer.reason(),
-            concernsIt && answer.order() != null ? OrderShapes.status(answer.order()) : null);
+            concernsIt && answer.order() != null ? shapes.status(answer.order()) : null);
     }
 
     private static Stream<Execution> own(final Decision decision, final Execution.Kind kind) {
@@ -227,37 +350,5 @@ final class TradingApi {
             latest = each.order().id() == id ? each.order() : latest;
         }
         return latest;
-    }
-
-    static void submit(
-        final Lobby lobby, final Call call, final Command<?> command, final Memo memo,
-        final Function<Decision, JsonElement> result) {
-        send(lobby, call, command, memo, decision -> call.reply(result.apply(decision)));
-    }
-
-    private static void send(
-        final Lobby lobby, final Call call, final Command<?> command, final Memo memo, final Consumer<Decision> then) {
-        call.params.requireAllRead();
-        lobby.desk().submit(call.customer.session(), command.validUntilNs(call.validUntilNs), memo, () -> true,
-            new Asker() {
-                @Override
-                public void onDecided(final Decision decision) {
-                    call.attempt(() -> then.accept(decision));
-                }
-
-                @Override
-                public boolean awaitsMatching() {
-                    return true;
-                }
-
-                @Override
-                public void onFailed(final String reason, final boolean isInDoubt) {
-                    final ApiException error = isInDoubt
-                        ? Fault.IN_DOUBT.of("Execution status unknown: " + reason + ". Send it again with the same"
-                            + " client order id, to any gateway: it is carried out once.")
-                        : Fault.UNAVAILABLE.of("Not taken: " + reason + ".");
-                    call.answer(error.status(), error.json());
-                }
-            });
     }
 }

@@ -1,0 +1,135 @@
+package io.everbook.gateway.json;
+
+import com.google.gson.JsonObject;
+import io.everbook.api.Remark;
+import io.everbook.gateway.door.Lobby;
+import io.everbook.gateway.link.Desk;
+import io.everbook.gateway.venue.Order;
+import io.everbook.gateway.venue.Seat;
+import io.everbook.gateway.venue.Symbol;
+import io.everbook.gateway.venue.Venue;
+import io.everbook.protocol.Reason;
+
+import java.util.List;
+
+/**
+ * The checks that depend on a session's orders. {@link Submission} decides when they run.
+ */
+final class OrderChecks {
+    private final Venue venue;
+    private final Desk desk;
+    private final RecentNames names;
+    private final OrderLists lists;
+    private final OrderShapes shapes;
+
+    OrderChecks(final Lobby lobby, final RecentNames names, final OrderLists lists, final OrderShapes shapes) {
+        venue = lobby.venue();
+        desk = lobby.desk();
+        this.names = names;
+        this.lists = lists;
+        this.shapes = shapes;
+    }
+
+    /** Called before a request with a new name is submitted. One event shows how many the session has had before. */
+    void prepare(final Call call) {
+        if (names.hasGap() && venue.seat(call.session()).lastEvent() < 0) {
+            desk.submit(call.session(), new Remark());
+        }
+    }
+
+    /** Returns the order that a request names, or null. An unknown order may be among the commands in flight. */
+    Order resolve(final Submission submission, final Target target, final Symbol symbol) {
+        final Seat seat = venue.seat(submission.session());
+        final Order order = target.id == 0 ? seat.order(target.name) : seat.order(target.id);
+        if (order == null || !order.isLive() || target.name != null && !order.terms().hasName(target.name)) {
+            submission.awaitAll();
+        }
+        if (order != null) {
+            // An amend of one leg changes the other too.
+            submission.claim(order.terms().listId() == 0 ? order.id() : order.terms().listId());
+        }
+        return target.in(seat, symbol);
+    }
+
+    /** Refuses names that are in use, and any new order for whose name there is no room. */
+    void requireNew(final Submission submission, final List<String> chosen, final Fault fault) {
+        final int session = submission.session();
+        final Seat seat = venue.seat(session);
+        for (final String name : chosen) {
+            final long key = RecentNames.orderKey(name);
+            submission.claim(key);
+            final NameWindow.Entry entry = names.of(session).find(key);
+            final Order order = entry == null ? seat.order(name) : seat.order(entry.orderId());
+            if (entry != null || order != null && order.isLive() && order.terms().hasName(name)) {
+                throw ApiException.rejected(fault, Reason.DUPLICATE_CLIENT_ORDER_ID,
+                    order == null ? summary(entry, name) : shapes.status(order));
+            }
+        }
+        if (!chosen.isEmpty() && mayHaveUnreadNames(submission)) {
+            // With so few events, the engine's own window of ids still holds all the session's orders.
+            requireKnown(seat.lastEvent() < Seat.KEPT);
+        }
+        names.requireRoom(session);
+    }
+
+    void requireNewList(final Submission submission, final String name) {
+        final int session = submission.session();
+        submission.claim(RecentNames.listKey(name));
+        final NameWindow.Entry entry = names.of(session).find(RecentNames.listKey(name));
+        final OrderLists.OrderList list = lists.find(session, name);
+        if (entry != null || list != null && list.isLive()) {
+            final Order first = venue.seat(session).order(list == null ? entry.orderId() : list.id());
+            throw ApiException.rejected(Fault.ORDER_REJECTED, Reason.DUPLICATE_CLIENT_ORDER_ID,
+                first == null ? null : shapes.status(first)).with("orderList", list != null ? shapes.list(list)
+                    : Json.object("orderListId", entry.orderId(), "listClientOrderId", name));
+        }
+        requireKnown(!mayHaveUnreadNames(submission));
+    }
+
+    private boolean mayHaveUnreadNames(final Submission submission) {
+        final boolean may = names.hasGap() && venue.seat(submission.session()).hasForgotten();
+        if (may) {
+            submission.awaitAll();
+        }
+        return may;
+    }
+
+    private static void requireKnown(final boolean isKnown) {
+        Fault.UNAVAILABLE.unless(isKnown, "Not taken: this gateway has read less than 5 minutes of the journal,"
+            + " and could not recognise a retry. Use another gateway, or wait.");
+    }
+
+    /** Returns the error for an order that was not found. It denies the order's existence only if that is certain. */
+    ApiException notFound(final int session, final Target target, final Symbol symbol) {
+        final NameWindow.Entry entry = target.id == 0 ? names.of(session).find(RecentNames.orderKey(target.name))
+            : names.of(session).findOrder(target.id);
+        return entry == null || entry.instrument() != symbol.id() ? unknown(session, "Order")
+            : Fault.ARCHIVED.of("Order was accepted, but its details are no longer kept.")
+                .with("order", summary(entry, target.id == 0 ? target.name : null));
+    }
+
+    ApiException listNotFound(final int session, final Target target) {
+        final NameWindow.Entry entry = target.id == 0 ? names.of(session).find(RecentNames.listKey(target.name))
+            : names.of(session).findOrder(target.id);
+        return entry == null || venue.seat(session).order(entry.orderId()) != null ? unknown(session, "Order list")
+            : Fault.ARCHIVED.of("The details of this id are no longer kept.")
+                .with("orderList", Json.object("orderListId", entry.orderId()));
+    }
+
+    private ApiException unknown(final int session, final String what) {
+        final long sinceNs = names.completeSinceNs(session);
+        return sinceNs == 0 || !venue.seat(session).hasForgotten() ? Fault.NO_SUCH_ORDER.of(what + " does not exist.")
+            : Fault.ARCHIVED.of(what + " was not found. None with this id was accepted after data.completeSince;"
+                + " older ones are no longer all kept.").with("completeSince", Json.time(sinceNs));
+    }
+
+    private JsonObject summary(final NameWindow.Entry entry, final String name) {
+        final Symbol symbol = venue.symbols().of(entry.instrument());
+        final JsonObject summary = Json.object("symbol", symbol.pair(), "orderId", entry.orderId());
+        if (name != null) {
+            summary.addProperty("clientOrderId", name);
+        }
+        return entry.status() == null ? summary : Json.with(summary,
+            "executedQty", symbol.quantity().of(entry.executed()), "status", entry.status().name());
+    }
+}

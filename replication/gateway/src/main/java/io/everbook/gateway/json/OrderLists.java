@@ -1,0 +1,140 @@
+package io.everbook.gateway.json;
+
+import io.everbook.gateway.venue.Decision;
+import io.everbook.gateway.venue.Execution;
+import io.everbook.gateway.venue.Order;
+import io.everbook.gateway.venue.Seat;
+import io.everbook.gateway.venue.Venue;
+import io.everbook.protocol.Contingency;
+
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * Each session's live order lists and its last closed ones. The engine knows neither a list's name nor its closed legs.
+ */
+final class OrderLists {
+    private final Map<Integer, SessionLists> sessions = new TreeMap<>();
+    private final Venue venue;
+
+    /** An order of a list. */
+    record Leg(long id, String name, boolean isLive) {
+        Leg(final Order order) {
+            this(order.id(), order.terms().name(), order.isLive());
+        }
+    }
+
+    /** A list at one moment. Its id is that of its first order. */
+    record OrderList(long id, int session, int instrument, String name, boolean isOco, long timeNs, List<Leg> legs) {
+        OrderList(final Order first) {
+            this(first.terms().listId(), first.session(), first.symbol().id(), nameOf(first),
+                first.terms().instructions().contingency() == Contingency.OCO, first.enteredNs(), List.of());
+        }
+
+        boolean isLive() {
+            return legs.stream().anyMatch(Leg::isLive);
+        }
+
+        OrderList with(final Order order) {
+            final Map<Long, Leg> changed = new LinkedHashMap<>();
+            legs.forEach(leg -> changed.put(leg.id(), leg));
+            changed.put(order.id(), new Leg(order));
+            return new OrderList(
+                id, session, instrument, name, isOco, order.changedNs(), List.copyOf(changed.values()));
+        }
+    }
+
+    /** What a checkpoint holds. */
+    record State(List<OrderList> lists) {
+    }
+
+    private static final class SessionLists {
+        private final Map<Long, OrderList> live = new LinkedHashMap<>();
+        private final Map<Long, OrderList> closed = new LinkedHashMap<>();
+        private final Map<String, Long> ids = new HashMap<>();
+    }
+
+    OrderLists(final Venue venue) {
+        this.venue = venue;
+        venue.checkpointed("json.lists", State.class, this::save, state -> state.lists().forEach(this::keep));
+    }
+
+    /** A list that was entered without a name has that of its first order. */
+    static String nameOf(final Order first) {
+        return Objects.requireNonNullElse(first.terms().attribute(OrderForms.LIST_NAME), first.terms().name());
+    }
+
+    private State save() {
+        return new State(sessions.values().stream()
+            .flatMap(each -> Stream.concat(each.closed.values().stream(), each.live.values().stream())).toList());
+    }
+
+    /** Applies a record, and returns the lists that it has started, closed, or whose legs it has renamed. */
+    Collection<OrderList> onDecision(final Decision decision) {
+        final Map<Long, OrderList> changed = new LinkedHashMap<>();
+        for (final Execution each : decision.executions()) {
+            final Order order = each.order();
+            final long id = order.terms().listId();
+            final boolean isNew = each.kind() == Execution.Kind.ACCEPTED;
+            final OrderList before =
+                id == 0 ? null : isNew && id == order.id() ? new OrderList(order) : of(order.session()).live.get(id);
+            if (before != null) {
+                final OrderList after = before.with(order);
+                keep(after);
+                if (isNew || !after.isLive() || !each.before().equals(order.terms().name())) {
+                    changed.put(id, after);
+                }
+            }
+        }
+        return changed.values();
+    }
+
+    private void keep(final OrderList list) {
+        final SessionLists lists = of(list.session());
+        lists.ids.put(list.name(), list.id());
+        if (list.isLive()) {
+            lists.live.put(list.id(), list);
+            return;
+        }
+        lists.live.remove(list.id());
+        lists.closed.put(list.id(), list);
+        if (lists.closed.size() > Seat.KEPT) {
+            final OrderList oldest = lists.closed.remove(lists.closed.keySet().iterator().next());
+            lists.ids.remove(oldest.name(), oldest.id());
+        }
+    }
+
+    /** Returns null if the list is not known. */
+    OrderList find(final int session, final long id) {
+        final OrderList known = of(session).live.getOrDefault(id, of(session).closed.get(id));
+        return known != null ? known : live(session).get(id);
+    }
+
+    OrderList find(final int session, final String name) {
+        final Long id = of(session).ids.get(name);
+        return id == null ? null : find(session, id);
+    }
+
+    /** The live lists by id. Those that are older than the records read are rebuilt from their live orders. */
+    Map<Long, OrderList> live(final int session) {
+        final Map<Long, OrderList> known = of(session).live;
+        final Map<Long, OrderList> all = new LinkedHashMap<>(known);
+        for (final Order order : venue.seat(session).liveOrders()) {
+            if (order.terms().listId() != 0 && !known.containsKey(order.terms().listId())) {
+                all.compute(order.terms().listId(),
+                    (id, list) -> (list == null ? new OrderList(order) : list).with(order));
+            }
+        }
+        return all;
+    }
+
+    private SessionLists of(final int session) {
+        return sessions.computeIfAbsent(session, id -> new SessionLists());
+    }
+}

@@ -1,0 +1,105 @@
+package io.everbook.gateway.json;
+
+import io.everbook.engine.VenueView;
+import io.everbook.gateway.venue.Decision;
+import io.everbook.gateway.venue.Execution;
+import io.everbook.gateway.venue.Market;
+import io.everbook.gateway.venue.Order;
+import io.everbook.gateway.venue.Seat;
+import io.everbook.gateway.venue.Symbol;
+import io.everbook.gateway.venue.Venue;
+import io.everbook.protocol.EndReason;
+import io.everbook.protocol.Side;
+
+import java.math.BigDecimal;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Gives each order its status. Two final statuses depend on the record that closed the order, and are stored for as
+ * long as the order is: an order by amount that ran out of liquidity, and a leg that was cancelled with its list.
+ */
+final class OrderStatuses {
+    private final Map<Long, Stored> stored = new LinkedHashMap<>();
+    private final Venue venue;
+    private int pruneAt = Seat.KEPT;
+
+    /** A final status that the order alone does not show. */
+    record Stored(int session, long orderId, OrderStatus status) {
+    }
+
+    /** What a checkpoint holds. */
+    record State(List<Stored> statuses) {
+    }
+
+    OrderStatuses(final Venue venue) {
+        this.venue = venue;
+        venue.checkpointed("json.statuses", State.class, () -> new State(List.copyOf(stored.values())),
+            state -> state.statuses().forEach(each -> stored.put(each.orderId(), each)));
+    }
+
+    OrderStatus of(final Order order) {
+        final Stored special = order.isLive() ? null : stored.get(order.id());
+        if (special != null) {
+            return special.status();
+        }
+        if (order.ended() != null) {
+            return switch (order.ended()) {
+                case REQUESTED, MASS_CANCEL, REPLACED, AMENDED_BELOW_EXECUTED, DISCONNECTED, DEAD_MANS_SWITCH,
+                    KILL_SWITCH -> OrderStatus.CANCELED;
+                case SELF_TRADE -> OrderStatus.EXPIRED_IN_MATCH;
+                default -> OrderStatus.EXPIRED;
+            };
+        }
+        if (order.executed() == 0) {
+            return order.isPendingLeg() ? OrderStatus.PENDING_NEW : OrderStatus.NEW;
+        }
+        return order.isLive() ? OrderStatus.PARTIALLY_FILLED : OrderStatus.FILLED;
+    }
+
+    void onDecision(final Decision decision) {
+        if (stored.size() > pruneAt) {
+            stored.values().removeIf(each -> venue.seat(each.session()).order(each.orderId()) == null);
+            pruneAt = Seat.KEPT + 2 * stored.size();
+        }
+        long cancelledList = 0;
+        for (final Execution each : decision.executions()) {
+            final Order order = each.order();
+            if (each.kind() == Execution.Kind.ENDED && order.terms().listId() != 0) {
+                if (order.ended() == EndReason.CONTINGENCY && order.terms().listId() == cancelledList) {
+                    stored.put(order.id(), new Stored(order.session(), order.id(), OrderStatus.CANCELED));
+                }
+                cancelledList = of(order) == OrderStatus.CANCELED ? order.terms().listId() : 0;
+            } else if (each.kind() == Execution.Kind.TRADED && !order.isLive()
+                && order.terms().instructions().quoteAmount() > 0 && affordsAnotherLot(each, decision)) {
+                stored.put(order.id(), new Stored(order.session(), order.id(), OrderStatus.EXPIRED));
+            }
+        }
+    }
+
+    /** The engine turns an amount into the quantity on offer, so it reports a complete fill even in a thin book. */
+    private boolean affordsAnotherLot(final Execution last, final Decision decision) {
+        final Order order = last.order();
+        final Symbol symbol = order.symbol();
+        final VenueView.Listing listing = venue.view().instrument(symbol.id());
+        final boolean buys = order.terms().side() == Side.BUY;
+        final Map.Entry<Long, Market.Level> next = venue.market(symbol).side(buys ? Side.SELL : Side.BUY).firstEntry();
+        final long price = Math.max(last.fill().price(), next == null ? 0 : next.getKey());
+        final BigDecimal needed = order.notional().add(symbol.notional(price, listing == null ? 1 : listing.lotSize()));
+        final BigDecimal amount = symbol.quoteUnits().of(order.terms().instructions().quoteAmount());
+        if (next == null) {
+            return needed.compareTo(amount) <= 0;
+        }
+        // Liquidity is left, so the rest of the amount may have gone to rounding, or to fees that it includes.
+        BigDecimal traded = BigDecimal.ZERO;
+        BigDecimal costs = BigDecimal.ZERO;
+        for (final Execution each : decision.executions()) {
+            if (each.kind() == Execution.Kind.TRADED && each.order().id() == order.id()) {
+                traded = traded.add(symbol.notional(each.fill().price(), each.fill().quantity()));
+                costs = costs.add(symbol.quoteUnits().of(1 + (buys ? Math.max(0, each.fill().fee()) : 0)));
+            }
+        }
+        return needed.multiply(traded.add(costs)).compareTo(amount.multiply(traded)) <= 0;
+    }
+}

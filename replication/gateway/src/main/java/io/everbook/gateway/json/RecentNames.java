@@ -1,0 +1,140 @@
+package io.everbook.gateway.json;
+
+import io.everbook.api.Xxh64;
+import io.everbook.gateway.venue.Answer;
+import io.everbook.gateway.venue.Decision;
+import io.everbook.gateway.venue.Execution;
+import io.everbook.gateway.venue.Memo;
+import io.everbook.gateway.venue.Order;
+import org.agrona.collections.Int2ObjectHashMap;
+import org.agrona.concurrent.UnsafeBuffer;
+
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.function.IntFunction;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
+/**
+ * The client ids that JSON requests have used in the last five minutes. The engine remembers a number of ids, which one
+ * mass cancel can flush, so the retry guarantee rests on this class. It follows the journal and its clock alone, and is
+ * therefore the same at every gateway.
+ */
+final class RecentNames {
+    static final long WINDOW_NS = TimeUnit.MINUTES.toNanos(5);
+    static final int SESSION_MAX = 1_000_000;
+
+    /** The limit of all sessions together, as a multiple of one session's. */
+    private static final int FULL_SESSIONS_MAX = 4;
+    /** The part of its limit that a session may use even when the common limit is reached. */
+    private static final int RESERVED_DIVISOR = 1_000;
+    /** Room for the requests that were in flight when a session reached its limit. */
+    private static final int HEADROOM = 16_384;
+    private static final long SWEEP_NS = TimeUnit.SECONDS.toNanos(1);
+
+    private final Int2ObjectHashMap<NameWindow> windows = new Int2ObjectHashMap<>();
+    private final OrderStatuses statuses;
+    private final int sessionMax;
+    private long total;
+    private long sequence;
+    private long timeNs;
+    /** The time of the first record after records that this gateway has not read; 0 if it has read all. */
+    private long gapNs;
+
+    /** What a checkpoint holds. */
+    record State(long sequence, long timeNs, long gapNs, List<NameWindow.State> sessions) {
+    }
+
+    RecentNames(final OrderStatuses statuses, final int sessionMax) {
+        this.statuses = statuses;
+        this.sessionMax = sessionMax;
+    }
+
+    static long orderKey(final String name) {
+        return Xxh64.hash(new UnsafeBuffer(name.getBytes(US_ASCII)), 0, name.length(), 0);
+    }
+
+    /** Lists and orders have separate names. */
+    static long listKey(final String name) {
+        return ~orderKey(name);
+    }
+
+    State save() {
+        return new State(sequence, timeNs, gapNs,
+            windows.keySet().stream().sorted().map(session -> windows.get(session).save(session)).toList());
+    }
+
+    void restore(final State state) {
+        sequence = state.sequence();
+        timeNs = state.timeNs();
+        gapNs = state.gapNs();
+        state.sessions().forEach(each -> windows.put(each.session(), new NameWindow(each)));
+        total = windows.values().stream().mapToLong(NameWindow::size).sum();
+    }
+
+    void onDecision(final Decision decision) {
+        gapNs = decision.sequence() == sequence + 1 ? gapNs : decision.timeNs();
+        if (decision.timeNs() / SWEEP_NS != timeNs / SWEEP_NS) {
+            windows.values().forEach(window -> trim(window, decision.timeNs() - WINDOW_NS));
+        }
+        sequence = decision.sequence();
+        timeNs = decision.timeNs();
+        for (final Execution each : decision.executions()) {
+            final Order order = each.order();
+            if (each.kind() == Execution.Kind.ACCEPTED || !each.before().equals(order.terms().name())) {
+                onNamed(each, decision.answer());
+            } else if (!order.isLive() && of(order.session()).size() > 0) {
+                of(order.session())
+                    .close(orderKey(order.terms().name()), order.id(), statuses.of(order), order.executed());
+            }
+        }
+    }
+
+    /** FIX and Java clients retry by sequence number, and cannot be refused here, so their ids are not stored. */
+    private void onNamed(final Execution execution, final Answer answer) {
+        final Order order = execution.order();
+        if (answer == null || answer.session() != order.session() || answer.memo().get(Memo.TICKET) == null
+            || answer.memo().get(Memo.MSG_TYPE) != null) {
+            of(order.session()).markForgotten(timeNs);
+            return;
+        }
+        if (execution.kind() == Execution.Kind.ACCEPTED && order.terms().listId() == order.id()) {
+            add(listKey(OrderLists.nameOf(order)), order);
+        }
+        add(orderKey(order.terms().name()), order);
+    }
+
+    /** Only imitated memos overflow a window. It then stays full, and refuses, until the dropped ids are too old. */
+    private void add(final long key, final Order order) {
+        final NameWindow window = of(order.session());
+        window.add(key, timeNs, order.id(), order.symbol().id());
+        total++;
+        trim(window, 0);
+    }
+
+    private void trim(final NameWindow window, final long beforeNs) {
+        total -= window.size();
+        window.trim(beforeNs, sessionMax + HEADROOM);
+        total += window.size();
+    }
+
+    NameWindow of(final int session) {
+        return windows.computeIfAbsent(session, (IntFunction<NameWindow>) id -> new NameWindow());
+    }
+
+    /** Every id that the session has used after this time is known; 0 if all are. */
+    long completeSinceNs(final int session) {
+        return Math.max(gapNs, of(session).forgottenNs());
+    }
+
+    /** Whether the retry window reaches back to records that this gateway has not read. */
+    boolean hasGap() {
+        return gapNs != 0 && timeNs - gapNs <= WINDOW_NS;
+    }
+
+    void requireRoom(final int session) {
+        final int limit = total < (long) FULL_SESSIONS_MAX * sessionMax ? sessionMax : sessionMax / RESERVED_DIVISOR;
+        Fault.TOO_MANY_ORDERS.unless(of(session).size() < limit,
+            "Too many new orders: no more client order ids can be remembered until older ones are 5 minutes old.");
+    }
+}

@@ -1,0 +1,125 @@
+package io.everbook.gateway.json;
+
+import io.everbook.api.Command;
+import io.everbook.api.Remark;
+import io.everbook.gateway.link.Asker;
+import io.everbook.gateway.link.Desk;
+import io.everbook.gateway.venue.Decision;
+import io.everbook.gateway.venue.Memo;
+
+import java.util.Arrays;
+import java.util.Objects;
+import java.util.function.Consumer;
+
+/**
+ * The command of a JSON request until it is decided.
+ * <p>
+ * Checks that depend on the session's orders run when the command is about to be sent, not when the request arrives:
+ * only then has this gateway read all that other gateways sent for the session. Commands in flight are covered by
+ * keys. A check claims the ids that it depends on, and waits while a command in flight has claimed one of them.
+ */
+final class Submission implements Asker {
+    private static final long[] NO_KEYS = {};
+
+    private final Call call;
+    private final Consumer<Submission> checks;
+    private final Consumer<Decision> then;
+    private long[] keys = NO_KEYS;
+    private boolean awaitsAll;
+    private ApiException refusal;
+
+    private Submission(final Call call, final Consumer<Submission> checks, final Consumer<Decision> then) {
+        this.call = call;
+        this.checks = checks;
+        this.then = then;
+    }
+
+    /** Submits a command. The checks may run several times, and throw an ApiException to refuse it. */
+    static void send(
+        final Desk desk, final Call call, final Command<?> command, final Memo memo, final Consumer<Submission> checks,
+        final Consumer<Decision> then) {
+        call.params.requireAllRead();
+        desk.submit(call.session(), command.validUntilNs(call.validUntilNs), memo, () -> true,
+            new Submission(call, checks, then));
+    }
+
+    /** Runs a step once all earlier commands of the session, from any gateway, are decided or never will be. */
+    static void afterFence(final Desk desk, final Call call, final Runnable step) {
+        send(desk, call, new Remark(), new Memo(), submission -> { }, decision -> step.run());
+    }
+
+    int session() {
+        return call.session();
+    }
+
+    /** Declares that the checks depend on an order id or the digest of a name, which the command may change. */
+    void claim(final long key) {
+        keys = Arrays.copyOf(keys, keys.length + 1);
+        keys[keys.length - 1] = key;
+    }
+
+    /** Declares that the checks depend on every command in flight. */
+    void awaitAll() {
+        awaitsAll = true;
+    }
+
+    @Override
+    public Verdict check(final Iterable<Asker> inFlight) {
+        refusal = runChecks();
+        if (awaitsAll || keys.length > 0) {
+            for (final Asker earlier : inFlight) {
+                if (awaitsAll || !(earlier instanceof Submission other) || other.refusal == null && sharesKey(other)) {
+                    return Verdict.WAIT;
+                }
+            }
+        }
+        return refusal == null ? Verdict.SEND : Verdict.REFUSE;
+    }
+
+    private ApiException runChecks() {
+        keys = NO_KEYS;
+        awaitsAll = false;
+        try {
+            checks.accept(this);
+            return null;
+        } catch (final ApiException ex) {
+            return ex;
+        }
+    }
+
+    private boolean sharesKey(final Submission other) {
+        for (final long key : keys) {
+            for (final long otherKey : other.keys) {
+                if (key == otherKey) {
+                    return true;
+                }
+            }
+        }
+        return false;
+    }
+
+    @Override
+    public void onDecided(final Decision decision) {
+        call.attempt(() -> {
+            if (refusal != null) {
+                // An order that the refusal shows may have changed meanwhile.
+                throw Objects.requireNonNullElse(runChecks(), refusal);
+            }
+            then.accept(decision);
+        });
+    }
+
+    @Override
+    public boolean awaitsMatching() {
+        return true;
+    }
+
+    @Override
+    public void onFailed(final String reason, final boolean isInDoubt) {
+        final ApiException error = isInDoubt || call.isPartlyDone
+            ? Fault.IN_DOUBT.of("Execution status unknown: " + reason + ". Send it again within 5 minutes with the"
+                + " same client order id, to any gateway: it is carried out once.")
+            : Fault.UNAVAILABLE.of("Not taken: " + reason + ".");
+        call.answer(error.status(), error.json());
+    }
+}

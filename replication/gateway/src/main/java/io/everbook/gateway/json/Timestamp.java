@@ -1,0 +1,68 @@
+package io.everbook.gateway.json;
+
+import com.google.gson.JsonArray;
+import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
+import com.google.gson.JsonPrimitive;
+
+import java.util.concurrent.TimeUnit;
+
+/**
+ * A time in a JSON tree. It prints as milliseconds and keeps its microseconds for clients that ask for them.
+ */
+final class Timestamp extends Number {
+    private static final long serialVersionUID = 1;
+
+    private final long micros;
+
+    Timestamp(final long micros) {
+        this.micros = micros;
+    }
+
+    /** Whether the time unit that a client named is microseconds. Null means the default, milliseconds. */
+    static boolean isMicros(final String unit) {
+        final boolean isMicros = "MICROSECOND".equalsIgnoreCase(unit);
+        Fault.INVALID_TIME_UNIT.unless(isMicros || unit == null || "MILLISECOND".equalsIgnoreCase(unit),
+            "Invalid value for time unit; expected either MICROSECOND or MILLISECOND.");
+        return isMicros;
+    }
+
+    /** Returns a copy of the tree with all times in microseconds. */
+    static JsonElement inMicros(final JsonElement tree) {
+        if (tree instanceof JsonObject object) {
+            final JsonObject copy = new JsonObject();
+            object.asMap().forEach((name, value) -> copy.add(name, inMicros(value)));
+            return copy;
+        }
+        if (tree instanceof JsonArray array) {
+            return Json.array(array.asList().stream().map(Timestamp::inMicros));
+        }
+        return tree instanceof JsonPrimitive value && value.isNumber() && value.getAsNumber() instanceof Timestamp time
+            ? new JsonPrimitive(time.micros) : tree;
+    }
+
+    @Override
+    public long longValue() {
+        return TimeUnit.MICROSECONDS.toMillis(micros);
+    }
+
+    @Override
+    public int intValue() {
+        return (int) longValue();
+    }
+
+    @Override
+    public float floatValue() {
+        return longValue();
+    }
+
+    @Override
+    public double doubleValue() {
+        return longValue();
+    }
+
+    @Override
+    public String toString() {
+        return Long.toString(longValue());
+    }
+}

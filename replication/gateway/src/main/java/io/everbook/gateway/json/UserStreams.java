@@ -1,0 +1,181 @@
+package io.everbook.gateway.json;
+
+import com.google.gson.JsonObject;
+import io.everbook.api.EventCursor;
+import io.everbook.api.JournalRecord;
+import io.everbook.gateway.venue.Decision;
+import io.everbook.gateway.venue.Execution;
+import io.everbook.gateway.venue.LostRecords;
+import io.everbook.gateway.venue.Order;
+import io.everbook.gateway.venue.Symbol;
+import io.everbook.gateway.venue.Venue;
+import io.everbook.protocol.AdjustBalanceDecoder;
+import io.everbook.protocol.BalanceAdjustedDecoder;
+import io.everbook.protocol.MessageHeaderDecoder;
+import io.everbook.protocol.NewOrderListDecoder;
+import io.everbook.protocol.SessionChangedDecoder;
+
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.BiFunction;
+import java.util.function.Predicate;
+
+/**
+ * The user data streams. A subscription receives the orders of its session and the balances of that session's account,
+ * whichever session or operator has changed them.
+ */
+final class UserStreams {
+    private static final int SUBSCRIPTIONS_MAX = 1_000;
+
+    private final Map<Integer, Set<Subscription>> bySession = new HashMap<>();
+    private final Map<Integer, Set<Subscription>> byAccount = new HashMap<>();
+    private final Map<Subscription, Integer> accounts = new HashMap<>();
+    private final MessageHeaderDecoder header = new MessageHeaderDecoder();
+    private final EventCursor events = new EventCursor();
+    private final Venue venue;
+    private final OrderShapes shapes;
+
+    /** One session's stream on one connection, authorised by the connection's logon or by a signature. */
+    record Subscription(Socket socket, long id, Call.Customer customer, boolean isByLogon) {
+        void send(final JsonObject event) {
+            socket.send(Json.text(Json.object("subscriptionId", id, "event", event), socket.usesMicros()));
+        }
+    }
+
+    UserStreams(final Venue venue, final OrderShapes shapes) {
+        this.venue = venue;
+        this.shapes = shapes;
+    }
+
+    void subscribe(final Call call, final Call.Customer customer, final boolean isByLogon) {
+        final Socket socket = call.socket();
+        Fault.SUBSCRIPTION_ACTIVE.unless(
+            socket.subscriptions().values().stream().noneMatch(each -> each.customer().session() == customer.session()),
+            "User Data Stream subscription already active.");
+        Fault.TOO_MANY_SUBSCRIPTIONS.unless(socket.subscriptions().size() < SUBSCRIPTIONS_MAX,
+            "Too many subscriptions. A connection may have up to " + SUBSCRIPTIONS_MAX + " at a time.");
+        if (!socket.channel.isOpen()) {
+            return;
+        }
+        final Subscription subscription = new Subscription(socket, socket.nextSubscriptionId(), customer, isByLogon);
+        socket.subscriptions().put(subscription.id(), subscription);
+        index(subscription);
+        call.reply(Json.object("subscriptionId", subscription.id()));
+        venue.losses().forEach(loss -> sendLoss(subscription, loss));
+    }
+
+    void unsubscribe(final Call call) {
+        final long id = call.params.whole("subscriptionId", -1);
+        Fault.SUBSCRIPTION_INACTIVE.unless(id < 0 || call.socket().subscriptions().containsKey(id),
+            "User Data Stream subscription not active.");
+        call.reply(new JsonObject());
+        end(call.socket(), each -> id < 0 || each.id() == id);
+    }
+
+    void end(final Socket socket, final Predicate<Subscription> selected) {
+        for (final Subscription each : socket.subscriptions().values().stream().filter(selected).toList()) {
+            socket.subscriptions().remove(each.id());
+            unindex(each);
+            each.send(Json.object("e", "eventStreamTerminated", "E", Json.now()));
+        }
+    }
+
+    private void index(final Subscription subscription) {
+        final int session = subscription.customer().session();
+        final int account = venue.view().session(session).account();
+        accounts.put(subscription, account);
+        bySession.computeIfAbsent(session, id -> new LinkedHashSet<>()).add(subscription);
+        byAccount.computeIfAbsent(account, id -> new LinkedHashSet<>()).add(subscription);
+    }
+
+    private void unindex(final Subscription subscription) {
+        final BiFunction<Integer, Set<Subscription>, Set<Subscription>> without =
+            (id, all) -> all.remove(subscription) && all.isEmpty() ? null : all;
+        bySession.computeIfPresent(subscription.customer().session(), without);
+        byAccount.computeIfPresent(accounts.remove(subscription), without);
+    }
+
+    void onDecision(final Decision decision, final Collection<OrderLists.OrderList> changedLists) {
+        if (bySession.isEmpty()) {
+            return;
+        }
+        final Map<Integer, Set<Symbol>> touched = new HashMap<>();
+        for (final Execution execution : decision.executions()) {
+            final Order order = execution.order();
+            if (bySession.containsKey(order.session()) && order.symbol().isNamed()) {
+                shapes.reports(execution, decision).forEach(report -> send(bySession, order.session(), report));
+            }
+            final int own = order.terms().instructions().account();
+            final int account = own > 0 ? own : venue.view().session(order.session()).account();
+            if (byAccount.containsKey(account)) {
+                touched.computeIfAbsent(account, id -> new HashSet<>())
+                    .addAll(order.symbol().isNamed() ? List.of(order.symbol()) : venue.symbols().all());
+            }
+        }
+        for (final OrderLists.OrderList list : changedLists) {
+            if (bySession.containsKey(list.session()) && venue.symbols().of(list.instrument()).isNamed()) {
+                send(bySession, list.session(), shapes.listEvent(list,
+                    decision.answer() != null && decision.answer().template() == NewOrderListDecoder.TEMPLATE_ID));
+            }
+        }
+        touched.forEach((account, symbols) ->
+            sendPosition(account, AccountApi.balances(venue, account, symbols), decision.timeNs()));
+    }
+
+    /** Follows the operator's commands that change a balance, or the account of a session. */
+    void onRecord(final JournalRecord record) {
+        for (events.wrap(record); !bySession.isEmpty() && events.next();) {
+            if (events.templateId() == BalanceAdjustedDecoder.TEMPLATE_ID && events.header().flags().terminal()) {
+                onAdjusted(new AdjustBalanceDecoder()
+                    .wrapAndApplyHeader(record.buffer(), record.commandOffset(), header), record.timeNs());
+            } else if (events.templateId() == SessionChangedDecoder.TEMPLATE_ID) {
+                final int session = new SessionChangedDecoder()
+                    .wrapAndApplyHeader(events.buffer(), events.offset(), header).targetSession();
+                for (final Subscription each : List.copyOf(bySession.getOrDefault(session, Set.of()))) {
+                    unindex(each);
+                    index(each);
+                }
+            }
+        }
+    }
+
+    private void onAdjusted(final AdjustBalanceDecoder command, final long timeNs) {
+        final int account = command.account();
+        if (!byAccount.containsKey(account)) {
+            return;
+        }
+        for (final AccountApi.Balance balance : AccountApi.balances(venue, account, venue.symbols().all())) {
+            if (balance.id() == command.asset()) {
+                send(byAccount, account, Json.object("e", "balanceUpdate", "E", Json.time(timeNs), "a", balance.asset(),
+                    "d", balance.units().of(command.amount()), "T", Json.time(timeNs)));
+                sendPosition(account, List.of(balance), timeNs);
+            }
+        }
+    }
+
+    private void sendPosition(final int account, final Collection<AccountApi.Balance> balances, final long timeNs) {
+        if (!balances.isEmpty()) {
+            send(byAccount, account, Json.object("e", "outboundAccountPosition", "E", Json.time(timeNs),
+                "u", Json.time(timeNs), "B", Json.array(balances.stream()
+                    .map(each -> Json.object("a", each.asset(), "f", each.free(), "l", each.locked())))));
+        }
+    }
+
+    void onLoss(final LostRecords loss) {
+        accounts.keySet().forEach(subscription -> sendLoss(subscription, loss));
+    }
+
+    private static void sendLoss(final Subscription subscription, final LostRecords loss) {
+        subscription.send(OrderShapes.loss(
+            Json.object("e", "reportsVoided", "E", Json.time(loss.timeNs())), loss, subscription.customer().session()));
+    }
+
+    private static void send(final Map<Integer, Set<Subscription>> index, final int key, final JsonObject event) {
+        index.get(key).forEach(subscription -> subscription.send(event));
+    }
+}
