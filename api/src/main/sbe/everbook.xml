@@ -6,7 +6,8 @@
   numbers of those units. Times are nanoseconds since the epoch. Integers are little endian, fields are aligned to 8.
 
   semanticType of a command names the roles that may send it, any one of which suffices; LOG is the log itself and SITE a
-  site of the cluster over a connection of its own, and no session can be either. Template ids: commands 1 to 99, events 100 to 199, snapshot 200 to 299, inquiries 300 to 399,
+  site of the cluster over a connection of its own, and no session can be either. GATEWAY is a gateway, outside its sessions.
+  Template ids: commands 1 to 99, events 100 to 199, snapshot 200 to 299, inquiries 300 to 399,
   market data 400 to 449, drop copy 450 to 469. A number, once given, is never given again.
 
   Version 2 adds messages, values of enums, and fields at the end of blocks or in place of padding that was always 0.
@@ -887,6 +888,14 @@
     <field name="header" id="1" type="commandHeader"/>
     <field name="account" id="2" type="id32"/>
     <field name="pad1" id="3" type="pad32"/>
+  </sbe:message>
+  <sbe:message name="GatewayRemark" id="71" semanticType="GATEWAY" sinceVersion="2" description="DMS-2, since logic version 7: records a gateway's Memo and maintains its lease. Outside all sessions; it has no event unless it is refused.">
+    <field name="header" id="1" type="commandHeader"/>
+    <field name="lease" id="2" type="id64" description="Chosen by the gateway. 0: none."/>
+    <field name="switchDueNs" id="3" type="timeNs" description="Identifies the target's switch: the dueNs of its DeadMansSwitchSet."/>
+    <field name="timeoutNs" id="4" type="count64" description="Ties the switch to the lease with this timeout. 0: releases it."/>
+    <field name="targetSession" id="5" type="id32" description="0: only renews the lease."/>
+    <field name="pad1" id="6" type="pad32"/>
   </sbe:message>
   <sbe:message name="CommandBatch" id="46" semanticType="ANY" sinceVersion="2" description="Opens a message of several commands, whose layout CommandBatchWriter draws. A site takes it apart; to the engine it is an unknown template.">
     <field name="header" id="1" type="commandHeader" description="The partition; zeros else."/>

@@ -12,6 +12,7 @@ import io.everbook.engine.MatchingEngine;
 import io.everbook.journal.JournalWriter;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.Agent;
+import org.agrona.concurrent.UnsafeBuffer;
 
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
@@ -160,6 +161,17 @@ public final class EmbeddedExchange implements AutoCloseable {
         try {
             final long refusal = refusal(session, command.templateId());
             return refusal < 0 ? refusal : decided(core.decide(session, command));
+        } finally {
+            leave();
+        }
+    }
+
+    void remark(final UnsafeBuffer command) {
+        enter();
+        try {
+            requireSpace();
+            core.remark(command);
+            decided(0);
         } finally {
             leave();
         }

@@ -137,6 +137,12 @@ final class ExchangeCore implements AutoCloseable {
         return pipeline.events();
     }
 
+    /** The record has no event, but it must be durable before the gateway reads it. */
+    void remark(final UnsafeBuffer command) {
+        process(config.clock().getAsLong(), 0, command, command.capacity());
+        complete();
+    }
+
     void disconnect(final EmbeddedSession session) {
         commits.commit();
         session.detach();

@@ -3,6 +3,7 @@ package io.everbook.engine;
 import io.everbook.engine.admin.SiteCommands;
 import io.everbook.engine.command.IncomingCommand;
 import io.everbook.engine.event.EventPublisher;
+import io.everbook.engine.gate.AbsentSessions;
 import io.everbook.engine.gate.CommandGate;
 import io.everbook.engine.gate.Logons;
 import io.everbook.engine.partition.EngineState;
@@ -10,6 +11,7 @@ import io.everbook.engine.phase.DueWork;
 import io.everbook.engine.phase.Generations;
 import io.everbook.protocol.ConnectionClosedDecoder;
 import io.everbook.protocol.ConnectionOpenedDecoder;
+import io.everbook.protocol.GatewayRemarkDecoder;
 import io.everbook.protocol.GenerationStartedDecoder;
 import io.everbook.protocol.LeaderMoveDecoder;
 import io.everbook.protocol.LogonDecoder;
@@ -29,6 +31,7 @@ final class Dispatch {
     private final EventPublisher publisher;
     private final CommandGate gate;
     private final Logons logons;
+    private final AbsentSessions absent;
     private final SiteCommands siteCommands;
     private final Generations generations;
     private final DueWork dueWork;
@@ -40,6 +43,7 @@ final class Dispatch {
         publisher = parts.orderEvents;
         gate = parts.gate;
         logons = parts.logons;
+        absent = parts.absentSessions;
         siteCommands = parts.siteCommands;
         generations = parts.generations;
         dueWork = parts.dueWork;
@@ -70,6 +74,7 @@ final class Dispatch {
             case LeaderMoveDecoder.TEMPLATE_ID -> {
             }
             case GenerationStartedDecoder.TEMPLATE_ID, SiteDecreeDecoder.TEMPLATE_ID -> passOn();
+            case GatewayRemarkDecoder.TEMPLATE_ID -> onGatewayRemark();
             default -> decideNext();
         }
     }
@@ -77,6 +82,15 @@ final class Dispatch {
     private void passOn() {
         if (command.fault() == Reason.NONE) {
             generations.apply(command);
+        } else {
+            decideNext();
+        }
+    }
+
+    /** Before logic version 7 it is an unknown command, which is counted. */
+    private void onGatewayRemark() {
+        if (state.isBounded()) {
+            absent.onGatewayRemark(command);
         } else {
             decideNext();
         }

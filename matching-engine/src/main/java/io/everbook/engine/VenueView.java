@@ -265,6 +265,17 @@ public final class VenueView {
     }
 
     /**
+     * Identifies the setting of a dead man's switch, for a GatewayRemark (DMS-2).
+     *
+     * @param session an existing session.
+     * @return the due time that the switch was set to, without renewals of its lease; 0 if it is not set.
+     */
+    @Internal
+    public long switchDueNs(final int session) {
+        return state.sessions().find(session).deadMansSwitchNs();
+    }
+
+    /**
      * Looks a key up that the log has defined.
      *
      * @param participant whose it is.

@@ -4,8 +4,10 @@ import io.everbook.api.CommandDigest;
 import io.everbook.api.EventDispatcher;
 import io.everbook.cli.replay.FlowEvents;
 import io.everbook.cli.replay.FlowReport;
+import io.everbook.engine.partition.Timer;
 import io.everbook.engine.session.Session;
 import io.everbook.engine.session.Sessions;
+import io.everbook.engine.state.DueTimes;
 import io.everbook.protocol.AmendOrderDecoder;
 import io.everbook.protocol.CancelOrderDecoder;
 import io.everbook.protocol.CommandHeaderDecoder;
@@ -62,7 +64,7 @@ final class PeerDoor implements Contender {
     @Override
     public void begin() {
         sequence = 0;
-        sessions = new Sessions(FrontDoor.SESSIONS);
+        sessions = new Sessions(FrontDoor.SESSIONS, new DueTimes(), Timer.DEAD_MANS_SWITCH::of);
         for (int session = Door.FIRST; session < Door.FIRST + FrontDoor.SESSIONS; session++) {
             sessions.add(session, session, 0, FrontDoor.WINDOW).connection(session);
             for (int earlier = 0; earlier <= FrontDoor.EARLIER_ORDERS; earlier++) {

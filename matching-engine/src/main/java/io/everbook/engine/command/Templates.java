@@ -25,6 +25,7 @@ import io.everbook.protocol.DefineKeyDecoder;
 import io.everbook.protocol.DefineParticipantDecoder;
 import io.everbook.protocol.DefineSessionDecoder;
 import io.everbook.protocol.ExplainDecoder;
+import io.everbook.protocol.GatewayRemarkDecoder;
 import io.everbook.protocol.GenerationStartedDecoder;
 import io.everbook.protocol.LeaderMoveDecoder;
 import io.everbook.protocol.LogOutParticipantDecoder;
@@ -167,6 +168,8 @@ public final class Templates {
             new SetBustWindowDecoder().sbeSemanticType());
         add(CloseAccountDecoder.TEMPLATE_ID, CloseAccountDecoder.BLOCK_LENGTH,
             new CloseAccountDecoder().sbeSemanticType());
+        add(GatewayRemarkDecoder.TEMPLATE_ID, GatewayRemarkDecoder.BLOCK_LENGTH,
+            new GatewayRemarkDecoder().sbeSemanticType());
         for (int id = NewOrderDecoder.TEMPLATE_ID; id <= AmendOrderDecoder.TEMPLATE_ID; id++) {
             PLAIN_HEADERS[id & 3] = (long) NewOrderDecoder.SCHEMA_VERSION << 48 | (long) NewOrderDecoder.SCHEMA_ID << 32
                 | id << 16 | BLOCK_LENGTHS[id];
@@ -204,9 +207,10 @@ public final class Templates {
         return isKnown(templateId) && ROLES[templateId] != 0 && (ROLES[templateId] & Role.TRADER) == 0;
     }
 
-    /** Whether a memo may follow its block: it is a trader's, and in the count. */
+    /** Whether a memo may follow its block: it is a trader's counted command, or a GatewayRemark. */
     public static boolean takesMemo(final int templateId) {
-        return isKnown(templateId) && (ROLES[templateId] & Role.TRADER) != 0 && isCounted(templateId);
+        return isKnown(templateId) && (ROLES[templateId] & Role.TRADER) != 0 && isCounted(templateId)
+            || templateId == GatewayRemarkDecoder.TEMPLATE_ID;
     }
 
     /** Whether the log alone may bring it. */
@@ -230,7 +234,7 @@ public final class Templates {
             templateId == MassCancelDecoder.TEMPLATE_ID ? MassCancelDecoder.accountEncodingOffset() : blockLength;
         FROM_LOG[templateId] = "LOG".equals(semanticType);
         FROM_SITE[templateId] = "SITE".equals(semanticType);
-        UNCOUNTED[templateId] = FROM_LOG[templateId] || FROM_SITE[templateId]
+        UNCOUNTED[templateId] = FROM_LOG[templateId] || FROM_SITE[templateId] || "GATEWAY".equals(semanticType)
             || templateId == LogonDecoder.TEMPLATE_ID || templateId == TestRequestDecoder.TEMPLATE_ID;
         ROLES[templateId] = Role.bitsOf(semanticType);
     }

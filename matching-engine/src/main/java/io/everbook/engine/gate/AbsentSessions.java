@@ -4,12 +4,14 @@ import io.everbook.engine.command.IncomingCommand;
 import io.everbook.engine.event.AccountPublisher;
 import io.everbook.engine.partition.EngineState;
 import io.everbook.engine.partition.Timer;
+import io.everbook.engine.session.Leases;
 import io.everbook.engine.session.Session;
 import io.everbook.engine.state.DueTimes;
 import io.everbook.engine.trade.Withdrawals;
 import io.everbook.protocol.CloseReason;
 import io.everbook.protocol.DisconnectPolicy;
 import io.everbook.protocol.EndReason;
+import io.everbook.protocol.GatewayRemarkDecoder;
 import io.everbook.protocol.Reason;
 import io.everbook.protocol.SetDeadMansSwitchDecoder;
 
@@ -27,6 +29,7 @@ public final class AbsentSessions {
     private final Withdrawals withdrawals;
     private final AccountPublisher publisher;
     private final SetDeadMansSwitchDecoder decoder = new SetDeadMansSwitchDecoder();
+    private final GatewayRemarkDecoder remark = new GatewayRemarkDecoder();
     private final Consumer<Session> onClosed = session -> unbind(session, false);
     private final Consumer<Session> onTimedOut = session -> unbind(session, true);
     private final Consumer<Session> onReopened = this::restartGrace;
@@ -136,7 +139,28 @@ public final class AbsentSessions {
         return Reason.NONE;
     }
 
+    /** Renews a lease, or ties or releases a switch. A switch that was set again in the meantime is left alone. */
+    public void onGatewayRemark(final IncomingCommand command) {
+        remark.wrap(command.buffer(), command.bodyOffset(), GatewayRemarkDecoder.BLOCK_LENGTH, command.version());
+        final Session target = state.sessions().find(remark.targetSession());
+        if (remark.targetSession() == 0) {
+            state.sessions().leases().renew(remark.lease(), state.timeNs());
+        } else if (target != null && remark.lease() > 0 && remark.switchDueNs() != 0
+            && remark.switchDueNs() == target.deadMansSwitchNs()) {
+            tieOrRelease(target, state.sessions().leases());
+        }
+    }
+
+    private void tieOrRelease(final Session target, final Leases leases) {
+        if (remark.timeoutNs() > 0 && leases.idOf(target) == 0) {
+            leases.tie(target, remark.lease(), remark.timeoutNs(), state.timeNs());
+        } else if (remark.timeoutNs() == 0 && leases.idOf(target) == remark.lease()) {
+            countDown(target, leases.dueNs(target));
+        }
+    }
+
     private void countDown(final Session session, final long untilNs) {
+        state.sessions().leases().untie(session);
         session.deadMansSwitchNs(untilNs);
         state.timers().set(Timer.DEAD_MANS_SWITCH.of(session.id()), untilNs == 0 ? DueTimes.NEVER : untilNs);
     }

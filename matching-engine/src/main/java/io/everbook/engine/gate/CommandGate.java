@@ -1,6 +1,8 @@
 package io.everbook.engine.gate;
 
+import io.everbook.api.KeyRight;
 import io.everbook.api.Memos;
+import io.everbook.api.ParticipantKey;
 import io.everbook.engine.command.FieldCheck;
 import io.everbook.engine.command.IncomingCommand;
 import io.everbook.engine.command.Templates;
@@ -13,6 +15,7 @@ import io.everbook.engine.session.Sessions;
 import io.everbook.protocol.CancelReplaceDecoder;
 import io.everbook.protocol.ChangePolicyDecoder;
 import io.everbook.protocol.CommandHeaderDecoder;
+import io.everbook.protocol.GatewayRemarkDecoder;
 import io.everbook.protocol.GenerationStartedDecoder;
 import io.everbook.protocol.MessageHeaderDecoder;
 import io.everbook.protocol.NewOrderDecoder;
@@ -144,7 +147,7 @@ public class CommandGate {
 
     /** What older rules don't know is in the count, whoever may send it later. */
     private boolean isCounted(final IncomingCommand command) {
-        return Templates.isCounted(command.templateId()) || state.awaitsVenueRules(command.templateId());
+        return Templates.isCounted(command.templateId()) || state.awaitsItsRules(command.templateId());
     }
 
     private Reason headerFault(final IncomingCommand command) {
@@ -218,6 +221,9 @@ public class CommandGate {
     private boolean isOriginRight(final IncomingCommand command) {
         final boolean fromLog = Templates.isFromLog(command.templateId());
         final boolean outsideSessions = command.sessionId() == 0 && command.number() == 0;
+        if (command.templateId() == GatewayRemarkDecoder.TEMPLATE_ID) {
+            return outsideSessions && isGateway(command.connection());
+        }
         if (command.connection() == 0) {
             return fromLog && outsideSessions;
         }
@@ -225,6 +231,12 @@ public class CommandGate {
             return outsideSessions && connections.isOpenAs(command.connection(), Connections.SITES);
         }
         return !fromLog;
+    }
+
+    /** An embedded gateway writes as the log itself. */
+    private boolean isGateway(final long connection) {
+        final ParticipantKey key = state.access().keys().find(connections.keyOf(connection));
+        return connection == 0 || key != null && key.has(KeyRight.GATEWAY) && key.has(KeyRight.JOURNAL);
     }
 
     private boolean refuse(final IncomingCommand command, final Reason reason) {

@@ -103,7 +103,7 @@ public class EngineState {
         this.maxLogicVersion = maxLogicVersion;
         limits = Limits.of(bounds);
         participants = new Participants(bounds.maxParticipants());
-        sessions = new Sessions(bounds.maxSessions());
+        sessions = new Sessions(bounds.maxSessions(), timers, Timer.DEAD_MANS_SWITCH::of);
         connections = new Connections(bounds.maxConnections());
         orders = new Orders(bounds.maxOrders(), maxGeneration);
         instruments = new Instruments(bounds.maxInstruments(), orders);

@@ -37,7 +37,7 @@ public final class Role {
                 case "MARKET_OPS" -> MARKET_OPS;
                 case "SYSTEM" -> SYSTEM;
                 case "ANY" -> ALL;
-                case "LOG", "SITE" -> 0;
+                case "LOG", "SITE", "GATEWAY" -> 0;
                 default -> throw new IllegalStateException("the schema names an unknown role: " + name);
             };
         }

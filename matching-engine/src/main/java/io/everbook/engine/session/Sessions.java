@@ -1,5 +1,6 @@
 package io.everbook.engine.session;
 
+import io.everbook.engine.state.DueTimes;
 import io.everbook.engine.state.Groups;
 import io.everbook.engine.state.IdIndex;
 
@@ -7,6 +8,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.IntToLongFunction;
 
 /**
  * All sessions, in slots in the order in which they were defined.
@@ -17,6 +19,7 @@ public final class Sessions {
     private final IdIndex firstOfParticipant = new IdIndex();
     private final IdIndex lastOfParticipant = new IdIndex();
     private final List<Session> oneOfEachKind = new ArrayList<>();
+    private final Leases leases;
     private int kindsSeen;
     private int bound;
     private Session[] sessions = new Session[16];
@@ -26,10 +29,18 @@ public final class Sessions {
     /**
      * Creates an empty set.
      *
-     * @param bound how many there may be.
+     * @param bound the maximum number of sessions.
+     * @param timers the engine's timers.
+     * @param switchKeys maps a session's id to the timer key of its dead man's switch.
      */
-    public Sessions(final int bound) {
+    public Sessions(final int bound, final DueTimes timers, final IntToLongFunction switchKeys) {
         this.bound = bound;
+        leases = new Leases(timers, switchKeys);
+    }
+
+    /** {@return the leases that dead man's switches are tied to} */
+    public Leases leases() {
+        return leases;
     }
 
     /**

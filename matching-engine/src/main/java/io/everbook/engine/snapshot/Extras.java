@@ -39,6 +39,7 @@ final class Extras {
     private static final int ASSET = 9;
     private static final int ORDER_LIMITS = 10;
     private static final int OVERDUE_KEY = 15;
+    private static final int TIED_SWITCH = 16;
     private static final int ANY_FLAG = -1;
     private static final int BUY = Side.BUY.value();
     private static final int SELL = Side.SELL.value();
@@ -115,6 +116,9 @@ final class Extras {
             if (state.sessions().at(i).clientIds() != null) {
                 state.sessions().at(i).clientIds().write(begin(CLIENT_IDS, i, out));
             }
+            if (state.sessions().leases().idOf(state.sessions().at(i)) != 0) {
+                state.sessions().leases().write(state.sessions().at(i), begin(TIED_SWITCH, i, out));
+            }
         }
         if (!state.succession().isEmpty()) {
             out.accept(SUCCESSION);
@@ -166,6 +170,7 @@ final class Extras {
                     state.orderLimits().set(instrument(in), Words.within("order limits", in, 1, OrderLimits.ALL));
                 case OVERDUE_KEY -> readOverdueKey((int) in.getAsLong());
                 case CLIENT_IDS -> readClientIds(in);
+                case TIED_SWITCH -> state.sessions().leases().read(session(in), in);
                 default -> Invariant.that(false, "the kind of an extra", kind);
             }
         }
@@ -177,6 +182,10 @@ final class Extras {
 
     private Instrument instrument(final LongSupplier in) {
         return state.instruments().at(Words.within("an extra's instrument", in, 0, state.instruments().count() - 1));
+    }
+
+    private Session session(final LongSupplier in) {
+        return state.sessions().at(Words.within("an extra's session", in, 0, state.sessions().count() - 1));
     }
 
     private int order(final LongSupplier in) {

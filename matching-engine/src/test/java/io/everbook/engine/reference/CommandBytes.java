@@ -78,6 +78,7 @@ public final class CommandBytes {
     static final int SET_ORDER_LIMITS = 66;
     static final int SET_BUST_WINDOW = 67;
     static final int CLOSE_ACCOUNT = 70;
+    static final int GATEWAY_REMARK = 71;
 
     static final int SCHEMA = 17730;
     static final int VERSION = 2;

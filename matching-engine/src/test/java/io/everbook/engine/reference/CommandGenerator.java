@@ -100,6 +100,9 @@ final class CommandGenerator {
     }
 
     private Step sessionAndConnection() {
+        if (state.limits.has(Family.AMOUNTS) && chance.percent(15)) {
+            return step(chance.percent(95) ? 0 : chance.below(14), definitions.gatewayRemark());
+        }
         final int dice = chance.below(108);
         if (dice >= 100) {
             return step(chance.percent(95) ? DefinitionGenerator.SITES_CONNECTION : chance.below(14),

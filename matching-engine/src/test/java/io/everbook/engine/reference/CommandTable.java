@@ -54,7 +54,8 @@ enum CommandTable {
     DEFINE_ASSET(CommandBytes.DEFINE_ASSET, "DefineAsset", 56, MARKET_OPS | SYSTEM),
     SET_ORDER_LIMITS(CommandBytes.SET_ORDER_LIMITS, "SetOrderLimits", 56, MARKET_OPS),
     SET_BUST_WINDOW(CommandBytes.SET_BUST_WINDOW, "SetBustWindow", 56, SYSTEM),
-    CLOSE_ACCOUNT(CommandBytes.CLOSE_ACCOUNT, "CloseAccount", 56, SYSTEM);
+    CLOSE_ACCOUNT(CommandBytes.CLOSE_ACCOUNT, "CloseAccount", 56, SYSTEM),
+    GATEWAY_REMARK(CommandBytes.GATEWAY_REMARK, "GatewayRemark", 80, 0);
 
     private static final Map<Integer, CommandTable> ROWS =
         Arrays.stream(values()).collect(Collectors.toMap(row -> row.template, row -> row));

@@ -37,7 +37,7 @@ enum Family {
     /** What comes with logic version 6: limits that grow. */
     LIMITS("RaiseLimits", "", ""),
     /** What comes with logic version 7: assets, checked amounts, order limits, the bust window, closed accounts. */
-    AMOUNTS("DefineAsset SetOrderLimits SetBustWindow CloseAccount", "SettlementFailed",
+    AMOUNTS("DefineAsset SetOrderLimits SetBustWindow CloseAccount GatewayRemark", "SettlementFailed",
         "AMOUNT_OVERFLOW OPEN_POSITIONS ACCOUNT_IN_USE ACCOUNT_NOT_EMPTY ACCOUNT_CLOSED"),
     /** Work that spans several records. The reference does all work at once. */
     WORK("", "MatchingPaused MatchingResumed", "BUSY WORK_LIMIT"),

@@ -125,9 +125,35 @@ final class ReferenceAccounts {
         if (timeoutNs < 0) {
             return Outcome.rejected(Reason.INVALID_FIELD);
         }
-        session.deadMansDueNs = timeoutNs == 0 ? NEVER : Sums.plus(state.timeNs, timeoutNs);
+        setSwitch(session, timeoutNs == 0 ? 0 : Sums.plus(state.timeNs, timeoutNs));
         state.answer("DeadMansSwitchSet").with("dueNs", timeoutNs == 0 ? 0 : session.deadMansDueNs);
         return Outcome.accepted(0);
+    }
+
+    private static void setSwitch(final ReferenceSession session, final long dueNs) {
+        session.deadMansDueNs = dueNs == 0 ? NEVER : dueNs;
+        session.deadMansSetting = dueNs;
+        session.lease = 0;
+    }
+
+    void gatewayRemark(final CommandBytes c) {
+        final long lease = c.i64(48);
+        final ReferenceSession target = state.sessions.get(c.i32(72));
+        final boolean matches = lease > 0 && target != null && c.i64(56) != 0 && c.i64(56) == target.deadMansSetting;
+        if (matches && c.i64(64) > 0 && target.lease == 0) {
+            target.lease = lease;
+            target.leaseTimeoutNs = c.i64(64);
+            renew(lease);
+        } else if (matches && c.i64(64) == 0 && target.lease == lease) {
+            setSwitch(target, target.deadMansDueNs);
+        } else if (c.i32(72) == 0) {
+            renew(lease);
+        }
+    }
+
+    private void renew(final long lease) {
+        state.sessions.values().stream().filter(session -> lease != 0 && session.lease == lease)
+            .forEach(session -> session.deadMansDueNs = Sums.plus(state.timeNs, session.leaseTimeoutNs));
     }
 
     Outcome setClientIdWindow(final ReferenceSession session, final CommandBytes c) {
@@ -140,7 +166,7 @@ final class ReferenceAccounts {
     }
 
     void pullDeadMansSwitch(final ReferenceSession session) {
-        session.deadMansDueNs = NEVER;
+        setSwitch(session, 0);
         endOrders(session, EndReason.DEAD_MANS_SWITCH);
     }
 

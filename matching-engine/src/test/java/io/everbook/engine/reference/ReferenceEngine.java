@@ -89,12 +89,13 @@ class ReferenceEngine {
         rejected(session, c, 0, ClientId.NONE, Reason.QUARANTINED);
     }
 
-    private static boolean isNumbered(final CommandBytes c) {
-        return rowOf(c) == null || !rowOf(c).isOutsideTheCount();
+    private boolean isNumbered(final CommandBytes c) {
+        return rowOf(c) == null || !rowOf(c).isOutsideTheCount() && !isFromLog(c);
     }
 
-    private static boolean isFromLog(final CommandBytes c) {
-        return rowOf(c) != null && rowOf(c).isFromLog();
+    /** The reference has no keys, so only an embedded gateway can send a GatewayRemark. */
+    private boolean isFromLog(final CommandBytes c) {
+        return rowOf(c) != null && rowOf(c).isFromLog() || rowOf(c) == CommandTable.GATEWAY_REMARK && state.isBounded();
     }
 
     private void route(final long connection, final CommandBytes c, final Reason fault) {
@@ -125,6 +126,8 @@ class ReferenceEngine {
             pegs.follow();
         } else if (c.template() == CommandBytes.TERM_STARTED) {
             startTerm(c.i64(48));
+        } else if (c.template() == CommandBytes.GATEWAY_REMARK) {
+            accounts.gatewayRemark(c);
         }
     }
 

@@ -40,6 +40,10 @@ final class ReferenceSession {
     long protectionsTriggered;
     long graceDueNs = ReferenceInstrument.NEVER;
     long deadMansDueNs = ReferenceInstrument.NEVER;
+    /** The due time that the switch was set or released to; 0 if it is not set. */
+    long deadMansSetting;
+    long lease;
+    long leaseTimeoutNs;
     /** Whether it logged on or had a command decided since the newest term began. */
     boolean heardInTerm;
     /** The names that orders gave up last, the oldest first, and how many of them are kept (ID-3). */

@@ -49,6 +49,7 @@ import io.everbook.protocol.ConnectionClosedEncoder;
 import io.everbook.protocol.ConnectionOpenedEncoder;
 import io.everbook.protocol.DecreeKind;
 import io.everbook.protocol.EndReason;
+import io.everbook.protocol.GatewayRemarkEncoder;
 import io.everbook.protocol.InstrumentState;
 import io.everbook.protocol.InstrumentTermsChangedEncoder;
 import io.everbook.protocol.LeaderMoveEncoder;
@@ -302,6 +303,11 @@ final class EveryMessage implements AutoCloseable {
         appendAccepted(new SetOrderLimits().instrument(INSTRUMENT).minimumsOnMarket(true).feeWithinAmount(true));
         append(new SetBustWindow(), start -> new SettlementFailedEncoder().wrapAndApplyHeader(buffer, start, message)
             .tradeId(3).reason(Reason.AMOUNT_OVERFLOW).limit());
+        final UnsafeBuffer remark =
+            new UnsafeBuffer(new byte[MessageHeaderEncoder.ENCODED_LENGTH + GatewayRemarkEncoder.BLOCK_LENGTH]);
+        new GatewayRemarkEncoder().wrapAndApplyHeader(remark, 0, message).lease(5).switchDueNs(now()).timeoutNs(1_250)
+            .targetSession(11);
+        appendWithoutAnswer(remark);
     }
 
     private void appendWithoutAnswer(final DirectBuffer command) {
