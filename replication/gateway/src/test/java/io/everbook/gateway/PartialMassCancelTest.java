@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** A customer must learn that a mass cancel has left orders open. */
+/** A mass cancel ends more orders than one command of the engine does. */
 class PartialMassCancelTest extends DoorRig {
     private static final int LIMIT = 10_000;
 
@@ -32,13 +32,14 @@ class PartialMassCancelTest extends DoorRig {
     }
 
     @Test
-    void shouldNotReportSuccessOverFix() {
+    void shouldCancelAllOrdersOverFixBeforeItsReportAndBeforeLaterRequests() {
         final FixLine ann = trader(ANN);
-        ann.send("q", "11=all|530=7|60=" + FixLine.now());
-        for (int i = 0; i < LIMIT; i++) {
+        ann.send("q", "11=all|530=7|60=" + FixLine.now()).send("D", FixLine.order("later", 1, "100"));
+        for (int i = 0; i < LIMIT + 2; i++) {
             assertThat(ann.receive()).contains("|150=4|");
         }
 
-        assertThat(expect(ann, "35=r|531=0|533=10000")).contains("2 are still open");
+        expect(ann, "35=r|531=7|533=10002");
+        expect(ann, "11=later|150=0");
     }
 }

@@ -69,8 +69,6 @@ final class DropCopy extends PassingService {
     }
 
     private static String marked(final Row row) {
-        return new Body().addAll(row.body()).add(Tags.NO_PARTY_IDS, 1).add(Tags.PARTY_ID, row.session())
-            .add(Tags.PARTY_ID_SOURCE, 'D').add(Tags.PARTY_ROLE, CLIENT_ID).add(Tags.COPY_MSG_INDICATOR, 'Y')
-                .toString();
+        return Parties.withParty(row.body(), row.session(), CLIENT_ID).add(Tags.COPY_MSG_INDICATOR, 'Y').toString();
     }
 }

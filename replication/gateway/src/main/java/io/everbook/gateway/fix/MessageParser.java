@@ -13,6 +13,9 @@ import quickfix.ValidationSettings;
 import quickfix.field.SecureData;
 import quickfix.field.SessionRejectReason;
 
+import java.util.List;
+import java.util.stream.Stream;
+
 /**
  * Parses frames with QuickFIX/J and validates them against the FIX 4.4 dictionary. User-defined fields are allowed.
  */
@@ -51,6 +54,13 @@ final class MessageParser {
         }
     }
 
+    /** The required fields that may be absent, because an OrderStatusRequest can name its order by OrderID alone. */
+    private static List<Integer> waivedTags(final Message fields) throws FieldNotFound {
+        return fields.isSetField(Tags.ORDER_ID) && "H".equals(fields.getHeader().getString(Tags.MSG_TYPE))
+            ? Stream.of(Tags.CL_ORD_ID, Tags.SYMBOL, Tags.SIDE).filter(tag -> !fields.isSetField(tag)).toList()
+            : List.of();
+    }
+
     /** Fills in the fields and returns the first fault, or null. */
     private FieldException read(final String text, final Message fields) throws InvalidMessage {
         if (!text.startsWith(Frames.BEGIN)) {
@@ -58,7 +68,10 @@ final class MessageParser {
         }
         try {
             fields.fromString(text, dictionary, validation, true, false);
+            final List<Integer> waived = waivedTags(fields);
+            waived.forEach(tag -> fields.setString(tag, "1"));
             dictionary.validate(fields, validation);
+            waived.forEach(fields::removeField);
             return fields.getHeader().isSetField(SecureData.FIELD)
                 ? new FieldException(SessionRejectReason.DECRYPTION_PROBLEM, SecureData.FIELD) : null;
         } catch (final FieldException ex) {

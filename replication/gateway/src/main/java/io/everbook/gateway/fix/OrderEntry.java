@@ -6,21 +6,16 @@ import io.everbook.api.SetDeadMansSwitch;
 import io.everbook.engine.VenueView;
 import io.everbook.gateway.door.Lobby;
 import io.everbook.gateway.link.Asker;
-import io.everbook.gateway.venue.ClientIds;
 import io.everbook.gateway.venue.Decision;
 import io.everbook.gateway.venue.Memo;
-import quickfix.FieldException;
 import quickfix.FieldNotFound;
 import quickfix.Message;
 import quickfix.UnsupportedMessageType;
-import quickfix.field.SessionRejectReason;
 
-import java.util.Arrays;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntConsumer;
-import java.util.stream.IntStream;
 
 /**
  * A trading session on one connection. A greeting through the log takes the session from whoever had it; from its
@@ -37,6 +32,7 @@ final class OrderEntry implements Service, Asker, Outbox.Reader {
     private final OutboxReader reader;
     private final int session;
     private final BooleanSupplier holdsSession;
+    private final RequestQueue queue;
     private long greeting;
     private boolean hasBegunAnew;
     private int undecided;
@@ -50,6 +46,7 @@ final class OrderEntry implements Service, Asker, Outbox.Reader {
         this.session = session;
         reader = new OutboxReader(outbox, connection.wire());
         holdsSession = () -> outbox.holder() == greeting;
+        queue = new RequestQueue(lobby.desk(), session, holdsSession, this);
     }
 
     @Override
@@ -155,46 +152,26 @@ final class OrderEntry implements Service, Asker, Outbox.Reader {
 
     @Override
     public void onRequest(final char type, final Message request) throws FieldNotFound, UnsupportedMessageType {
-        if ("DFGHq".indexOf(type) < 0) {
-            throw new UnsupportedMessageType();
+        final OrderRequest step = new OrderRequest(lobby.venue(), session, queue, type, request,
+            numbered(OrderRequest.memoType(type), request.getHeader().getInt(Tags.MSG_SEQ_NUM) + 1));
+        if (connection.isStale(request)) {
+            step.refuseIfTrading("STALE");
         }
-        final Memo memo = numbered(type, request.getHeader().getInt(Tags.MSG_SEQ_NUM) + 1)
-            .add(Memo.CL_ORD_ID, name(request, Tags.CL_ORD_ID))
-            .add(Memo.ORIG_CL_ORD_ID, type == 'F' || type == 'G' ? name(request, Tags.ORIG_CL_ORD_ID) : null)
-            .add(Tags.MASS_CANCEL_REQUEST_TYPE, request.getOptionalString(Tags.MASS_CANCEL_REQUEST_TYPE).orElse(null))
-            .add(Tags.POSS_RESEND, request.getHeader().getOptionalString(Tags.POSS_RESEND).filter("Y"::equals)
-                .orElse(null));
-        final Requests reading = new Requests(lobby.venue(), session, request);
-        if (type == 'H') {
-            submit(new Remark(), echo(request, memo, Tags.ORD_STATUS_REQ_ID).add(Tags.ORDER_ID, reading.orderId()),
-                this);
-            return;
-        }
-        try {
-            submit(reading.command(type), memo, this);
-        } catch (final Requests.Refusal refusal) {
-            submit(new Remark(), echo(request, memo).add(Tags.ORD_REJ_REASON, refusal.code())
-                .add(Memo.TEXT, refusal.getMessage()), this);
-        }
+        countUndecided();
+        queue.add(step);
     }
 
-    private static Memo echo(final Message request, final Memo memo, final int... more) {
-        IntStream.concat(IntStream.of(Tags.SYMBOL, Tags.SIDE), Arrays.stream(more)).forEach(tag -> memo.add(
-            tag, request.getOptionalString(tag).map(text -> text.substring(0, Math.min(text.length(), 64)))
-                .orElse("")));
-        return memo;
-    }
-
-    private static String name(final Message request, final int tag) throws FieldNotFound {
-        final String name = request.getString(tag);
-        if (!ClientIds.isName(name)) {
-            throw new FieldException(SessionRejectReason.VALUE_IS_INCORRECT, "an id has " + ClientIds.FORM, tag);
-        }
-        return name;
-    }
-
+    /** A command that marks messages as received must not overtake a request that waits. */
     private void submit(final Command<?> command, final Memo memo, final Asker asker) {
-        lobby.desk().submit(session, command, memo, holdsSession, asker);
+        countUndecided();
+        if (memo.get(Outboxes.NEXT_INCOMING) == null) {
+            lobby.desk().submit(session, command, memo, holdsSession, asker);
+        } else {
+            queue.inTurn(() -> lobby.desk().submit(session, command, memo, holdsSession, asker));
+        }
+    }
+
+    private void countUndecided() {
         if (++undecided == UNDECIDED_MAX) {
             connection.reads(false);
         }

@@ -91,14 +91,15 @@ final class Outboxes {
         }
         for (final Execution execution : decision.executions()) {
             add(execution.order().session(), execution.id(), timeMs, new Reports.Report(
-                '8', true, reports.execution(execution, execution.isAnswer() ? answer.memo() : null, timeMs)));
+                '8', true, reports.execution(execution, execution.isAnswer() ? answer.memo() : null,
+                    decision.timeNs())));
         }
         if (answer != null) {
             final String type = answer.memo().get(Memo.MSG_TYPE);
             final boolean isSaid = type != null && type.length() == 1 && SAID_TYPES.contains(type)
                 && answer.template() == RemarkDecoder.TEMPLATE_ID;
             add(answer.session(), answer.id(), timeMs,
-                isSaid ? said(type.charAt(0), answer) : reports.answer(answer, timeMs));
+                isSaid ? said(type.charAt(0), answer) : reports.answer(answer, decision.timeNs()));
         }
     }
 

@@ -5,7 +5,6 @@ import io.everbook.gateway.venue.Execution;
 import io.everbook.gateway.venue.Fill;
 import io.everbook.gateway.venue.Memo;
 import io.everbook.gateway.venue.Order;
-import io.everbook.gateway.venue.OrderTerms;
 import io.everbook.gateway.venue.Seat;
 import io.everbook.gateway.venue.Symbol;
 import io.everbook.gateway.venue.Venue;
@@ -13,32 +12,34 @@ import io.everbook.protocol.AmendOrderDecoder;
 import io.everbook.protocol.AmendSpecialOrderDecoder;
 import io.everbook.protocol.CancelOrderDecoder;
 import io.everbook.protocol.CancelReplaceDecoder;
-import io.everbook.protocol.EndReason;
 import io.everbook.protocol.Liquidity;
 import io.everbook.protocol.MassCancelDecoder;
+import io.everbook.protocol.MassQuoteDecoder;
 import io.everbook.protocol.NewOrderDecoder;
 import io.everbook.protocol.NewOrderListDecoder;
 import io.everbook.protocol.NewSpecialOrderDecoder;
-import io.everbook.protocol.OrderType;
 import io.everbook.protocol.Reason;
 import io.everbook.protocol.RemarkDecoder;
-import io.everbook.protocol.Side;
 
 import java.util.Objects;
-import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+import static io.everbook.gateway.fix.OrderTags.BUSINESS_REJECT_REF_ID;
+import static io.everbook.gateway.fix.OrderTags.MASS_STATUS_REQ_ID;
+import static io.everbook.gateway.fix.RequestRefusal.DUPLICATE;
+import static io.everbook.gateway.fix.RequestRefusal.OTHER;
+import static io.everbook.gateway.fix.RequestRefusal.UNKNOWN_ACCOUNT;
+import static io.everbook.gateway.fix.RequestRefusal.UNKNOWN_ORDER;
+import static io.everbook.gateway.fix.RequestRefusal.UNKNOWN_SYMBOL;
 
 /**
- * Says in FIX what has happened to orders and requests, with no field or value that FIX 4.4 lacks.
+ * Builds the FIX messages for what has happened to orders and requests, using only fields and values of FIX 4.4.
+ * Whether a record gives a message, and whether drop copies show it, depends on that record alone.
  */
 final class Reports {
-    static final int UNKNOWN_SYMBOL = 1;
-    static final int UNKNOWN_ORDER = 5;
-    static final int UNSUPPORTED = 11;
-    static final int INCORRECT_QUANTITY = 13;
-    static final int UNKNOWN_ACCOUNT = 15;
-    static final int OTHER = 99;
-
     private static final String NO_ORDER = "NONE";
+    private static final String FORGOTTEN =
+        "NOT_RETAINED: no live order has this id, and older closed orders are no longer kept";
     private static final int MARKET_OPTION = 8;
     private static final int PARTIAL_DECLINE = 5;
 
@@ -52,27 +53,38 @@ final class Reports {
         this.venue = venue;
     }
 
-    /** With the memo of the command that it answers, if it does. */
-    Body execution(final Execution execution, final Memo request, final long timeMs) {
+    /** The request is the memo of the command that the execution responds to; null if it is unsolicited. */
+    Body execution(final Execution execution, final Memo request, final long timeNs) {
         final Order order = execution.order();
         final boolean isChange = request != null && execution.kind() != Execution.Kind.ACCEPTED;
         final String asked = isChange ? request.get(Memo.CL_ORD_ID) : null;
-        final Body body = order(order, asked == null ? order.terms().name() : asked, Long.toString(execution.id()),
-            execType(execution), timeMs).add(Tags.ORIG_CL_ORD_ID, isChange ? execution.before() : null);
-        if (execution.fill() != null) {
-            return fill(body, execution.fill(), execution.kind(), order.symbol());
+        final char execType = execType(execution);
+        final Body body = order(order, request, asked, Long.toString(execution.id()), execType, timeNs);
+        if (isChange) {
+            body.add(Tags.ORIG_CL_ORD_ID,
+                Objects.requireNonNullElse(order.terms().attribute(Memo.QUOTE_ID), execution.before()));
         }
-        if (execType(execution) == 'D') {
+        if (execution.fill() != null) {
+            return fill(body, execution.fill(), execution.kind(), order.symbol()).add(Tags.TEXT,
+                execType != 'F' && isForgotten(order) ? "NOT_RETAINED: 39, 14 and 6 describe this trade alone" : null);
+        }
+        if (execType == 'D') {
             body.add(Tags.EXEC_RESTATEMENT_REASON,
                 execution.kind() == Execution.Kind.DECREMENTED ? PARTIAL_DECLINE : MARKET_OPTION);
         }
-        return body.add(Tags.TEXT, order.ended() == null ? null : order.ended().name());
+        return body.add(Tags.TEXT, order.ended() == null ? warning(request) : order.ended().name());
+    }
+
+    private static String warning(final Memo request) {
+        return request != null
+            && (Parties.OMITTED.equals(request.get(Memo.PARTIES)) || Parties.OMITTED.equals(request.get(Memo.ROUTING)))
+            ? "reports omit the parties or sub-ids, which are too long or have unsupported characters" : null;
     }
 
     /** Reports an order's current state although nothing has happened to it (ExecType D). */
     Body restatement(final Order order, final String executionId, final String text, final long timeNs) {
-        return order(order, order.terms().name(), executionId, 'D', TimeUnit.NANOSECONDS.toMillis(timeNs))
-            .add(Tags.EXEC_RESTATEMENT_REASON, MARKET_OPTION).add(Tags.TEXT, text);
+        return order(order, null, null, executionId, 'D', timeNs).add(Tags.EXEC_RESTATEMENT_REASON, MARKET_OPTION)
+            .add(Tags.TEXT, text);
     }
 
     private static Body fill(final Body body, final Fill fill, final Execution.Kind kind, final Symbol symbol) {
@@ -95,156 +107,166 @@ final class Reports {
             case AMENDED -> execution.isAnswer() ? '5' : 'D';
             case TRIGGERED -> 'D';
             case DECREMENTED -> execution.order().isLive() ? 'D' : '4';
-            case ENDED -> status(execution.order());
+            case ENDED -> OrderReport.status(execution.order()) == '2' ? '5' : OrderReport.status(execution.order());
             case BUSTED -> 'H';
             case CORRECTED -> 'G';
         };
     }
 
-    private static char status(final Order order) {
-        if (order.ended() != null) {
-            return order.ended() == EndReason.DAY_END || order.ended() == EndReason.GOOD_TILL_DATE ? 'C' : '4';
-        }
-        return order.executed() == 0 ? '0' : order.isLive() ? '1' : '2';
+    /** Without a request or a name, the order's own routing fields and name are used. */
+    private Body order(
+        final Order order, final Memo request, final String name, final String executionId, final char execType,
+        final long timeNs) {
+        final Body body = OrderReport.addState(routed(request, order).add(Tags.ORDER_ID, order.id())
+            .add(Tags.CL_ORD_ID, name == null ? OrderReport.name(order) : name).add(Tags.EXEC_ID, executionId)
+            .add(Tags.EXEC_TYPE, execType), order).timeNs(Tags.TRANSACT_TIME, timeNs);
+        return "8IGH".indexOf(execType) >= 0 && isForgotten(order) ? body : OrderReport.addTerms(body, order);
     }
 
-    private static Body order(
-        final Order order, final String name, final String executionId, final char execType, final long timeMs) {
-        final OrderTerms terms = order.terms();
-        final Symbol symbol = order.symbol();
-        return new Body().add(Tags.ORDER_ID, order.id()).add(Tags.CL_ORD_ID, name).add(Tags.EXEC_ID, executionId)
-            .add(Tags.EXEC_TYPE, execType).add(Tags.ORD_STATUS, status(order)).add(Tags.SYMBOL, symbol.name())
-            .add(Tags.SIDE, side(terms.side())).add(Tags.ORDER_QTY, symbol.quantity(), terms.quantity())
-            .add(Tags.ORD_TYPE, ordType(terms.type())).add(Tags.PRICE, symbol.price(), terms.price())
-            .add(Tags.STOP_PX, symbol.price(), terms.stopPrice())
-            .add(Tags.TIME_IN_FORCE, terms.timeInForce().value())
-            .add(Tags.WORKING_INDICATOR, order.isWorking() ? terms.stopPrice() == OrderTerms.NONE ? null : "Y" : "N")
-            .add(Tags.LEAVES_QTY, symbol.quantity(), order.leaves())
-            .add(Tags.CUM_QTY, symbol.quantity(), order.executed())
-            .add(Tags.AVG_PX, order.averagePrice().toPlainString()).time(Tags.TRANSACT_TIME, timeMs);
+    /** Whether the order was pieced together from one event, so that its terms are unknown. */
+    private boolean isForgotten(final Order order) {
+        return order.enteredNs() == 0 && venue.seat(order.session()).order(order.id()) == null;
     }
 
-    /** Of an order that is older than the journal, the side may not be known yet. */
-    private static char side(final Side side) {
-        return side == Side.BUY ? '1' : side == Side.SELL ? '2' : '7';
+    private static Body routed(final Memo request, final Order order) {
+        final String routing = request == null ? null : request.get(Memo.ROUTING);
+        return Parties.routed(routing == null && order != null ? order.terms().attribute(Memo.ROUTING) : routing);
     }
 
-    static char ordType(final OrderType type) {
-        return switch (type) {
-            case MARKET -> '1';
-            case STOP -> '3';
-            case STOP_LIMIT -> '4';
-            case MARKET_IF_TOUCHED, LIMIT_IF_TOUCHED -> 'J';
-            case TRAILING_STOP, TRAILING_STOP_LIMIT, PEGGED -> 'P';
-            default -> '2';
-        };
-    }
-
-    /** What a command's answer adds to the executions of its record; null: nothing. */
-    Report answer(final Answer answer, final long timeMs) {
-        final boolean isRejected = answer.reason() != Reason.NONE;
+    /** Returns the response that follows the executions of a record; null if there is none. */
+    Report answer(final Answer answer, final long timeNs) {
+        final RequestRefusal refusal = answer.reason() == Reason.NONE ? null : new RequestRefusal(answer.reason());
         return switch (answer.template()) {
-            case RemarkDecoder.TEMPLATE_ID -> remark(answer, timeMs);
-            case MassCancelDecoder.TEMPLATE_ID ->
-                massCancel(answer, isRejected ? answer.reason().name() : null, timeMs);
+            case RemarkDecoder.TEMPLATE_ID -> remark(answer, timeNs);
+            case MassCancelDecoder.TEMPLATE_ID -> MassReports.massCancel(answer, answer.cancelled(), refusal, timeNs);
+            case MassQuoteDecoder.TEMPLATE_ID -> MassReports.quoteAcknowledgement(answer, refusal);
             case NewOrderDecoder.TEMPLATE_ID, NewSpecialOrderDecoder.TEMPLATE_ID, NewOrderListDecoder.TEMPLATE_ID,
-                CancelReplaceDecoder.TEMPLATE_ID -> isRejected ? rejected(answer, timeMs) : null;
+                CancelReplaceDecoder.TEMPLATE_ID -> refusal == null ? null : rejectedByEngine(answer, refusal, timeNs);
             case CancelOrderDecoder.TEMPLATE_ID, AmendOrderDecoder.TEMPLATE_ID, AmendSpecialOrderDecoder.TEMPLATE_ID ->
-                isRejected ? cancelReject(answer, answer.template() == CancelOrderDecoder.TEMPLATE_ID, answer.order(),
-                    answer.reason().name(), timeMs) : null;
+                refusal == null ? null
+                    : cancelReject(answer, answer.template() == CancelOrderDecoder.TEMPLATE_ID, refusal, timeNs);
             default -> null;
         };
     }
 
-    /** A request that needs no command: for a status, or one that the gateway has refused. */
-    private Report remark(final Answer answer, final long timeMs) {
+    /** A Remark stands for a status request, a request that the gateway refused, or the end of a mass request. */
+    private Report remark(final Answer answer, final long timeNs) {
+        final Memo memo = answer.memo();
+        final String type = String.valueOf(memo.get(Memo.MSG_TYPE));
+        final long code = memo.number(Tags.ORD_REJ_REASON);
+        final RequestRefusal refusal = new RequestRefusal(code > 0 && code <= UNKNOWN_ACCOUNT ? (int) code : OTHER,
+            Objects.requireNonNullElse(memo.get(Memo.TEXT), "refused"));
+        return switch (type) {
+            case "D" ->
+                rejected(answer, memo, venue.seat(answer.session()).order(memo.get(Memo.CL_ORD_ID)), refusal, timeNs);
+            case "F", "G" -> cancelReject(answer, "F".equals(type), refusal, timeNs);
+            case "q" -> MassReports.massCancel(
+                answer, memo.number(Memo.CANCELLED), memo.get(Memo.CANCELLED) == null ? refusal : null, timeNs);
+            case "i", "Z" -> MassReports.quoteAcknowledgement(answer, code == 0 ? null : refusal);
+            case "H" -> code == 0 ? status(venue.seat(answer.session()), memo, timeNs)
+                : statusReject(memo, code == UNKNOWN_SYMBOL ? 2 : 0, refusal.getMessage());
+            default -> null;
+        };
+    }
+
+    private Report status(final Seat seat, final Memo memo, final long timeNs) {
+        final long id = memo.number(Memo.ORDER_ID);
+        final String name = memo.get(Memo.CL_ORD_ID);
+        final Order order = seat.named(id, name);
+        final Body body;
+        if (seat.contradicts(id, name)) {
+            return statusReject(memo, 0, "OrderID (37) and ClOrdID (11) name different orders");
+        } else if (order != null) {
+            body = order(order, memo, null, "0", 'I', timeNs)
+                .add(Tags.ORIG_CL_ORD_ID, seat.named(0, name) == null || order.terms().hasName(name) ? null : name);
+        } else if (id == 0 && memo.get(MASS_STATUS_REQ_ID) != null) {
+            body = noOrder(memo, 0, 'I', timeNs).add(Tags.TEXT, "no live order matches");
+        } else if (seat.hasForgotten()) {
+            return statusReject(memo, 0, FORGOTTEN);
+        } else {
+            body = noOrder(memo, 0, 'I', timeNs).add(Tags.ORD_REJ_REASON, UNKNOWN_ORDER)
+                .add(Tags.TEXT, Reason.UNKNOWN_ORDER.name());
+        }
+        return new Report('8', false,
+            MassReports.addStatusFields(body, memo).add(Tags.ORD_STATUS_REQ_ID, memo.get(Tags.ORD_STATUS_REQ_ID)));
+    }
+
+    /** An ExecutionReport would have to state an OrdStatus, which is not known. */
+    private static Report statusReject(final Memo memo, final int code, final String text) {
+        final String id = Stream.of(MASS_STATUS_REQ_ID, Memo.CL_ORD_ID, Memo.ORDER_ID).map(memo::get)
+            .filter(Objects::nonNull).findFirst().orElse(null);
+        return new Report('j', false, routed(memo, null)
+            .add(Tags.REF_MSG_TYPE, memo.get(MASS_STATUS_REQ_ID) == null ? "H" : "AF")
+            .add(BUSINESS_REJECT_REF_ID, id).add(Tags.BUSINESS_REJECT_REASON, code).add(Tags.TEXT, text));
+    }
+
+    private Report rejectedByEngine(final Answer answer, final RequestRefusal refusal, final long timeNs) {
         final Memo memo = answer.memo();
         final Seat seat = venue.seat(answer.session());
-        final String text = Objects.requireNonNullElse(memo.get(Memo.TEXT), "refused");
-        final long code = memo.number(Tags.ORD_REJ_REASON);
-        return switch (String.valueOf(memo.get(Memo.MSG_TYPE))) {
-            case "D" -> new Report('8', true, noOrder(memo, answer.id(), '8', timeMs)
-                .add(Tags.ORD_REJ_REASON, code > 0 && code <= UNKNOWN_ACCOUNT ? code : OTHER).add(Tags.TEXT, text));
-            case "F", "G" -> cancelReject(answer, "F".equals(memo.get(Memo.MSG_TYPE)),
-                seat.order(memo.get(Memo.ORIG_CL_ORD_ID)), text, timeMs);
-            case "q" -> massCancel(answer, text, timeMs);
-            case "H" -> status(memo, memo.number(Tags.ORDER_ID) == 0
-                ? seat.order(memo.get(Memo.CL_ORD_ID)) : seat.order(memo.number(Tags.ORDER_ID)), timeMs);
-            default -> null;
-        };
-    }
-
-    private static Report status(final Memo memo, final Order order, final long timeMs) {
-        final Body body = order != null ? order(order, order.terms().name(), "0", 'I', timeMs)
-            : noOrder(memo, 0, 'I', timeMs).add(Tags.ORD_REJ_REASON, UNKNOWN_ORDER).add(Tags.TEXT, "UNKNOWN_ORDER");
-        return new Report('8', false, body.add(Tags.ORD_STATUS_REQ_ID, memo.get(Tags.ORD_STATUS_REQ_ID)));
-    }
-
-    private Report rejected(final Answer answer, final long timeMs) {
-        if (answer.reason() == Reason.DUPLICATE_CLIENT_ORDER_ID && answer.memo().get(Tags.POSS_RESEND) != null) {
-            return status(answer.memo(), answer.order(), timeMs);
+        final boolean isDuplicate = refusal.code() == DUPLICATE;
+        if (isDuplicate && memo.get(Tags.POSS_RESEND) != null) {
+            return answer.order() == null || seat.order(answer.name()) != null ? status(seat, memo, timeNs)
+                : new Report('8', false, order(answer.order(), memo, null, "0", 'I', timeNs));
         }
-        final Memo request = new Memo().add(Memo.CL_ORD_ID, answer.name())
-            .add(Memo.SYMBOL, venue.symbols().of(answer.instrument()).name())
-            .add(Memo.SIDE, String.valueOf(side(answer.side())));
-        return new Report('8', true, noOrder(request, answer.id(), '8', timeMs)
-            .add(Tags.ORD_REJ_REASON, ordRejReason(answer.reason())).add(Tags.TEXT, answer.reason().name()));
+        final Symbol symbol = venue.symbols().of(answer.instrument());
+        final Answer.Entry entry = answer.entry();
+        final Memo request = new Memo().add(Memo.CL_ORD_ID, answer.name()).add(Memo.SYMBOL, symbol.name())
+            .add(Memo.SIDE, String.valueOf(OrderReport.side(entry.side())))
+            .add(Tags.ORDER_QTY, symbol.quantity().format(entry.quantity()))
+            .add(Tags.ACCOUNT, OrderReport.account(entry.account())).add(Memo.ROUTING, memo.get(Memo.ROUTING))
+            .add(Memo.PARTIES, memo.get(Memo.PARTIES));
+        final Order named = seat.order(answer.name());
+        final boolean isSingle = answer.template() != NewOrderListDecoder.TEMPLATE_ID;
+        final Order existing = named == null ? isDuplicate && isSingle ? answer.order() : null
+            : isDuplicate || named.isLive() ? named : null;
+        return rejected(answer, request, existing, refusal, timeNs);
     }
 
-    private static int ordRejReason(final Reason reason) {
-        return switch (reason) {
-            case UNKNOWN_INSTRUMENT -> UNKNOWN_SYMBOL;
-            case WRONG_STATE -> 2;
-            case INSUFFICIENT_BALANCE, RISK_REFUSED, THROTTLED, TOO_MANY_OPEN_ORDERS, TOO_MANY, WORK_LIMIT -> 3;
-            case DUPLICATE_CLIENT_ORDER_ID -> 6;
-            case STALE -> 8;
-            case INVALID_COMBINATION -> UNSUPPORTED;
-            case QUANTITY_OFF_LOT, QUANTITY_BELOW_MINIMUM, QUANTITY_ABOVE_MAXIMUM -> INCORRECT_QUANTITY;
-            case UNKNOWN_ACCOUNT, ACCOUNT_DISABLED -> UNKNOWN_ACCOUNT;
-            default -> OTHER;
-        };
+    /** If an existing order has the ClOrdID, the report shows that order's state, which the rejection leaves alone. */
+    private Report rejected(
+        final Answer answer, final Memo request, final Order existing, final RequestRefusal refusal,
+        final long timeNs) {
+        final Body body = existing == null ? noOrder(request, answer.id(), '8', timeNs)
+            : order(existing, request, request.get(Memo.CL_ORD_ID), Long.toString(answer.id()), '8', timeNs);
+        return new Report(
+            '8', true, body.add(Tags.ORD_REJ_REASON, refusal.code()).add(Tags.TEXT, refusal.getMessage()));
     }
 
-    private static Body noOrder(final Memo request, final long executionId, final char execType, final long timeMs) {
+    private static Body noOrder(final Memo request, final long executionId, final char execType, final long timeNs) {
         final String side = String.valueOf(request.get(Memo.SIDE));
-        return new Body().add(Tags.ORDER_ID, NO_ORDER).add(Tags.CL_ORD_ID, request.get(Memo.CL_ORD_ID))
-            .add(Tags.EXEC_ID, executionId).add(Tags.EXEC_TYPE, execType).add(Tags.ORD_STATUS, '8')
+        final String quantity = String.valueOf(request.get(Tags.ORDER_QTY));
+        return Parties.addTo(routed(request, null).add(Tags.ORDER_ID, NO_ORDER)
+            .add(Tags.CL_ORD_ID, request.get(Memo.CL_ORD_ID)).add(Tags.EXEC_ID, executionId)
+            .add(Tags.EXEC_TYPE, execType).add(Tags.ORD_STATUS, '8')
             .add(Tags.SYMBOL, Objects.requireNonNullElse(request.get(Memo.SYMBOL), "[N/A]"))
             .add(Tags.SIDE, side.matches("[1-9A-G]") ? side : "7").add(Tags.LEAVES_QTY, 0).add(Tags.CUM_QTY, 0)
-            .add(Tags.AVG_PX, 0).time(Tags.TRANSACT_TIME, timeMs);
+            .add(Tags.AVG_PX, 0).timeNs(Tags.TRANSACT_TIME, timeNs)
+            .add(Tags.ORDER_QTY, quantity.matches("\\d{1,20}(\\.\\d{1,20})?") ? quantity : null)
+            .add(Tags.ACCOUNT, request.get(Tags.ACCOUNT)), request.get(Memo.PARTIES));
     }
 
-    private static Report cancelReject(
-        final Answer answer, final boolean isCancel, final Order order, final String text, final long timeMs) {
+    /** OrigClOrdID is the order's last accepted ClOrdID, whichever the request used. */
+    private Report cancelReject(
+        final Answer answer, final boolean isCancel, final RequestRefusal refusal, final long timeNs) {
+        final Memo memo = answer.memo();
+        final Order order = answer.order();
         final String named = answer.name().isEmpty() ? NO_ORDER : answer.name();
-        final boolean isUnknown = answer.reason() == Reason.UNKNOWN_ORDER || answer.reason() == Reason.NOT_OWNER;
-        final int code = isUnknown ? order == null || order.isLive() ? 1 : 0
-            : answer.reason() == Reason.DUPLICATE_CLIENT_ORDER_ID ? 6 : OTHER;
-        return new Report('9', true, new Body().add(Tags.ORDER_ID, order == null ? NO_ORDER : Long.toString(order.id()))
-            .add(Tags.CL_ORD_ID, Objects.requireNonNullElse(answer.memo().get(Memo.CL_ORD_ID), named))
-            .add(Tags.ORIG_CL_ORD_ID, Objects.requireNonNullElse(answer.memo().get(Memo.ORIG_CL_ORD_ID), named))
-            .add(Tags.ORD_STATUS, order == null ? '8' : status(order)).time(Tags.TRANSACT_TIME, timeMs)
-            .add(Tags.CXL_REJ_RESPONSE_TO, isCancel ? '1' : '2').add(Tags.CXL_REJ_REASON, code).add(Tags.TEXT, text));
-    }
-
-    /** For requests over FIX alone: others know no such report. */
-    private static Report massCancel(final Answer answer, final String refusal, final long timeMs) {
-        final long type = answer.memo().number(Tags.MASS_CANCEL_REQUEST_TYPE);
-        if (type < 1 || type > 7) {
-            return null;
+        final Body body = routed(memo, order).add(Tags.ORDER_ID, order == null ? NO_ORDER : Long.toString(order.id()))
+            .add(Tags.CL_ORD_ID, Objects.requireNonNullElse(memo.get(Memo.CL_ORD_ID), named))
+            .add(Tags.ORIG_CL_ORD_ID, order != null ? OrderReport.name(order)
+                : Objects.requireNonNullElse(memo.get(Memo.ORIG_CL_ORD_ID), named))
+            .add(Tags.ORD_STATUS, order == null ? '8' : OrderReport.status(order))
+            .add(Tags.ACCOUNT, order == null ? null : OrderReport.account(order.terms().instructions().account()))
+            .timeNs(Tags.TRANSACT_TIME, timeNs).add(Tags.CXL_REJ_RESPONSE_TO, isCancel ? '1' : '2');
+        if (refusal.code() != UNKNOWN_ORDER) {
+            body.add(Tags.CXL_REJ_REASON, refusal.code() == DUPLICATE ? DUPLICATE : OTHER)
+                .add(Tags.TEXT, refusal.getMessage());
+        } else if (order == null && venue.seat(answer.session()).hasForgotten()) {
+            body.add(Tags.CXL_REJ_REASON, OTHER).add(Tags.TEXT, FORGOTTEN);
+        } else {
+            final boolean isTooLate = order != null && !order.isLive();
+            body.add(Tags.CXL_REJ_REASON, isTooLate ? 0 : 1).add(Tags.TEXT, Reason.UNKNOWN_ORDER.name());
         }
-        final Body body = new Body().add(Tags.CL_ORD_ID, answer.memo().get(Memo.CL_ORD_ID))
-            .add(Tags.ORDER_ID, answer.id()).add(Tags.MASS_CANCEL_REQUEST_TYPE, type)
-            .add(Tags.MASS_CANCEL_RESPONSE, refusal == null && answer.remaining() == 0 ? type : 0)
-            .time(Tags.TRANSACT_TIME, timeMs);
-        if (answer.remaining() > 0) {
-            body.add(Tags.TEXT, answer.remainingText());
-        }
-        // No code fits BUSY: FIX 4.4 defines tag 532 as one character, so validating engines refuse 99 (other).
-        if (answer.reason() == Reason.BUSY) {
-            return new Report('r', false, body.add(Tags.TEXT, refusal));
-        }
-        return new Report('r', false, refusal == null ? body.add(Tags.TOTAL_AFFECTED_ORDERS, answer.cancelled())
-            : body.add(Tags.MASS_CANCEL_REJECT_REASON, type == 1 ? 1 : 0).add(Tags.TEXT, refusal));
+        return new Report('9', true, body);
     }
 }

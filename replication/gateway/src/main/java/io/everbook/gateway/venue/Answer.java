@@ -13,15 +13,24 @@ import io.everbook.protocol.Side;
  * @param reason        NONE if it is accepted.
  * @param name          the client order id that a rejected command had; empty if it had none.
  * @param instrument    that the command names; 0: none.
- * @param side          of a new order.
+ * @param entry         what a new order asked for.
  * @param order         that a rejected command named or repeated; null if none is known.
  * @param cancelled     how many orders a mass cancel ended.
- * @param remaining     how many matching orders it left open.
+ * @param remaining     how many matching orders it left open, or how many entries a mass quote skipped.
  * @param cancelFailure why a cancel-replace went on without its cancel; NONE if it didn't.
  */
 public record Answer(
     long id, int session, int template, Memo memo, long eventsBefore, Reason reason, String name, int instrument,
-    Side side, Order order, int cancelled, int remaining, Reason cancelFailure) {
+    Entry entry, Order order, int cancelled, int remaining, Reason cancelFailure) {
+
+    /**
+     * The terms that the rejection of a new order repeats.
+     *
+     * @param quantity negative if it is not known.
+     * @param account  0 if none was named.
+     */
+    public record Entry(Side side, long quantity, int account) {
+    }
 
     /** {@return the message for a mass cancel that left orders open} */
     public String remainingText() {

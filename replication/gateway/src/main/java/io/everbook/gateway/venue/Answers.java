@@ -4,10 +4,13 @@ import io.everbook.api.ClientOrderId;
 import io.everbook.api.EventListener;
 import io.everbook.api.JournalRecord;
 import io.everbook.protocol.CancelFailedDecoder;
+import io.everbook.protocol.CancelReplaceDecoder;
 import io.everbook.protocol.CommandHeaderDecoder;
 import io.everbook.protocol.CommandRejectedDecoder;
 import io.everbook.protocol.EndReason;
+import io.everbook.protocol.MassCancelDecoder;
 import io.everbook.protocol.MassCancelledDecoder;
+import io.everbook.protocol.MassQuoteAcceptedDecoder;
 import io.everbook.protocol.MessageHeaderDecoder;
 import io.everbook.protocol.NewOrderDecoder;
 import io.everbook.protocol.NewOrderListDecoder;
@@ -16,6 +19,8 @@ import io.everbook.protocol.OrderLegDecoder;
 import io.everbook.protocol.OrderRepeatedDecoder;
 import io.everbook.protocol.Reason;
 import io.everbook.protocol.Side;
+
+import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
 /**
  * Finds in the events of a record how its command was decided.
@@ -53,8 +58,24 @@ final class Answers implements EventListener {
     /** Of a record that has a terminal event, and so a command whose headers can be read. */
     Answer end(final long executionId, final long eventsBefore) {
         command.wrap(record.buffer(), record.commandOffset() + BLOCK);
+        followRequest(venue.seat(command.session()));
         return new Answer(executionId, command.session(), template(), memo, eventsBefore, reason, name,
-            command.instrument(), side(), order, cancelled, remaining, cancelFailure);
+            command.instrument(), entry(), order, cancelled, remaining, cancelFailure);
+    }
+
+    /** Keeps what later FIX requests need to know of this one. */
+    private void followRequest(final Seat seat) {
+        final String type = memo.get(Memo.MSG_TYPE);
+        if ("F".equals(type) || "G".equals(type)) {
+            if (order == null) {
+                order = seat.named(memo.number(Memo.ORDER_ID), memo.get(Memo.ORIG_CL_ORD_ID));
+            }
+            seat.requested(memo.get(Memo.CL_ORD_ID), order);
+        } else if ("q".equals(type)) {
+            seat.massCancelled("", 0);
+        } else if (template() == MassCancelDecoder.TEMPLATE_ID && memo.get(Memo.PART_OF) != null) {
+            seat.massCancelled(memo.get(Memo.PART_OF), cancelled);
+        }
     }
 
     @Override
@@ -89,6 +110,30 @@ final class Answers implements EventListener {
     public void onMassCancelled(final MassCancelledDecoder event) {
         cancelled = event.cancelled();
         remaining = event.remaining();
+    }
+
+    @Override
+    public void onMassQuoteAccepted(final MassQuoteAcceptedDecoder event) {
+        remaining = event.unprocessed();
+    }
+
+    private Answer.Entry entry() {
+        return switch (template()) {
+            case NewOrderDecoder.TEMPLATE_ID ->
+                entry(NewOrderDecoder.quantityEncodingOffset(), NewOrderDecoder.accountEncodingOffset());
+            case NewSpecialOrderDecoder.TEMPLATE_ID, CancelReplaceDecoder.TEMPLATE_ID ->
+                entry(NewSpecialOrderDecoder.quantityEncodingOffset(), NewSpecialOrderDecoder.accountEncodingOffset());
+            default -> new Answer.Entry(side(), OrderTerms.NONE, 0);
+        };
+    }
+
+    /** A rejected command may be cut short. The account comes after the quantity. */
+    private Answer.Entry entry(final int quantityOffset, final int accountOffset) {
+        final int body = record.commandOffset() + BLOCK;
+        return BLOCK + accountOffset + Integer.BYTES > record.commandLength()
+            ? new Answer.Entry(side(), OrderTerms.NONE, 0)
+            : new Answer.Entry(side(), record.buffer().getLong(body + quantityOffset, LITTLE_ENDIAN),
+                record.buffer().getInt(body + accountOffset, LITTLE_ENDIAN));
     }
 
     private int template() {

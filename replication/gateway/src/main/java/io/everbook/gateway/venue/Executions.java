@@ -50,11 +50,6 @@ final class Executions implements EventListener {
         this.venue = venue;
     }
 
-    /** Transitional, until all callers pass the record. */
-    void begin(final Memo ofCommand) {
-        begin(null, ofCommand);
-    }
-
     void begin(final JournalRecord next, final Memo ofCommand) {
         record = next;
         made = new ArrayList<>();
@@ -106,7 +101,7 @@ final class Executions implements EventListener {
     }
 
     private boolean isCommand(final int template) {
-        return record != null && command.wrap(record.buffer(), record.commandOffset()).templateId() == template;
+        return command.wrap(record.buffer(), record.commandOffset()).templateId() == template;
     }
 
     private int commandBody() {
@@ -200,8 +195,14 @@ final class Executions implements EventListener {
             event.instrument(), event.side(), event.price(), event.quantity(), event.executedQuantity()));
     }
 
+    /** In FIX, a replace down to the executed quantity succeeds, so the order ends under its new name. */
     private void end(final EventHeaderDecoder header, final EndReason reason, final Order order) {
-        add(header, Execution.Kind.ENDED, order.terms().name(), null, order.end(reason, header.timeNs()));
+        final OrderTerms terms = order.terms();
+        final String name = reason == EndReason.AMENDED_BELOW_EXECUTED && "G".equals(memo.get(Memo.MSG_TYPE))
+            ? memo.get(Memo.CL_ORD_ID) : null;
+        final Order named = name == null ? order : order.with(
+            terms.renamed(name, ClientIds.of(name), memo.attributes(terms.attributes())), 0, order.stage(), 0);
+        add(header, Execution.Kind.ENDED, terms.name(), null, named.end(reason, header.timeNs()));
     }
 
     /** The engine does not reopen the quantity of a busted trade. */
@@ -225,8 +226,8 @@ final class Executions implements EventListener {
         seat.correct(corrected);
         made.add(new Execution(id(event.header()),
             isCorrected ? Execution.Kind.CORRECTED : Execution.Kind.BUSTED, corrected, order.terms().name(),
-            new Fill(seat.bust(event.orderId(), event.tradeId(), event.correctedPrice()), event.tradeId(), price,
-                event.quantity(), Liquidity.NULL_VAL, 0), false));
+            new Fill(seat.bust(event.orderId(), event.tradeId(), event.correctedPrice(), id(event.header())),
+                event.tradeId(), price, event.quantity(), Liquidity.NULL_VAL, 0), false));
     }
 
     private long id(final EventHeaderDecoder header) {

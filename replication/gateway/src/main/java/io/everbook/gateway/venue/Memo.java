@@ -14,13 +14,24 @@ public final class Memo {
     public static final int CL_ORD_ID = 11;
     public static final int MSG_SEQ_NUM = 34;
     public static final int MSG_TYPE = 35;
+    public static final int ORDER_ID = 37;
     public static final int ORIG_CL_ORD_ID = 41;
     public static final int SIDE = 54;
     public static final int SYMBOL = 55;
     /** Why the gateway has refused the request that a remark stands for. */
     public static final int TEXT = 58;
-    /** Tells the gateway that sent a command which one it is. */
+    /** Identifies a command to the gateway that sent it. */
     public static final int TICKET = 9000;
+    /** Identifies the FIX request of which a mass cancel is one part. */
+    public static final int PART_OF = 9040;
+    /** How many orders the parts of a completed mass cancel have cancelled. */
+    public static final int CANCELLED = 9041;
+    /** An attribute of an order: its FIX parties. */
+    public static final int PARTIES = 9060;
+    /** An attribute of an order: its FIX sub-ids and other routing fields. */
+    public static final int ROUTING = 9061;
+    /** An attribute of an order: the QuoteID of the FIX MassQuote that entered it. */
+    public static final int QUOTE_ID = 9062;
 
     /** No value is longer. */
     public static final int VALUE_MAX = 120;

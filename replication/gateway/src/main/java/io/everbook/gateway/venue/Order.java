@@ -18,14 +18,6 @@ public record Order(
 
     private static final int EXTRA_PLACES = 6;
 
-    /** Transitional, until all callers use {@link SnapshotOrders}. */
-    Order(
-        final long id, final int session, final Symbol symbol, final OrderTerms terms, final long leaves,
-        final long executed, final BigDecimal notional, final boolean isWorking, final Object... unused) {
-        this(id, session, symbol, terms, leaves, executed, notional, isWorking ? Stage.WORKING : Stage.AWAITING_TRIGGER,
-            null, 0, 0, Busts.NONE);
-    }
-
     Order(
         final long id, final int session, final Symbol symbol, final OrderTerms terms, final Stage stage,
         final long timeNs) {

@@ -25,14 +25,6 @@ public record OrderTerms(
 
     public static final long NONE = VenueView.NO_PRICE;
 
-    /** Transitional, until all callers use {@link SnapshotOrders}. */
-    OrderTerms(
-        final String name, final Side side, final OrderType type, final TimeInForce timeInForce,
-        final boolean isPostOnly, final long... numbers) {
-        this(name, ClientIds.of(name), side, type, timeInForce, isPostOnly, numbers[0], numbers[1], numbers[2],
-            numbers[3], numbers[4], 0, Instructions.of(0, false, null), "");
-    }
-
     /** {@return a field from 9060 to 9079 of the memo that entered or last amended the order; null if it had none} */
     public String attribute(final int tag) {
         return attributes.isEmpty() ? null : new Memo(attributes).get(tag);

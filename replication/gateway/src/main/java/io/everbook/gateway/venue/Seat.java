@@ -19,10 +19,13 @@ public final class Seat {
     private final Map<Long, Order> ended = new LinkedHashMap<>();
     private final Map<UUID, Alias> names = new LinkedHashMap<>();
     private final Map<UUID, Alias> earlierNames = new LinkedHashMap<>();
+    private final Map<UUID, Alias> requestNames = new LinkedHashMap<>();
     private final Deque<Execution> trades = new ArrayDeque<>();
     private final int participant;
     private long lastEvent = -1;
     private boolean hasForgotten;
+    private String massCancel = "";
+    private long massCancelled;
 
     /** A client order id and the order that has or had it. */
     public record Alias(UUID clientId, long orderId) {
@@ -31,7 +34,8 @@ public final class Seat {
     /** What a checkpoint holds of a session. */
     public record State(
         int participant, long lastEvent, boolean hasForgotten, List<Order> live, List<Order> ended, List<Alias> names,
-        List<Alias> earlierNames, List<Execution> trades) {
+        List<Alias> earlierNames, List<Alias> requestNames, List<Execution> trades, String massCancel,
+        long massCancelled) {
     }
 
     Seat(final int participant) {
@@ -65,6 +69,36 @@ public final class Seat {
         return alias == null ? null : order(alias.orderId());
     }
 
+    /**
+     * Finds the order that a FIX request means: by its name, else by its id, else by the ClOrdID of an earlier cancel
+     * or rejected replace. Returns null if none is known.
+     */
+    public Order named(final long id, final String name) {
+        final Order byName = order(name);
+        final Order byId = order(id);
+        if (byId != null && (byName == null || byId.terms().hasName(name))) {
+            return byId;
+        }
+        final Alias request = byName != null || id != 0 || name == null ? null : requestNames.get(ClientIds.of(name));
+        return request == null ? byName : order(request.orderId());
+    }
+
+    /** Whether an id is given, and the name belongs to another order. */
+    public boolean contradicts(final long id, final String name) {
+        final Order order = named(id, name);
+        return id != 0 && order != null && order.id() != id;
+    }
+
+    /** {@return how many orders the unfinished FIX mass cancel has cancelled, through any gateway} */
+    public long massCancelled() {
+        return massCancelled;
+    }
+
+    /** Whether an order that was entered at this time may have ended before all that are still kept. */
+    public boolean mayHaveForgotten(final long enteredNs) {
+        return ended.size() == KEPT && enteredNs <= ended.values().iterator().next().changedNs();
+    }
+
     /** Whether an order or a name that is not found may nevertheless have existed. */
     public boolean hasForgotten() {
         return hasForgotten;
@@ -87,17 +121,21 @@ public final class Seat {
 
     State save() {
         return new State(participant, lastEvent, hasForgotten, List.copyOf(live.values()), List.copyOf(ended.values()),
-            List.copyOf(names.values()), List.copyOf(earlierNames.values()), List.copyOf(trades));
+            List.copyOf(names.values()), List.copyOf(earlierNames.values()), List.copyOf(requestNames.values()),
+            List.copyOf(trades), massCancel, massCancelled);
     }
 
     void restore(final State state) {
         lastEvent = state.lastEvent();
         hasForgotten = state.hasForgotten();
-        List.of(live, ended, names, earlierNames).forEach(Map::clear);
+        massCancel = state.massCancel();
+        massCancelled = state.massCancelled();
+        List.of(live, ended, names, earlierNames, requestNames).forEach(Map::clear);
         state.live().forEach(order -> live.put(order.id(), order));
         state.ended().forEach(order -> ended.put(order.id(), order));
         state.names().forEach(alias -> names.put(alias.clientId(), alias));
         state.earlierNames().forEach(alias -> earlierNames.put(alias.clientId(), alias));
+        state.requestNames().forEach(alias -> requestNames.put(alias.clientId(), alias));
         trades.clear();
         trades.addAll(state.trades());
     }
@@ -114,7 +152,7 @@ public final class Seat {
         if (before == null) {
             names.put(clientId, new Alias(clientId, order.id()));
         } else if (!before.terms().clientId().equals(clientId)) {
-            retireName(before);
+            remember(earlierNames, removeName(before));
             names.put(clientId, new Alias(clientId, order.id()));
         }
         if (!order.isLive() && ended.put(order.id(), order) == null && ended.size() > KEPT) {
@@ -127,12 +165,23 @@ public final class Seat {
         (order.isLive() ? live : ended).replace(order.id(), order);
     }
 
-    private void retireName(final Order order) {
-        final Alias alias = removeName(order);
-        earlierNames.remove(alias.clientId());
-        earlierNames.put(alias.clientId(), alias);
-        if (earlierNames.size() > KEPT) {
-            forgetOldest(earlierNames);
+    void massCancelled(final String request, final int count) {
+        massCancelled = (request.equals(massCancel) ? massCancelled : 0) + count;
+        massCancel = request;
+    }
+
+    /** Remembers the ClOrdID of a cancel or replace, unless it has become the name of an order. */
+    void requested(final String name, final Order order) {
+        if (name != null && order != null && order(name) == null) {
+            remember(requestNames, new Alias(ClientIds.of(name), order.id()));
+        }
+    }
+
+    private void remember(final Map<UUID, Alias> aliases, final Alias alias) {
+        aliases.remove(alias.clientId());
+        aliases.put(alias.clientId(), alias);
+        if (aliases.size() > KEPT) {
+            forgetOldest(aliases);
         }
     }
 
@@ -154,8 +203,8 @@ public final class Seat {
         trades.addLast(trade);
     }
 
-    /** Removes a busted trade or corrects its price. Returns its execution id, or 0 if it is forgotten. */
-    long bust(final long orderId, final long tradeId, final long correctedPrice) {
+    /** Removes a busted trade or corrects its price. Returns the id of its last report; 0 if it is forgotten. */
+    long bust(final long orderId, final long tradeId, final long correctedPrice, final long reportId) {
         long executionId = 0;
         for (int left = trades.size(); left > 0; left--) {
             final Execution trade = trades.removeFirst();
@@ -164,10 +213,10 @@ public final class Seat {
                 trades.addLast(trade);
                 continue;
             }
-            executionId = trade.id();
+            executionId = fill.executionId();
             if (correctedPrice != OrderTerms.NONE) {
                 trades.addLast(new Execution(trade.id(), trade.kind(), trade.order(), trade.before(),
-                    new Fill(trade.id(), tradeId, correctedPrice, fill.quantity(), fill.liquidity(), fill.fee()),
+                    new Fill(reportId, tradeId, correctedPrice, fill.quantity(), fill.liquidity(), fill.fee()),
                     false));
             }
         }

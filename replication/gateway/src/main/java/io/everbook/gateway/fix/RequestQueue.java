@@ -1,0 +1,95 @@
+package io.everbook.gateway.fix;
+
+import io.everbook.api.Command;
+import io.everbook.gateway.link.Asker;
+import io.everbook.gateway.link.Desk;
+import io.everbook.gateway.venue.Decision;
+import io.everbook.gateway.venue.Memo;
+
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+
+/**
+ * Keeps a connection's messages in order on their way into the journal. A message that must wait for a decision holds
+ * back all later ones, because the record of a message marks every earlier message as received. Messages that do not
+ * depend on each other are pipelined. It runs on the gateway's thread.
+ */
+final class RequestQueue {
+    private final Deque<BooleanSupplier> steps = new ArrayDeque<>();
+    private final Map<Object, Integer> undecidedKeys = new HashMap<>();
+    private final Desk desk;
+    private final int session;
+    private final BooleanSupplier isWanted;
+    private final Asker owner;
+    private int undecided;
+    private boolean hasFailed;
+
+    /** The owner is notified of a command that fails. Nothing is sent after that. */
+    RequestQueue(final Desk desk, final int session, final BooleanSupplier isWanted, final Asker owner) {
+        this.desk = desk;
+        this.session = session;
+        this.isWanted = isWanted;
+        this.owner = owner;
+    }
+
+    /** Adds a step. In its turn it is called, and again after each decision, until it returns true. */
+    void add(final BooleanSupplier step) {
+        steps.addLast(step);
+        if (steps.size() == 1) {
+            advance();
+        }
+    }
+
+    /** Runs an action once all earlier messages have been submitted. */
+    void inTurn(final Runnable action) {
+        add(() -> {
+            action.run();
+            return true;
+        });
+    }
+
+    private void advance() {
+        while (!hasFailed && !steps.isEmpty() && steps.getFirst().getAsBoolean()) {
+            steps.removeFirst();
+        }
+    }
+
+    int undecided() {
+        return undecided;
+    }
+
+    boolean isAnyUndecided(final List<?> keys) {
+        return keys.stream().anyMatch(undecidedKeys::containsKey);
+    }
+
+    /** Submits a command of the current step. The keys are the names and ids of the order that it concerns. */
+    void submit(final Command<?> command, final Memo memo, final List<?> keys, final Consumer<Decision> then) {
+        undecided++;
+        keys.forEach(key -> undecidedKeys.merge(key, 1, Integer::sum));
+        desk.submit(session, command, memo, isWanted, new Asker() {
+            @Override
+            public void onDecided(final Decision decision) {
+                undecided--;
+                keys.forEach(key -> undecidedKeys.compute(key, (same, count) -> count == 1 ? null : count - 1));
+                then.accept(decision);
+                advance();
+            }
+
+            @Override
+            public void onFailed(final String reason, final boolean isInDoubt) {
+                hasFailed = true;
+                owner.onFailed(reason, isInDoubt);
+            }
+        });
+    }
+
+    /** Submits the last command of a request, and notifies the owner of its decision. */
+    void finish(final Command<?> command, final Memo memo, final List<?> keys) {
+        submit(command, memo, keys, owner::onDecided);
+    }
+}
