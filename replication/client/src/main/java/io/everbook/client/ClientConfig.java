@@ -44,7 +44,7 @@ public final class ClientConfig {
     private InDoubt inDoubt = InDoubt.ASK_BY_REPLAY;
     private long resumeFromEvent = ALL_EVENTS;
     private long epoch = -1;
-    private boolean hasStandbys;
+    boolean hasStandbys;
     private LossListener lossListener;
     private ClientTimeouts timeouts = new ClientTimeouts();
     private int heldEventsLength = 256 * 1024;

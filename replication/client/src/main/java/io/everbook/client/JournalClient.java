@@ -119,6 +119,17 @@ public final class JournalClient implements AutoCloseable {
         return link.hasLeader();
     }
 
+    /** {@return new settings for a client that replaces this one, including the sites that it has learned of} */
+    @Internal
+    public ClientConfig successorConfig() {
+        final ClientConfig next = new ClientConfig().participant(config.participant()).secret(config.secret())
+            .partition(config.partition()).localAddress(config.localAddress()).timeouts(config.timeouts())
+            .nanoClock(config.nanoClock()).epochClock(config.epochClock()).observer(config.observer());
+        next.members().addAll(holder.sites().all());
+        next.hasStandbys = config.hasStandbys;
+        return next;
+    }
+
     /**
      * Sends a command, or a batch of them.
      *

@@ -13,6 +13,7 @@ import io.everbook.logging.Log;
 
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 
 /**
@@ -43,8 +44,12 @@ public final class Gateway implements AutoCloseable {
     public static Gateway launch(final GatewayConfig config) {
         GatewayConfig.require(config.sites != null, "no sites are given");
         config.engine.requirePolicies();
-        return new Gateway(config, config.engine.partition(),
-            venue -> new SitesLink(venue, config.sites, config.engine, config.directory, config.messages));
+        final AtomicReference<SitesLink> link = new AtomicReference<>();
+        return new Gateway(config, config.engine.partition(), venue -> {
+            link.set(new SitesLink(venue, link.get() == null ? config.sites : link.get().successorConfig(),
+                config.engine, config.directory, config.messages));
+            return link.get();
+        });
     }
 
     /**

@@ -91,6 +91,11 @@ public final class SitesLink extends Link implements ResumingJournalListener {
         }
     }
 
+    /** Returns the settings for a link that replaces this one, because client settings can be used only once. */
+    public ClientConfig successorConfig() {
+        return client.successorConfig();
+    }
+
     private void connect(final ClientConfig config, final Path directory) {
         final String name = directory.resolve("aeron").toString();
         driverDirectory = DriverDirectory.claim("the gateway's driver directory", name);
