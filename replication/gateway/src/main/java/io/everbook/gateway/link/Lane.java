@@ -12,10 +12,11 @@ import java.util.stream.Stream;
 
 /**
  * One session's commands on their way to the sites. Whenever anything is in doubt it logs the session on: the record of
- * that logon comes behind the records of all that was decided, and what is left is sent again under new numbers.
+ * that logon comes after the records of all that was decided, and what is left is sent again under new numbers.
  */
 final class Lane {
-    private static final long PATIENCE_NS = TimeUnit.MILLISECONDS.toNanos(500);
+    private static final long TIMEOUT_NS = TimeUnit.MILLISECONDS.toNanos(500);
+    private static final long LOGON_TIMEOUT_MAX_NS = TimeUnit.SECONDS.toNanos(8);
     private static final int IN_FLIGHT_MAX = 1_024;
 
     private final Deque<Request> unsent = new ArrayDeque<>();
@@ -27,6 +28,7 @@ final class Lane {
     private long connection;
     private long nextNumber;
     private long sinceNs;
+    private long logonTimeoutNs;
 
     private enum State {
         UNBOUND, LOGGING_ON, BOUND
@@ -60,7 +62,7 @@ final class Lane {
      * waits, because the unread records may hold the missing responses or another gateway's logon.
      */
     int send(final Batch batch, final long nowNs, final boolean isCaughtUp) {
-        final boolean isLate = nowNs - sinceNs >= PATIENCE_NS;
+        final boolean isLate = nowNs - sinceNs >= (state == State.LOGGING_ON ? logonTimeoutNs : TIMEOUT_NS);
         if (isCaughtUp && (state == State.UNBOUND || isLate && (state == State.LOGGING_ON || !sent.isEmpty()))) {
             return logOn(batch, nowNs);
         }
@@ -83,16 +85,20 @@ final class Lane {
         return count;
     }
 
-    /** A logon that is repeated keeps its mark: nothing is sent between the two, so the answer to either will do. */
+    /**
+     * Only the newest logon binds the lane. Another gateway may get commands in between two logons, and commands sent
+     * after the first would then be decided without knowledge of those. The timeout doubles, so a slow link binds too.
+     */
     private int logOn(final Batch batch, final long nowNs) {
         if (Stream.concat(sent.stream(), unsent.stream()).noneMatch(request -> request.isWanted().getAsBoolean())) {
             handBack("it was withdrawn");
             return 0;
         }
-        final long mark = state == State.LOGGING_ON ? logonMark : batch.nextMark();
+        final long mark = batch.nextMark();
         if (!batch.addLogon(session, mark)) {
             return 0;
         }
+        logonTimeoutNs = state == State.LOGGING_ON ? Math.min(2 * logonTimeoutNs, LOGON_TIMEOUT_MAX_NS) : TIMEOUT_NS;
         state = State.LOGGING_ON;
         logonMark = mark;
         sinceNs = nowNs;
