@@ -62,7 +62,7 @@ final class AccountApi {
     }
 
     void openLists(final Call call) {
-        reply(call, Json.array(lists.live(call.session()).values().stream()
+        reply(call, Json.array(lists.live(call.session()).stream()
             .filter(list -> venue.symbols().of(list.instrument()).isNamed()).map(shapes::list)));
     }
 

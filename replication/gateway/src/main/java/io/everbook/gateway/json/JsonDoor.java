@@ -129,6 +129,11 @@ public final class JsonDoor implements Door {
     }
 
     @Override
+    public void onCaughtUp() {
+        lists.onCaughtUp();
+    }
+
+    @Override
     public void onLoss(final LostRecords loss) {
         users.onLoss(loss);
     }

@@ -22,6 +22,7 @@ import java.util.stream.Stream;
 final class OrderLists {
     private final Map<Integer, SessionLists> sessions = new TreeMap<>();
     private final Venue venue;
+    private boolean isCaughtUp;
 
     /** An order of a list. */
     record Leg(long id, String name, boolean isLive) {
@@ -112,8 +113,7 @@ final class OrderLists {
 
     /** Returns null if the list is not known. */
     OrderList find(final int session, final long id) {
-        final OrderList known = of(session).live.getOrDefault(id, of(session).closed.get(id));
-        return known != null ? known : live(session).get(id);
+        return of(session).live.getOrDefault(id, of(session).closed.get(id));
     }
 
     OrderList find(final int session, final String name) {
@@ -121,17 +121,22 @@ final class OrderLists {
         return id == null ? null : find(session, id);
     }
 
-    /** The live lists by id. Those that are older than the records read are rebuilt from their live orders. */
-    Map<Long, OrderList> live(final int session) {
-        final Map<Long, OrderList> known = of(session).live;
-        final Map<Long, OrderList> all = new LinkedHashMap<>(known);
-        for (final Order order : venue.seat(session).liveOrders()) {
-            if (order.terms().listId() != 0 && !known.containsKey(order.terms().listId())) {
-                all.compute(order.terms().listId(),
-                    (id, list) -> (list == null ? new OrderList(order) : list).with(order));
-            }
+    Collection<OrderList> live(final int session) {
+        return of(session).live.values();
+    }
+
+    /** Rebuilds the lists that are older than the records read from their live orders. */
+    void onCaughtUp() {
+        if (isCaughtUp) {
+            return;
         }
-        return all;
+        isCaughtUp = true;
+        final Map<Long, OrderList> older = new LinkedHashMap<>();
+        venue.sessions().stream().flatMap(session -> venue.seat(session).liveOrders().stream())
+            .filter(order -> order.terms().listId() != 0 && find(order.session(), order.terms().listId()) == null)
+            .forEach(order -> older.compute(order.terms().listId(),
+                (id, list) -> (list == null ? new OrderList(order) : list).with(order)));
+        older.values().forEach(this::keep);
     }
 
     private SessionLists of(final int session) {

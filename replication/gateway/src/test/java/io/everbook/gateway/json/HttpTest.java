@@ -1,11 +1,15 @@
 package io.everbook.gateway.json;
 
+import io.everbook.gateway.door.Refusal;
 import io.everbook.gateway.sandbox.JsonLine;
 import io.everbook.gateway.sandbox.Line;
 import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
 import java.net.URLEncoder;
+import java.util.Collections;
+import java.util.List;
+import java.util.stream.Stream;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -49,6 +53,17 @@ class HttpTest extends JsonRig {
         assertThat(exchange(signed(coins, "recvWindow=60000").replace("2.api", "2.other"))).contains("-2015");
         assertThat(call(ANN, "POST", "order/test", BTC + BID + ".000001")).contains("LOT_SIZE");
         assertThat(get("exchangeInfo?permissions=MARGIN")).contains("'symbols':[]");
+    }
+
+    @Test
+    void shouldNotReportLoadAsAWrongKey() {
+        final String[] wrong = Collections.nCopies(100, "account.status apiKey=2.api&signature=AAAA")
+            .toArray(String[]::new);
+        final JsonLine line = socket("/ws-api/v3");
+
+        assertThat(Stream.generate(() -> pipeline(line, wrong)).limit(10).flatMap(List::stream)
+            .filter(each -> !each.contains("-1022")).findFirst()).get().asString().contains("-1003", "retryAfter");
+        assertThat(Signatures.error(Refusal.OVERLOAD).json().toString()).contains("-1008");
     }
 
     private String signed(final String route, final String params) {

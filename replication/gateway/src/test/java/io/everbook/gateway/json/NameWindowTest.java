@@ -1,0 +1,27 @@
+package io.everbook.gateway.json;
+
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+class NameWindowTest {
+    @Test
+    void shouldHoldExactlyTheNewestEntriesWhileItGrowsWrapsShrinksAndIsRestored() {
+        NameWindow window = new NameWindow();
+        long first = 1;
+        for (long last = 1; last < 600; last++) {
+            window.add(last, last, -last, 1);
+            window.close(last, -last, OrderStatus.FILLED, last);
+            first = Math.max(first, last - new int[] {5, 70, 0, 30}[(int) last / 150]);
+            window.trim(first, Integer.MAX_VALUE);
+            window = last % 97 == 0 ? new NameWindow(window.save(2)) : window;
+
+            assertThat(window.forgottenNs()).isEqualTo(first - 1);
+            assertThat(window.find(first - 1)).isNull();
+            for (long each = first; each <= last; each++) {
+                assertThat(window.find(each)).isEqualTo(new NameWindow.Entry(-each, 1, OrderStatus.FILLED, each))
+                    .isEqualTo(window.findOrder(-each));
+            }
+        }
+    }
+}

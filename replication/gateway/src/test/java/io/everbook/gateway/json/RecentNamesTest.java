@@ -1,0 +1,128 @@
+package io.everbook.gateway.json;
+
+import com.google.gson.JsonObject;
+import io.everbook.api.ExchangeListener;
+import io.everbook.api.NewOrder;
+import io.everbook.api.Remark;
+import io.everbook.api.TradingSession;
+import io.everbook.embedded.EmbeddedConfig;
+import io.everbook.embedded.EmbeddedExchange;
+import io.everbook.engine.MatchingEngine;
+import io.everbook.gateway.door.Lobby;
+import io.everbook.gateway.sandbox.Practice;
+import io.everbook.gateway.venue.Decision;
+import io.everbook.gateway.venue.LostRecords;
+import io.everbook.gateway.venue.Memo;
+import io.everbook.gateway.venue.Venue;
+import io.everbook.gateway.venue.VenueListener;
+import io.everbook.journal.JournalReader;
+import io.everbook.journal.RecordView;
+import io.everbook.protocol.TimeInForce;
+import org.agrona.CloseHelper;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+/** Follows the journal of an exchange whose clock the test sets. */
+class RecentNamesTest implements VenueListener {
+    private static final int ANN = 2;
+    private static final int LIMIT = 1_100;
+
+    private final Venue venue = new Venue(Map.of(), 1);
+    private final OrderStatuses statuses = new OrderStatuses(venue);
+    private final RecentNames names = new RecentNames(statuses, LIMIT);
+    private final OrderChecks checks = new OrderChecks(
+        new Lobby(venue, null, null, null, null), names, new OrderLists(venue), new OrderShapes(venue, statuses));
+    private long nowNs = TimeUnit.DAYS.toNanos(20_000);
+    private long unreadRecords;
+    private EmbeddedExchange exchange;
+    private JournalReader journal;
+    private TradingSession ann;
+
+    @BeforeEach
+    void enterAsManyOrdersAsFit(@TempDir final Path directory) {
+        exchange = EmbeddedExchange.open(
+            EmbeddedConfig.builder().directory(directory).engine(Practice.engine()).clock(() -> nowNs).conclude());
+        final TradingSession operator = exchange.logon(Practice.OPERATOR, new ExchangeListener() { });
+        Stream.concat(Practice.market().stream(), Practice.trader(ANN).stream()).forEach(operator::submit);
+        ann = exchange.logon(ANN, new ExchangeListener() { });
+        for (int i = 0; i < LIMIT; i++) {
+            ann.submit(new NewOrder().instrument(1).clientOrderId("n" + i).limit(100).quantity(Practice.LOT)
+                .timeInForce(TimeInForce.IOC).memo(new Memo().add(Memo.TICKET, 1).bytes()));
+        }
+        journal = JournalReader.open(directory.resolve("journal"));
+        journal.seek(1);
+        venue.begin(new MatchingEngine(Practice.engine()));
+        venue.add(this);
+    }
+
+    @AfterEach
+    void close() {
+        CloseHelper.closeAll(journal, exchange);
+    }
+
+    @Test
+    void shouldRefuseNewOrdersRatherThanForgetAndNeverDenyAForgottenOne() {
+        advance(RecentNames.WINDOW_NS);
+        assertThat(status("n0")).contains("-2026", "EXPIRED");
+        assertThat(status("never")).contains("-2013");
+        assertThatThrownBy(() -> names.requireRoom(ANN)).hasMessageContaining("Too many new orders");
+
+        advance(TimeUnit.SECONDS.toNanos(2));
+        names.requireRoom(ANN);
+        assertThat(names.of(ANN).size()).isZero();
+        assertThat(status("n0")).contains("-2026", "completeSince");
+    }
+
+    @Test
+    void shouldKnowForHowLongItHasMissedRecords() {
+        unreadRecords = 50;
+        advance(RecentNames.WINDOW_NS);
+        assertThat(names.hasGap()).isTrue();
+        assertThat(status("n0")).contains("-2026", "completeSince");
+
+        advance(TimeUnit.SECONDS.toNanos(2));
+        assertThat(names.hasGap()).isFalse();
+    }
+
+    @Test
+    void shouldShowVoidOrdersToTheirSessionAlone() {
+        advance(0);
+        final LostRecords loss = new LostRecords(32, 1, 2, 3, 4, List.of(), List.of(venue.seat(ANN).order("n1000")));
+
+        assertThat(OrderShapes.loss(new JsonObject(), loss, ANN).toString()).contains("n1000");
+        assertThat(OrderShapes.loss(new JsonObject(), loss, ANN + 1).toString()).doesNotContain("n1000");
+    }
+
+    private String status(final String name) {
+        final Params params = new Params();
+        params.put("name", name);
+        return checks.notFound(ANN, new Target(params, "id", "name"), venue.symbols().of(1)).json().toString();
+    }
+
+    private void advance(final long byNs) {
+        nowNs += byNs;
+        ann.submit(new Remark());
+        exchange.commit();
+        for (final RecordView record = new RecordView(); journal.next(record);) {
+            venue.onRecord(record);
+        }
+    }
+
+    @Override
+    public void onDecision(final Decision decision) {
+        if (decision.sequence() > unreadRecords) {
+            names.onDecision(decision);
+        }
+    }
+}
