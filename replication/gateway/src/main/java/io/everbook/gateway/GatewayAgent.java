@@ -79,7 +79,7 @@ final class GatewayAgent implements AutoCloseable {
         final Lobby lobby = new Lobby(
             venue, desk, new Customers(venue, config.keys, loop), () -> obstacle, text -> config.messages.accept(text));
         if (config.fix != null) {
-            fix = new FixDoor(lobby, config.fixSettings(), config.directory, config.spoolMb);
+            fix = new FixDoor(lobby, link.remarks(), config.fixSettings(), config.directory, config.spoolMb);
             fixPort = open(config.fix, previousFixPort, fix);
             fixServer.close();
         }

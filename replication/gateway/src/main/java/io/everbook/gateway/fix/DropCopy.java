@@ -1,74 +1,93 @@
 package io.everbook.gateway.fix;
 
-import io.everbook.engine.Genesis;
-import io.everbook.gateway.venue.Venue;
+import io.everbook.gateway.door.Lobby;
+import io.everbook.gateway.link.GatewayRemarks;
+import quickfix.FieldNotFound;
 import quickfix.Message;
 import quickfix.UnsupportedMessageType;
 
 import java.util.function.IntConsumer;
+import java.util.function.Supplier;
 
 /**
- * The reports of a participant's sessions, or of everybody's, read from the spool at the customer's pace.
+ * One connection's copy of the reports of a participant, or of all participants for the operator. It chooses between
+ * lasting and temporary sequence numbers, and changes to temporary ones if another connection resets the lasting ones.
  */
-final class DropCopy extends PassingService {
-    private static final int ROWS_A_CYCLE = 256;
+final class DropCopy implements Service {
+    /** In a Logon: the connection leaves the participant's lasting numbers alone. */
+    private static final int TEMPORARY_NUMBERS = 9080;
     private static final int CLIENT_ID = 3;
 
-    private final Spool spool;
-    private final Venue venue;
-    private final int participant;
-    private long position;
-    private long after;
+    private Service current;
 
-    DropCopy(final Connection connection, final Venue venue, final Spool spool, final int participant) {
-        super(connection);
-        this.venue = venue;
-        this.spool = spool;
-        this.participant = participant;
-        position = spool.end();
+    DropCopy(
+        final Connection connection, final Lobby lobby, final GatewayRemarks remarks, final DropCopyOutboxes copies,
+        final int participant, final Message logon) {
+        final Supplier<TemporaryDropCopy> switchToTemporary = () -> {
+            final TemporaryDropCopy temporary = new TemporaryDropCopy(connection, copies, participant);
+            current = temporary;
+            return temporary;
+        };
+        final boolean isTemporary = !remarks.isAvailable()
+            || "Y".equals(logon.getOptionalString(TEMPORARY_NUMBERS).orElse(""))
+            || LastingService.resets(logon) && logon.isSetField(Tags.AFTER_EXEC_ID);
+        current = isTemporary ? switchToTemporary.get()
+            : new LastingDropCopy(connection, lobby, remarks, copies, participant, switchToTemporary);
+    }
+
+    /** Returns the body of a row's copy. An ExecutionReport names its session. */
+    static String bodyOf(final Row row) {
+        return row.type() != '8' ? row.body()
+            : Parties.withParty(row.body(), row.session(), CLIENT_ID).add(Tags.COPY_MSG_INDICATOR, 'Y').toString();
+    }
+
+    @Override
+    public int nextIncoming() {
+        return current.nextIncoming();
+    }
+
+    @Override
+    public long nextOutgoing() {
+        return current.nextOutgoing();
     }
 
     @Override
     public void open(final Message logon, final IntConsumer nextIncoming) {
-        final String asked = logon.getOptionalString(Tags.AFTER_EXEC_ID).orElse(null);
-        if (asked != null && !asked.matches("\\d{1,18}")) {
-            connection.refuse("AfterExecID (9017) is no ExecID");
-            return;
-        }
-        after = asked == null ? 0 : Long.parseLong(asked);
-        position = asked == null ? position : spool.seek(after);
-        final long oldest = spool.begin() == 0 ? venue.firstExecutionId() : spool.read(spool.begin()).executionId();
-        if (asked != null && after + 1 < oldest) {
-            connection.refuse("reports are kept from AfterExecID (9017) " + (oldest - 1) + " on");
-        } else {
-            super.open(logon, nextIncoming);
-        }
+        current.open(logon, nextIncoming);
     }
 
     @Override
-    public void onRequest(final char type, final Message request) throws UnsupportedMessageType {
-        throw new UnsupportedMessageType();
+    public void say(final char type, final Message message, final int nextIncoming) {
+        current.say(type, message, nextIncoming);
+    }
+
+    @Override
+    public void onRequest(final char type, final Message request) throws FieldNotFound, UnsupportedMessageType {
+        current.onRequest(type, request);
+    }
+
+    @Override
+    public void onResendRequest(final long from, final long to) {
+        current.onResendRequest(from, to);
     }
 
     @Override
     public boolean pump() {
-        if (position < spool.begin()) {
-            connection.refuse("the drop copy has fallen behind what is kept");
-            return false;
-        }
-        for (int left = ROWS_A_CYCLE; left > 0 && position < spool.end() && connection.wire().hasRoom(); left--) {
-            position = spool.rowAt(position);
-            final Row row = spool.read(position);
-            position += row.length();
-            if (row.isCopied() && row.executionId() > after
-                && (participant == row.participant() || participant == Genesis.OPERATOR_PARTICIPANT)) {
-                send(row.type(), row.type() == '8' ? marked(row) : row.body());
-            }
-        }
-        return position < spool.end() && !connection.wire().isSlow();
+        return current.pump();
     }
 
-    private static String marked(final Row row) {
-        return Parties.withParty(row.body(), row.session(), CLIENT_ID).add(Tags.COPY_MSG_INDICATOR, 'Y').toString();
+    @Override
+    public boolean isSpeaking() {
+        return current.isSpeaking();
+    }
+
+    @Override
+    public void tick(final long nowNs) {
+        current.tick(nowNs);
+    }
+
+    @Override
+    public void onClosed() {
+        current.onClosed();
     }
 }

@@ -1,7 +1,9 @@
 package io.everbook.gateway.fix;
 
+import io.everbook.api.JournalRecord;
 import io.everbook.gateway.door.Door;
 import io.everbook.gateway.door.Lobby;
+import io.everbook.gateway.link.GatewayRemarks;
 import io.everbook.gateway.venue.Decision;
 import io.everbook.gateway.venue.LostRecords;
 import io.everbook.gateway.venue.Market;
@@ -38,13 +40,15 @@ public final class FixDoor implements Door, AutoCloseable {
     private long copiedEnd;
 
     /** Keeps so many megabytes of messages in the directory. */
-    public FixDoor(final Lobby lobby, final FixSettings settings, final Path directory, final int spoolMb) {
+    public FixDoor(
+        final Lobby lobby, final GatewayRemarks remarks, final FixSettings settings, final Path directory,
+        final int spoolMb) {
         this.lobby = lobby;
         this.settings = settings;
         log = new ThrottledLog(lobby.messages(), System.nanoTime());
         spool = new Spool(directory, spoolMb);
         outboxes = new Outboxes(lobby.venue(), spool);
-        logons = new Logons(lobby, settings, outboxes, spool);
+        logons = new Logons(lobby, settings, outboxes, remarks);
     }
 
     FixSettings settings() {
@@ -126,6 +130,11 @@ public final class FixDoor implements Door, AutoCloseable {
     @Override
     public void onDecision(final Decision decision) {
         outboxes.onDecision(decision);
+    }
+
+    @Override
+    public void onRecord(final JournalRecord record) {
+        outboxes.copies().onRecord(record);
     }
 
     @Override

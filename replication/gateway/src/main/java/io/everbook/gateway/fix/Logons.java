@@ -3,6 +3,8 @@ package io.everbook.gateway.fix;
 import io.everbook.api.ParticipantKey;
 import io.everbook.gateway.door.Customers;
 import io.everbook.gateway.door.Lobby;
+import io.everbook.gateway.link.GatewayRemarks;
+import io.everbook.gateway.link.Lease;
 import quickfix.field.EncryptMethod;
 import quickfix.field.HeartBtInt;
 import quickfix.field.NextExpectedMsgSeqNum;
@@ -31,13 +33,15 @@ final class Logons {
     private final Lobby lobby;
     private final FixSettings settings;
     private final Outboxes outboxes;
-    private final Spool spool;
+    private final GatewayRemarks remarks;
+    private final Lease lease;
 
-    Logons(final Lobby lobby, final FixSettings settings, final Outboxes outboxes, final Spool spool) {
+    Logons(final Lobby lobby, final FixSettings settings, final Outboxes outboxes, final GatewayRemarks remarks) {
         this.lobby = lobby;
         this.settings = settings;
         this.outboxes = outboxes;
-        this.spool = spool;
+        this.remarks = remarks;
+        lease = new Lease(remarks);
     }
 
     void take(final Connection connection, final InboundMessage logon) {
@@ -102,10 +106,12 @@ final class Logons {
             if (refusal != null) {
                 connection.refuse(refusal.text());
             } else if (connection.isOpen() && trades) {
-                start(connection, logon, new OrderEntry(connection, lobby, outboxes.of(id), id), key,
+                start(connection, logon, new OrderEntry(connection, lobby, lease, outboxes.of(id), id), key,
                     trading.computeIfAbsent(id, session -> new ArrayList<>()));
             } else if (connection.isOpen()) {
-                start(connection, logon, new DropCopy(connection, lobby.venue(), spool, id), key, new ArrayList<>());
+                start(connection, logon,
+                    new DropCopy(connection, lobby, remarks, outboxes.copies(), id, logon.fields()),
+                    key, new ArrayList<>());
             }
         });
     }

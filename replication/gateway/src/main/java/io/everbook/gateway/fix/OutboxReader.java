@@ -27,6 +27,11 @@ final class OutboxReader {
         next = next == NOT_BEGUN ? outbox.count() - 1 : next;
     }
 
+    /** Returns the index of the next row to send, which is negative before the Logon response. */
+    long next() {
+        return next;
+    }
+
     boolean isBehind() {
         return next != NOT_BEGUN && next < outbox.count();
     }

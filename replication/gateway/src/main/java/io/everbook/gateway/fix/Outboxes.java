@@ -42,6 +42,7 @@ final class Outboxes {
     private final Spool spool;
     private final Reports reports;
     private final LossReports losses;
+    private final DropCopyOutboxes copies;
 
     record State(Spool.State spool, Map<Integer, Outbox.State> outboxes) {
     }
@@ -51,6 +52,7 @@ final class Outboxes {
         this.spool = spool;
         reports = new Reports(venue);
         losses = new LossReports(venue, spool);
+        copies = new DropCopyOutboxes(venue, spool, this);
         venue.checkpointed(new StatePart<>("fix", State.class, this::save, this::restore, losses::salvage));
     }
 
@@ -71,12 +73,17 @@ final class Outboxes {
 
     void onLoss(final LostRecords loss) {
         if (loss.generations() > 0) {
+            copies.onLoss(loss);
             losses.report(loss, this, reports);
         }
     }
 
     void onCaughtUp() {
         losses.discardSalvaged();
+    }
+
+    DropCopyOutboxes copies() {
+        return copies;
     }
 
     Outbox of(final int session) {
@@ -99,7 +106,8 @@ final class Outboxes {
             final boolean isSaid = type != null && type.length() == 1 && SAID_TYPES.contains(type)
                 && answer.template() == RemarkDecoder.TEMPLATE_ID;
             add(answer.session(), answer.id(), timeMs,
-                isSaid ? said(type.charAt(0), answer) : reports.answer(answer, decision.timeNs()));
+                isSaid ? said(type.charAt(0), answer.memo(), of(answer.session()))
+                    : reports.answer(answer, decision.timeNs()));
         }
     }
 
@@ -120,13 +128,13 @@ final class Outboxes {
         }
     }
 
-    private Reports.Report said(final char type, final Answer answer) {
-        if (answer.memo().number(ANEW) != 0) {
-            of(answer.session()).number(1);
+    static Reports.Report said(final char type, final Memo memo, final Outbox outbox) {
+        if (memo.number(ANEW) != 0) {
+            outbox.number(1);
         }
         final Body body = new Body();
         for (final int tag : SAID) {
-            body.add(tag, answer.memo().get(tag));
+            body.add(tag, memo.get(tag));
         }
         return new Reports.Report(type, false, body);
     }
@@ -134,8 +142,10 @@ final class Outboxes {
     void add(final int session, final long executionId, final long timeMs, final Reports.Report report) {
         if (report != null) {
             final Outbox outbox = of(session);
-            outbox.add(new Row(outbox.last(), executionId, timeMs, venue.seat(session).participant(), session,
-                report.type(), report.isCopied(), report.body().toString()));
+            final Row row = new Row(outbox.last(), executionId, timeMs, venue.seat(session).participant(), session,
+                report.type(), report.isCopied(), report.body().toString());
+            outbox.add(row);
+            copies.onRow(row);
         }
     }
 }

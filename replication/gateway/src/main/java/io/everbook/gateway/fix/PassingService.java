@@ -48,6 +48,11 @@ abstract class PassingService implements Service {
         }
     }
 
+    /** Takes over the numbering of a connection that another service began. */
+    final void continueAt(final long number) {
+        next = number;
+    }
+
     final void send(final char type, final String body) {
         connection.wire().send(type, next++, body);
     }

@@ -35,16 +35,21 @@ final class Batch {
         command.setMemory(0, command.capacity(), (byte) 0);
         new LogonEncoder().wrapAndApplyHeader(command, 0, new MessageHeaderEncoder())
             .header().sendTimeNs(mark).session(session).partition(partition);
-        return add(MessageHeaderEncoder.ENCODED_LENGTH + LogonEncoder.BLOCK_LENGTH);
+        return add(command, MessageHeaderEncoder.ENCODED_LENGTH + LogonEncoder.BLOCK_LENGTH);
     }
 
     boolean add(final Command<?> next, final int session, final long number) {
-        return add(next.encode(
+        return add(command, next.encode(
             command, 0, partition, session, number, TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis())));
     }
 
-    private boolean add(final int length) {
-        return writer.add(command, 0, length) || flush() && writer.add(command, 0, length);
+    /** Adds an encoded command that fills its buffer. */
+    boolean add(final UnsafeBuffer encoded) {
+        return add(encoded, encoded.capacity());
+    }
+
+    private boolean add(final UnsafeBuffer source, final int length) {
+        return writer.add(source, 0, length) || flush() && writer.add(source, 0, length);
     }
 
     /** Whether nothing is left. */

@@ -6,6 +6,7 @@ import io.everbook.api.EverbookException;
 import io.everbook.api.TradingSession;
 import io.everbook.embedded.EmbeddedExchange;
 import io.everbook.embedded.EngineStart;
+import io.everbook.embedded.GatewayAccess;
 import io.everbook.gateway.checkpoint.Recovery;
 import io.everbook.gateway.venue.Venue;
 import io.everbook.gateway.venue.VenueListener;
@@ -16,6 +17,7 @@ import org.agrona.collections.Int2ObjectHashMap;
 import org.agrona.collections.IntHashSet;
 import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.AgentTerminationException;
+import org.agrona.concurrent.UnsafeBuffer;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -51,6 +53,7 @@ public final class EmbeddedLink extends Link implements VenueListener {
 
     /** The calling thread is the exchange's from now on. */
     public EmbeddedLink(final Venue venue, final EmbeddedExchange exchange, final Consumer<String> messages) {
+        super(new GatewayRemarks(venue, exchange.config().engine().partition(), messages));
         this.venue = venue;
         this.messages = messages;
         this.exchange = exchange;
@@ -92,7 +95,8 @@ public final class EmbeddedLink extends Link implements VenueListener {
     /** What others have decided is read first: it may have ended a session's connection. */
     @Override
     public int poll() {
-        final int work = guarded(agent::doWork) + read();
+        int work = guarded(agent::doWork) + read();
+        work += remarks().isIdle() ? 0 : remarks().send(this::remark, System.nanoTime(), false);
         return work + (isAtEnd() && !unsent.isEmpty() ? submitAll() : 0) + read();
     }
 
@@ -115,6 +119,14 @@ public final class EmbeddedLink extends Link implements VenueListener {
         return count;
     }
 
+    private boolean remark(final UnsafeBuffer command) {
+        guarded(() -> {
+            GatewayAccess.remark(exchange, command);
+            return 1;
+        });
+        return true;
+    }
+
     private int read() {
         guarded(() -> {
             exchange.commit();
@@ -123,6 +135,7 @@ public final class EmbeddedLink extends Link implements VenueListener {
         int count = 0;
         for (; count < RECORDS_A_POLL && !isAtEnd() && journal.next(record); count++) {
             venue.onRecord(record);
+            remarks().onRecord(record);
         }
         isLevel |= isAtEnd();
         return count;

@@ -8,7 +8,15 @@ import java.util.function.BiConsumer;
  * Gives a venue every record, and has the commands of each session decided once and in their order. Nothing blocks.
  */
 public abstract sealed class Link implements AutoCloseable permits SitesLink, EmbeddedLink {
-    Link() {
+    private final GatewayRemarks remarks;
+
+    Link(final GatewayRemarks remarks) {
+        this.remarks = remarks;
+    }
+
+    /** Returns the sender of the gateway's own commands. */
+    public final GatewayRemarks remarks() {
+        return remarks;
     }
 
     /** Starts the venue from a checkpoint or a snapshot, now or during later polls. */

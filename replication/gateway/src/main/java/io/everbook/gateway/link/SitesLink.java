@@ -80,6 +80,7 @@ public final class SitesLink extends Link implements ResumingJournalListener {
     public SitesLink(
         final Venue venue, final ClientConfig config, final EngineConfig engine, final Path directory,
         final Consumer<String> messages) {
+        super(new GatewayRemarks(venue, engine.partition(), messages));
         this.venue = venue;
         this.engine = engine.amongSites();
         this.messages = messages;
@@ -134,13 +135,14 @@ public final class SitesLink extends Link implements ResumingJournalListener {
         }
         polledNs = System.nanoTime();
         caughtUpNs = client.isLevel() ? polledNs : caughtUpNs;
-        final int sent = !busy.isEmpty() && (client.isLevel() || isCatchingUp()) ? send(polledNs) : 0;
+        final boolean hasCommands = !busy.isEmpty() || !remarks().isIdle();
+        final int sent = hasCommands && (client.isLevel() || isCatchingUp()) ? send(polledNs) : 0;
         return sent + driver.sharedAgentInvoker().invoke() + aeron.conductorAgentInvoker().invoke() + client.poll();
     }
 
     /** A lane that had its turn goes to the end, so that none waits for a busy neighbour. */
     private int send(final long nowNs) {
-        int work = 0;
+        int work = remarks().send(batch::add, nowNs, client.isLevel());
         for (final Lane lane : List.copyOf(busy)) {
             final int sent = lane.send(batch, nowNs, client.isLevel());
             if ((sent > 0 || lane.isIdle()) && busy.remove(lane) && !lane.isIdle()) {
@@ -224,6 +226,7 @@ public final class SitesLink extends Link implements ResumingJournalListener {
         verify();
         recordNs = polledNs;
         venue.onRecord(record);
+        remarks().onRecord(record);
         if (record.commandLength() >= BLOCK + LogonDecoder.BLOCK_LENGTH
             && header.wrap(record.buffer(), record.commandOffset()).templateId() == LogonDecoder.TEMPLATE_ID) {
             onLogon(lanes.get(command.wrap(record.buffer(), record.commandOffset() + BLOCK).session()));
@@ -264,6 +267,7 @@ public final class SitesLink extends Link implements ResumingJournalListener {
     public void onLeader() {
         trouble = "";
         batch.clear();
+        remarks().onLeader();
         lanes.values().forEach(Lane::unbind);
     }
 

@@ -1,0 +1,62 @@
+package io.everbook.gateway.fix;
+
+import io.everbook.embedded.EmbeddedExchange;
+import io.everbook.gateway.sandbox.DoorRig;
+import io.everbook.gateway.sandbox.FixLine;
+import org.junit.jupiter.api.Test;
+
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+class CancelOnDisconnectTest extends DoorRig {
+    @Test
+    void shouldRenewAllIdleSessionsTogetherAndCancelOnlyForTheOneThatLeft() {
+        IntStream.range(10, 20).forEach(id -> signers.put(id, served.addTrader(id)));
+        final FixLine copy = dropCopy();
+        final List<FixLine> idle = IntStream.range(10, 20).mapToObj(id -> withOrder(id, 2_000)).toList();
+        final FixLine leaving = withOrder(ANN, 2_500);
+        expect(copy, "150=0");
+        final long before = sequence();
+
+        leaving.close();
+
+        expect(copy, "150=4|58=DEAD_MANS_SWITCH");
+        assertThat(sequence() - before).as("records during five renewal intervals").isLessThan(25);
+        idle.forEach(line -> expect(line.send("1", "112=ping"), "35=0|34=3"));
+    }
+
+    @Test
+    void shouldCancelWhenTheGatewayHangsAndProtectTheNextOrderToo() {
+        final FixLine ann = withOrder(ANN, 1_000);
+        served.exchange().call(exchange ->
+            new CompletableFuture<>().completeOnTimeout(0, 1_300, TimeUnit.MILLISECONDS).join()).join();
+        expect(ann, "150=4|58=DEAD_MANS_SWITCH");
+
+        final FixLine copy = dropCopy();
+        expect(ann.send("D", FixLine.order("next", 1, "100")), "150=0");
+        ann.close();
+        expect(copy, "11=next|150=0");
+        expect(copy, "11=next|150=4");
+    }
+
+    private FixLine dropCopy() {
+        final FixLine copy = line(ANN, "EVERBOOK-DC").logOn(signers.get(ANN), "|141=Y");
+        expect(copy, "35=A");
+        return copy;
+    }
+
+    private FixLine withOrder(final int trader, final int graceMs) {
+        final FixLine line = line(trader, "EVERBOOK").logOn(signers.get(trader), "|9013=" + graceMs);
+        expect(line, "35=A");
+        expect(line.send("D", FixLine.order("resting", 1, "100")), "150=0");
+        return line;
+    }
+
+    private long sequence() {
+        return served.exchange().call(EmbeddedExchange::sequence).join();
+    }
+}
