@@ -55,7 +55,10 @@ abstract class LastingService implements Service, Outbox.Reader {
 
     @Override
     public long nextOutgoing() {
-        return outbox.isNumbered() ? outbox.numberOf(outbox.count()) : lobby.venue().knowsAll() ? 1 : 0;
+        if (outbox.isNumbered()) {
+            return outbox.numberOf(outbox.count());
+        }
+        return lobby.venue().knowsAll() && !outbox.isForgotten() ? 1 : 0;
     }
 
     @Override

@@ -26,6 +26,7 @@ final class OrderEntry extends LastingService implements Asker {
     private final BooleanSupplier holdsSession;
     private final RequestQueue queue;
     private final CancelOnDisconnect cancelOnDisconnect;
+    private String replayAfter;
     private long greeting;
     private int undecided;
 
@@ -50,6 +51,11 @@ final class OrderEntry extends LastingService implements Asker {
             connection.refuse("the session's numbers are older than the journal; log on with ResetSeqNumFlag (141)");
             return;
         }
+        final String refusal = ReportReplay.refusal(logon, outbox, lobby.venue());
+        if (refusal != null) {
+            connection.refuse(refusal);
+            return;
+        }
         final Memo memo = new Memo().add(Outboxes.GREETING, 1)
             .add(Outboxes.LOGON_NUMBER, resets(logon) ? null : number);
         greeting = lobby.desk().submit(session, new Remark(), memo, connection::isOpen,
@@ -71,6 +77,7 @@ final class OrderEntry extends LastingService implements Asker {
             connection.refuse("MsgSeqNum too low, expecting " + outbox.nextIncoming());
         } else if (connection.isOpen()) {
             outbox.reader(this);
+            replayAfter = ReportReplay.after(logon, outbox, lobby.venue());
             cancelOnDisconnect.start(askedGraceNs, System.nanoTime());
             nextIncoming.accept(outbox.isNumbered() ? outbox.nextIncoming() : 1);
         }
@@ -83,10 +90,14 @@ final class OrderEntry extends LastingService implements Asker {
 
     @Override
     public void say(final char type, final Message message, final int nextIncoming) {
-        final Memo memo = describe(message, numbered(type, nextIncoming));
+        final Memo memo = describe(message, numbered(type, nextIncoming)).add(ReportReplay.AFTER, replayAfter);
+        replayAfter = null;
         submit(new Remark(), memo, new Asker() {
             @Override
             public void onDecided(final Decision decision) {
+                if (memo.get(ReportReplay.AFTER) != null) {
+                    reader.beginAtReset();
+                }
                 reader.begin();
                 OrderEntry.this.onDecided(decision);
             }
@@ -108,7 +119,9 @@ final class OrderEntry extends LastingService implements Asker {
     public void onRequest(final char type, final Message request) throws FieldNotFound, UnsupportedMessageType {
         final OrderRequest step = new OrderRequest(lobby.venue(), session, queue, type, request,
             numbered(OrderRequest.memoType(type), request.getHeader().getInt(Tags.MSG_SEQ_NUM) + 1));
-        if (connection.isStale(request)) {
+        if (request.getHeader().getInt(Tags.MSG_SEQ_NUM) < outbox.lostBelow()) {
+            step.refuseIfTrading(ReportCorrections.LOST);
+        } else if (connection.isStale(request)) {
             step.refuseIfTrading("STALE");
         }
         countUndecided();

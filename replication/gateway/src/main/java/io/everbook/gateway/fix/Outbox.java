@@ -29,7 +29,9 @@ final class Outbox {
     private boolean isNumbered;
     private int nextIncoming = 1;
     private long holder;
+    private boolean isForgotten;
     private long lostBelow;
+    private long replayedMs;
     private Reader reader;
 
     /** Indexes that were skipped at a promotion. The rows from {@code corrections} on take back void messages. */
@@ -38,7 +40,7 @@ final class Outbox {
 
     record State(
         long count, long last, long first, boolean isNumbered, int nextIncoming, long holder, long lostBelow,
-        Map<Long, Long> pieces, List<Gap> gaps) {
+        Map<Long, Long> pieces, List<Gap> gaps, boolean isForgotten, long replayedMs) {
     }
 
     /** The connection that serves the session here. */
@@ -54,8 +56,8 @@ final class Outbox {
     }
 
     State save() {
-        return new State(
-            count, last, first, isNumbered, nextIncoming, holder, lostBelow, new TreeMap<>(pieces), List.copyOf(gaps));
+        return new State(count, last, first, isNumbered, nextIncoming, holder, lostBelow, new TreeMap<>(pieces),
+            List.copyOf(gaps), isForgotten, replayedMs);
     }
 
     void restore(final State state) {
@@ -68,6 +70,22 @@ final class Outbox {
         lostBelow = state.lostBelow();
         pieces.putAll(state.pieces());
         gaps.addAll(state.gaps());
+        isForgotten = state.isForgotten();
+        replayedMs = state.replayedMs();
+    }
+
+    /** Returns the time of the last {@link ReportReplay}. */
+    long replayedMs() {
+        return replayedMs;
+    }
+
+    void replayedMs(final long timeMs) {
+        replayedMs = timeMs;
+    }
+
+    /** Returns null if the row is no longer kept. */
+    Row rowAt(final long position) {
+        return spool.holds(position) ? spool.read(position) : null;
     }
 
     /** Returns the MsgSeqNum of the client's first Logon after a loss; the maximum until then, and 0 without a loss. */
@@ -129,6 +147,11 @@ final class Outbox {
     /** Called when the count of a record's messages is unknown. A later memo restores the numbers. */
     void forgetNumbers() {
         isNumbered = false;
+        isForgotten = true;
+    }
+
+    boolean isForgotten() {
+        return isForgotten;
     }
 
     int nextIncoming() {

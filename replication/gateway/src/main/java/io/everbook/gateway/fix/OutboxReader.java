@@ -32,6 +32,11 @@ final class OutboxReader {
         return next;
     }
 
+    /** Begins with number 1, unless it has begun. */
+    void beginAtReset() {
+        next = next == NOT_BEGUN ? outbox.indexOf(1) : next;
+    }
+
     boolean isBehind() {
         return next != NOT_BEGUN && next < outbox.count();
     }

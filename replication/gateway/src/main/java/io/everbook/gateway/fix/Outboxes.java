@@ -108,6 +108,9 @@ final class Outboxes {
             add(answer.session(), answer.id(), timeMs,
                 isSaid ? said(type.charAt(0), answer.memo(), of(answer.session()))
                     : reports.answer(answer, decision.timeNs()));
+            if (isSaid && answer.memo().get(ReportReplay.AFTER) != null) {
+                ReportReplay.apply(answer, timeMs, of(answer.session()), venue);
+            }
         }
     }
 
@@ -119,6 +122,9 @@ final class Outboxes {
             final long logon = memo.number(LOGON_NUMBER);
             if (memo.number(GREETING) != 0 && (logon == 0 || !outbox.isNumbered() || logon >= outbox.nextIncoming())) {
                 outbox.hold(memo.number(Memo.TICKET));
+                if (logon > 0 && outbox.lostBelow() == Long.MAX_VALUE) {
+                    outbox.lostBelow(logon);
+                }
             }
             return;
         }
@@ -131,6 +137,7 @@ final class Outboxes {
     static Reports.Report said(final char type, final Memo memo, final Outbox outbox) {
         if (memo.number(ANEW) != 0) {
             outbox.number(1);
+            outbox.lostBelow(0);
         }
         final Body body = new Body();
         for (final int tag : SAID) {
