@@ -41,8 +41,13 @@ final class AccountApi {
     void order(final Call call) {
         final Symbol symbol = call.params.symbol(venue);
         final Target target = new Target(call.params, "orderId", "origClientOrderId");
-        lookUp(call, () -> shapes.status(Optional.ofNullable(target.in(seat(call), symbol))
-            .orElseThrow(() -> checks.notFound(call.session(), target, symbol))));
+        lookUp(call, () -> {
+            final Order order = Optional.ofNullable(target.in(seat(call), symbol))
+                .orElseThrow(() -> checks.notFound(call.session(), target, symbol));
+            // Of an order that is known from a snapshot alone, only the request has the name behind the digest.
+            return target.name == null || !order.terms().hasName(target.name) ? shapes.status(order)
+                : Json.with(shapes.status(order), "clientOrderId", target.name);
+        });
     }
 
     void list(final Call call) {
