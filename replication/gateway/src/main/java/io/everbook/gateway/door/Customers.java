@@ -61,11 +61,6 @@ public final class Customers {
         return key == null || key.isExpired(TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis())) ? null : key;
     }
 
-    /** Tells later why a proof of a key, which may be null, is refused; null if it isn't. */
-    public void check(final ParticipantKey key, final String address, final Proof proof, final Consumer<String> then) {
-        verify(key, address, proof, refusal -> then.accept(refusal == null ? null : refusal.text()));
-    }
-
     /** Checks a proof of a key, which may be null. The callback receives the refusal, or null on success. */
     public void verify(
         final ParticipantKey key, final String address, final Proof proof, final Consumer<Refusal> then) {

@@ -7,6 +7,7 @@ import io.everbook.embedded.Submitter;
 import io.everbook.engine.EngineConfig;
 import io.everbook.gateway.Gateway;
 import io.everbook.gateway.GatewayConfig;
+import io.everbook.protocol.Reason;
 import io.everbook.site.access.NewKey;
 import org.agrona.CloseHelper;
 
@@ -60,7 +61,12 @@ public final class Served implements AutoCloseable {
 
     /** Submits a command as the operator, and throws if it is rejected. */
     public void administer(final Command<?> command) {
-        Practice.require(command, operator.submit(command).join().reason());
+        Practice.require(command, submit(command));
+    }
+
+    /** Submits a command as the operator, and returns the reason for its rejection, or NONE. */
+    public Reason submit(final Command<?> command) {
+        return operator.submit(command).join().reason();
     }
 
     /** Gives the key by which the new trader signs. */
