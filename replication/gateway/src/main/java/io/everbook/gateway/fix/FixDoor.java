@@ -166,6 +166,11 @@ public final class FixDoor implements Door, AutoCloseable {
     @Override
     public void onState(final Symbol symbol, final InstrumentState state, final StateReason reason) {
         watchers.forEach(watcher -> watcher.onState(symbol, state, reason));
+        for (final Connection connection : connections) {
+            if (connection.service() instanceof OrderEntry trader) {
+                trader.status().onState(symbol, state, reason);
+            }
+        }
     }
 
     @Override

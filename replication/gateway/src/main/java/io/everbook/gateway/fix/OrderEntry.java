@@ -26,6 +26,7 @@ final class OrderEntry extends LastingService implements Asker {
     private final BooleanSupplier holdsSession;
     private final RequestQueue queue;
     private final CancelOnDisconnect cancelOnDisconnect;
+    private final TradingStatus status;
     private String replayAfter;
     private long greeting;
     private int undecided;
@@ -36,6 +37,7 @@ final class OrderEntry extends LastingService implements Asker {
         this.session = session;
         holdsSession = () -> outbox.holder() == greeting;
         queue = new RequestQueue(lobby.desk(), session, holdsSession, this);
+        status = TradingStatus.journaled(lobby.venue(), connection);
         cancelOnDisconnect = new CancelOnDisconnect(connection, lobby, lease, session, holdsSession);
     }
 
@@ -86,6 +88,11 @@ final class OrderEntry extends LastingService implements Asker {
     @Override
     public void tick(final long nowNs) {
         cancelOnDisconnect.tick(nowNs);
+        status.tick();
+    }
+
+    TradingStatus status() {
+        return status;
     }
 
     @Override
@@ -117,6 +124,14 @@ final class OrderEntry extends LastingService implements Asker {
 
     @Override
     public void onRequest(final char type, final Message request) throws FieldNotFound, UnsupportedMessageType {
+        switch (type) {
+            case 'e' -> status.onSecurityRequest(request);
+            case 'g' -> status.onSessionRequest(request);
+            default -> onOrderRequest(type, request);
+        }
+    }
+
+    private void onOrderRequest(final char type, final Message request) throws FieldNotFound, UnsupportedMessageType {
         final OrderRequest step = new OrderRequest(lobby.venue(), session, queue, type, request,
             numbered(OrderRequest.memoType(type), request.getHeader().getInt(Tags.MSG_SEQ_NUM) + 1));
         if (request.getHeader().getInt(Tags.MSG_SEQ_NUM) < outbox.lostBelow()) {

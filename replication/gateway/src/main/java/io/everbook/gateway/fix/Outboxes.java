@@ -33,7 +33,7 @@ final class Outboxes {
     static final int LOGON_NUMBER = 9030;
     /** The fields of the messages that gateways say by themselves, in their order. */
     static final int[] SAID = {50, 57, 142, 143, 115, 116, 144, 128, 129, 145,
-        98, 108, 141, 789, 112, 7, 16, 45, 371, 372, 373, 380, Tags.TEXT};
+        98, 108, 141, 789, 112, 7, 16, 45, 371, 372, 373, 379, 380, 324, 55, 326, 335, 336, 340, 567, 325, Tags.TEXT};
 
     private static final String SAID_TYPES = "01235Aj";
 
@@ -103,8 +103,8 @@ final class Outboxes {
         }
         if (answer != null) {
             final String type = answer.memo().get(Memo.MSG_TYPE);
-            final boolean isSaid = type != null && type.length() == 1 && SAID_TYPES.contains(type)
-                && answer.template() == RemarkDecoder.TEMPLATE_ID;
+            final boolean isSaid = (type != null && type.length() == 1 && SAID_TYPES.contains(type)
+                || TradingStatus.isIn(answer.memo())) && answer.template() == RemarkDecoder.TEMPLATE_ID;
             add(answer.session(), answer.id(), timeMs,
                 isSaid ? said(type.charAt(0), answer.memo(), of(answer.session()))
                     : reports.answer(answer, decision.timeNs()));

@@ -15,6 +15,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Serves one connection's SecurityStatusRequests and TradingSessionStatusRequests. The engine has a state for each
@@ -59,6 +61,20 @@ final class TradingStatus {
     TradingStatus(final Venue venue, final BiConsumer<Character, Body> output) {
         this.venue = venue;
         this.output = output;
+    }
+
+    /** For a session whose messages are made from the journal: each status travels in the memo of a Remark. */
+    static TradingStatus journaled(final Venue venue, final Connection connection) {
+        return new TradingStatus(venue, (type, body) -> connection.say(type,
+            Stream.of(body.toString().split(String.valueOf(Body.END))).map(field -> field.split("=", 2))
+                .collect(Collectors.toMap(field -> Integer.valueOf(field[0]), field -> field[1]))));
+    }
+
+    /** Whether a Remark's memo holds such a status. */
+    static boolean isIn(final Memo memo) {
+        final String type = memo.get(Memo.MSG_TYPE);
+        return "f".equals(type) && memo.get(SECURITY_STATUS_REQ_ID) != null
+            || "h".equals(type) && memo.get(TRAD_SES_REQ_ID) != null;
     }
 
     void onSecurityRequest(final Message request) throws FieldNotFound {

@@ -46,8 +46,21 @@ class FixMarketDataTest extends DoorRig {
     }
 
     @Test
-    void shouldReportSecurityAndTradingSessionStatus() {
-        final FixLine line = subscriber();
+    void shouldReportStatusOnMarketData() {
+        requestStatuses(subscriber());
+    }
+
+    @Test
+    void shouldReportStatusOnOrderEntryWithLastingNumbers() {
+        requestStatuses(trader(ANN));
+        restart(doors());
+
+        final FixLine again = line(ANN, "EVERBOOK").next(11).logOn(signers.get(ANN), "");
+        expect(again, "35=A|34=13");
+        expect(again.send("2", "7=3|16=3"), "35=f|34=3|43=Y|324=once|326=17");
+    }
+
+    private void requestStatuses(final FixLine line) {
         expect(line.send("e", "324=u|55=NONE|263=0"), "35=f|324=u|55=NONE|326=20");
         expect(line.send("e", "324=once|55=ETH/USDT|263=0"), "35=f|324=once|326=17|325=N");
         expect(line.send("e", "324=s|55=BTC/USDT|263=1"), "35=f|324=s|326=17");
