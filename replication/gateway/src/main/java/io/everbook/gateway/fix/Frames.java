@@ -107,7 +107,10 @@ final class Frames extends ByteToMessageDecoder {
             isResynchronising = false;
             out.add(new Frame(Kind.MESSAGE, text));
         } else {
-            skipGarbled(in, hasEarlyBoundary(in) ? (int) (searched - position) : length, out, "CheckSum (10) is wrong");
+            // The trailer may belong to a later message, if this one was cut short.
+            final int trailer = hasEarlyBoundary(in) ? (int) (searched - position) : length;
+            final int inner = text.lastIndexOf(START, trailer);
+            skipGarbled(in, inner > 0 ? inner : trailer, out, "CheckSum (10) is wrong");
         }
     }
 

@@ -47,15 +47,15 @@ final class HeartbeatTimer {
             // The socket has been read since the previous poll, so a stall of the gateway is not blamed on the client.
             return previousNs - waitStartNs >= timeoutNs ? Action.DISCONNECT : Action.NONE;
         }
+        if (nowNs - sentNs >= intervalNs) {
+            sentNs = nowNs;
+            return Action.HEARTBEAT;
+        }
         if (nowNs - waitStartNs >= timeoutNs) {
             isTesting = true;
             waitStartNs = nowNs;
             sentNs = nowNs;
             return Action.TEST_REQUEST;
-        }
-        if (nowNs - sentNs >= intervalNs) {
-            sentNs = nowNs;
-            return Action.HEARTBEAT;
         }
         return Action.NONE;
     }

@@ -5,7 +5,6 @@ import quickfix.FieldException;
 import quickfix.Message;
 import quickfix.field.converter.UtcTimestampConverter;
 
-import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -48,7 +47,7 @@ record InboundMessage(String text, Message fields, FieldException fault, boolean
     Instant time(final int tag) {
         try {
             return UtcTimestampConverter.convertToLocalDateTime(get(tag)).toInstant(ZoneOffset.UTC);
-        } catch (final FieldConvertError | DateTimeException ex) {
+        } catch (final FieldConvertError ex) {
             return null;
         }
     }

@@ -13,6 +13,7 @@ import quickfix.ValidationSettings;
 import quickfix.field.SecureData;
 import quickfix.field.SessionRejectReason;
 
+import java.util.BitSet;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -72,6 +73,12 @@ final class MessageParser {
             waived.forEach(tag -> fields.setString(tag, "1"));
             dictionary.validate(fields, validation);
             waived.forEach(fields::removeField);
+            checkHeaderIsUnique(text, fields.getHeader());
+            // The dictionary accepts dates that do not exist, and those would escape the check against the clock.
+            fields.getHeader().getUtcTimeStamp(Tags.SENDING_TIME);
+            if (fields.getHeader().isSetField(Tags.ORIG_SENDING_TIME)) {
+                fields.getHeader().getUtcTimeStamp(Tags.ORIG_SENDING_TIME);
+            }
             return fields.getHeader().isSetField(SecureData.FIELD)
                 ? new FieldException(SessionRejectReason.DECRYPTION_PROBLEM, SecureData.FIELD) : null;
         } catch (final FieldException ex) {
@@ -82,6 +89,21 @@ final class MessageParser {
             return new FieldException(ex.getSessionRejectReason(), ex.getField());
         } catch (final IncorrectDataFormat ex) {
             return new FieldException(ex.getSessionRejectReason(), ex.getField());
+        }
+    }
+
+    /** QuickFIX/J finds repeated tags only in the body. This check stops at the first data field or group. */
+    private void checkHeaderIsUnique(final String text, final Message.Header header) {
+        final BitSet seen = new BitSet();
+        for (int at = 0; at < text.length(); at = text.indexOf(Body.END, at) + 1) {
+            final int tag = Integer.parseInt(text, at, text.indexOf('=', at), 10);
+            if (!header.isSetField(tag) || dictionary.isDataField(tag)) {
+                return;
+            }
+            if (seen.get(tag)) {
+                throw new FieldException(SessionRejectReason.TAG_APPEARS_MORE_THAN_ONCE, tag);
+            }
+            seen.set(tag);
         }
     }
 }

@@ -8,7 +8,7 @@ import java.time.format.DateTimeFormatter;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 /**
- * Speaks FIX and nothing more than it is told. Fields stand between bars.
+ * A minimal FIX client without session logic. Fields are separated by vertical bars.
  */
 public final class FixLine extends Line {
     private static final DateTimeFormatter TIME =
@@ -28,7 +28,12 @@ public final class FixLine extends Line {
 
     /** Returns the current time as a FIX timestamp. */
     public static String now() {
-        return TIME.format(Instant.now());
+        return time(Instant.now());
+    }
+
+    /** Formats a FIX timestamp. */
+    public static String time(final Instant instant) {
+        return TIME.format(instant);
     }
 
     /** Returns the fields of a good-till-cancel limit order for 0.001 BTC. */
@@ -36,14 +41,14 @@ public final class FixLine extends Line {
         return "11=" + name + "|55=BTC/USDT|54=" + side + "|60=" + now() + "|38=0.001|40=2|44=" + price + "|59=1";
     }
 
-    /** The fields of a Logon that prove it. */
+    /** Returns the fields that authenticate a Logon. */
     public static String proof(
         final Signer signer, final Object sender, final String target, final Object number, final String time) {
         final String signature = signer.sign(String.join(END, "A", sender.toString(), target, number.toString(), time));
         return "95=" + signature.length() + "|96=" + signature + "|553=" + Practice.KEY;
     }
 
-    /** Its value in a message; null if it has none. */
+    /** Returns the first value of a tag in a message, or null. */
     public static String field(final String message, final int tag) {
         final int at = message.indexOf("|" + tag + '=');
         return at < 0 ? null : message.substring(message.indexOf('=', at) + 1, message.indexOf('|', at + 1));
