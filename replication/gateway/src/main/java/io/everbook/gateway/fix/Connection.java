@@ -26,7 +26,7 @@ import java.util.concurrent.TimeUnit;
 final class Connection extends SimpleChannelInboundHandler<Frames.Frame> {
     private static final int HELD_MAX = 256;
 
-    /** Messages that arrived before the Logon response was written, or during a take-over. */
+    /** Messages that arrived before the Logon response was written. */
     private final Deque<Frames.Frame> held = new ArrayDeque<>();
     private final FixDoor door;
     private final Channel channel;
@@ -37,7 +37,7 @@ final class Connection extends SimpleChannelInboundHandler<Frames.Frame> {
     private Service service;
     private SessionLayer layer;
     private ParticipantKey key;
-    private Connection successor;
+    private boolean isReplaced;
     private boolean explainsRefusal;
     private boolean serviceReads = true;
     private boolean isAwake;
@@ -121,13 +121,14 @@ final class Connection extends SimpleChannelInboundHandler<Frames.Frame> {
         explainsRefusal = isSafe;
     }
 
-    /** Pauses while a newer connection takes the session over, so that no request enters the log after that one. */
-    void yieldTo(final Connection newer) {
-        successor = newer;
+    /** A newer connection takes the session over. No request of this one may enter the log after that one's Logon. */
+    void replace() {
+        isReplaced = true;
+        refuse("the session has logged on by another connection");
     }
 
-    private boolean isYielding() {
-        return successor != null && successor.isOpen();
+    boolean isReplaced() {
+        return isReplaced;
     }
 
     private void advance(final State next) {
@@ -153,7 +154,7 @@ final class Connection extends SimpleChannelInboundHandler<Frames.Frame> {
     }
 
     private void processHeld() {
-        while (state == State.ACTIVE && !isYielding() && !held.isEmpty()) {
+        while (state == State.ACTIVE && !held.isEmpty()) {
             layer.onMessage(door.parser().parse(held.removeFirst()));
         }
         updateReading();
@@ -165,9 +166,7 @@ final class Connection extends SimpleChannelInboundHandler<Frames.Frame> {
         key = authenticated;
         advance(State.LOGGING_ON);
         chosen.open(logon.fields(), expected -> {
-            if (isYielding()) {
-                refuse("the session has logged on by another connection");
-            } else if (!logon.isResetLogon() && logon.sequenceNumber() < expected) {
+            if (!logon.isResetLogon() && logon.sequenceNumber() < expected) {
                 refuse(SessionLayer.tooLow(expected, logon.sequenceNumber()));
             } else if (isOpen()) {
                 layer = new SessionLayer(this, chosen, logon, expected, System.nanoTime());
@@ -179,7 +178,7 @@ final class Connection extends SimpleChannelInboundHandler<Frames.Frame> {
 
     /** Sends a message with the service's next sequence number. */
     void say(final char type, final Map<Integer, String> fields) {
-        if (isOpen() && !isYielding()) {
+        if (isOpen()) {
             final Message message = new Message();
             fields.forEach(message::setString);
             service.say(type, message, layer.nextIncoming());
@@ -269,9 +268,8 @@ final class Connection extends SimpleChannelInboundHandler<Frames.Frame> {
     void tick(final long nowNs) {
         if (nowNs - sinceNs > TimeUnit.SECONDS.toNanos(state.timeoutS)) {
             refuse("not logged on within " + state.timeoutS + " s");
-        } else if (service() != null && !isYielding()) {
+        } else if (service() != null) {
             service.tick(nowNs);
-            processHeld();
             if (!serviceReads && !wire.isSlow()) {
                 // The client's messages wait in the socket because of the gateway.
                 layer.timer().onReceived();
@@ -302,6 +300,10 @@ final class Connection extends SimpleChannelInboundHandler<Frames.Frame> {
         advance(State.CLOSED);
         if (service != null) {
             service.onClosed();
+        }
+        held.clear();
+        if (layer != null) {
+            layer.discardQueued();
         }
         door.onClosed(this);
     }

@@ -9,9 +9,7 @@ import quickfix.field.EncryptMethod;
 import quickfix.field.HeartBtInt;
 import quickfix.field.NextExpectedMsgSeqNum;
 
-import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.StringJoiner;
@@ -28,8 +26,8 @@ final class Logons {
     private static final Pattern NUMBER = Pattern.compile("[1-9]\\d{0,8}");
     private static final int HEARTBEAT_MAX_S = 3_600;
 
-    /** This gateway's order entry connections by session. A session has several only during a take-over. */
-    private final Map<Integer, List<Connection>> trading = new HashMap<>();
+    /** The newest order entry connection of each session. A closed one may still have requests to submit. */
+    private final Map<Integer, Connection> trading = new HashMap<>();
     private final Lobby lobby;
     private final FixSettings settings;
     private final Outboxes outboxes;
@@ -67,7 +65,7 @@ final class Logons {
             if (fault != null) {
                 connection.refuse(fault);
             } else if (isMarketData) {
-                start(connection, logon, new MarketData(connection, lobby.venue()), null, new ArrayList<>());
+                start(connection, logon, new MarketData(connection, lobby.venue()), null, null);
             } else {
                 authenticate(connection, logon, trades, id);
             }
@@ -107,11 +105,14 @@ final class Logons {
                 connection.refuse(refusal.text());
             } else if (connection.isOpen() && trades) {
                 start(connection, logon, new OrderEntry(connection, lobby, lease, outboxes.of(id), id), key,
-                    trading.computeIfAbsent(id, session -> new ArrayList<>()));
+                    trading.get(id));
+                if (connection.isOpen()) {
+                    Optional.ofNullable(trading.put(id, connection)).ifPresent(Connection::replace);
+                }
             } else if (connection.isOpen()) {
                 start(connection, logon,
                     new DropCopy(connection, lobby, remarks, outboxes.copies(), id, logon.fields()),
-                    key, new ArrayList<>());
+                    key, null);
             }
         });
     }
@@ -119,9 +120,8 @@ final class Logons {
     /** The log does not record a client's Heartbeats, so a running connection may expect a higher number. */
     private static void start(
         final Connection connection, final InboundMessage logon, final Service service, final ParticipantKey key,
-        final List<Connection> running) {
-        final int expected =
-            running.stream().mapToInt(Connection::nextIncoming).reduce(service.nextIncoming(), Math::max);
+        final Connection running) {
+        final int expected = Math.max(service.nextIncoming(), running == null ? 0 : running.nextIncoming());
         final long next = service.nextOutgoing();
         final int requested = logon.number(NextExpectedMsgSeqNum.FIELD);
         if (!logon.isResetLogon() && logon.sequenceNumber() < expected) {
@@ -130,11 +130,6 @@ final class Logons {
             connection.refuse("NextExpectedMsgSeqNum (789) is " + requested + ", but the next message is " + next);
         } else {
             connection.serve(service, key);
-        }
-        if (connection.isOpen()) {
-            running.forEach(earlier -> earlier.yieldTo(connection));
-            running.add(connection);
-            connection.channel().closeFuture().addListener(closed -> running.remove(connection));
         }
     }
 

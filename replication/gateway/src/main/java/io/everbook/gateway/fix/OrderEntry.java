@@ -35,7 +35,7 @@ final class OrderEntry extends LastingService implements Asker {
         final Connection connection, final Lobby lobby, final Lease lease, final Outbox outbox, final int session) {
         super(connection, lobby, outbox);
         this.session = session;
-        holdsSession = () -> outbox.holder() == greeting;
+        holdsSession = () -> outbox.holder() == greeting && !connection.isReplaced();
         queue = new RequestQueue(lobby.desk(), session, holdsSession, this);
         status = TradingStatus.journaled(lobby.venue(), connection);
         cancelOnDisconnect = new CancelOnDisconnect(connection, lobby, lease, session, holdsSession);

@@ -251,6 +251,10 @@ final class SessionLayer {
         }
     }
 
+    void discardQueued() {
+        queued.clear();
+    }
+
     private void processQueued() {
         while (!queued.isEmpty() && queued.firstKey() <= expected && connection.isOpen()) {
             final InboundMessage message = queued.pollFirstEntry().getValue();
