@@ -30,16 +30,20 @@ class ManualTest {
         "json/Api.java; connect.md; (?:open|signed|put)\\(\"([a-z][\\w.]+)\"; `%s`",
         "json/Api.java; connect.md; V3 \\+ \"([\\w/]+)\"; /%s`",
         "json/Fault.java; connect.md; \\d, (-\\d+)\\); | %s |",
-        "fix/Tags.java; connect.md; (?:_ID|_PX|_QTY|PRICE|INST|TIME|TYPE|ECT) = (\\d+)\\W; %s",
+        "fix/Tags.java; connect.md fix-orders.md; (?:_ID|_PX|_QTY|PRICE|INST|TIME|TYPE|ECT) = (\\d+)\\W; %s",
         "GatewayProperties.java; gateways.md; (?:required|optional|number)\\(\"([\\w.]+)\"; `%s`"})
-    void shouldNameAll(final String source, final String page, final String pattern, final String shown)
+    void shouldNameAll(final String source, final String pages, final String pattern, final String shown)
         throws IOException {
         final List<String> names = Pattern.compile(pattern)
             .matcher(Files.readString(Path.of("src/main/java/io/everbook/gateway", source))).results()
             .map(found -> shown.formatted(found.group(1))).toList();
 
         assertThat(names).hasSizeGreaterThan(10);
-        assertThat(Files.readString(ROOT.resolve("docs").resolve(page))).contains(names);
+        final StringBuilder manual = new StringBuilder();
+        for (final String page : pages.split(" ")) {
+            manual.append(Files.readString(ROOT.resolve("docs").resolve(page)));
+        }
+        assertThat(manual).contains(names);
     }
 
     @ParameterizedTest

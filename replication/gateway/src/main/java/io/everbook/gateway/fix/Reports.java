@@ -1,6 +1,7 @@
 package io.everbook.gateway.fix;
 
 import io.everbook.gateway.venue.Answer;
+import io.everbook.gateway.venue.ClientIds;
 import io.everbook.gateway.venue.Execution;
 import io.everbook.gateway.venue.Fill;
 import io.everbook.gateway.venue.Memo;
@@ -12,6 +13,7 @@ import io.everbook.protocol.AmendOrderDecoder;
 import io.everbook.protocol.AmendSpecialOrderDecoder;
 import io.everbook.protocol.CancelOrderDecoder;
 import io.everbook.protocol.CancelReplaceDecoder;
+import io.everbook.protocol.EndReason;
 import io.everbook.protocol.Liquidity;
 import io.everbook.protocol.MassCancelDecoder;
 import io.everbook.protocol.MassQuoteDecoder;
@@ -61,8 +63,8 @@ final class Reports {
         final char execType = execType(execution);
         final Body body = order(order, request, asked, Long.toString(execution.id()), execType, timeNs);
         if (isChange) {
-            body.add(Tags.ORIG_CL_ORD_ID,
-                Objects.requireNonNullElse(order.terms().attribute(Memo.QUOTE_ID), execution.before()));
+            body.add(Tags.ORIG_CL_ORD_ID, Objects.requireNonNullElse(order.terms().attribute(Memo.QUOTE_ID),
+                spelled(execution.before(), request.get(Memo.ORIG_CL_ORD_ID))));
         }
         if (execution.fill() != null) {
             return fill(body, execution.fill(), execution.kind(), order.symbol()).add(Tags.TEXT,
@@ -177,8 +179,7 @@ final class Reports {
         if (seat.contradicts(id, name)) {
             return statusReject(memo, 0, "OrderID (37) and ClOrdID (11) name different orders");
         } else if (order != null) {
-            body = order(order, memo, null, "0", 'I', timeNs)
-                .add(Tags.ORIG_CL_ORD_ID, seat.named(0, name) == null || order.terms().hasName(name) ? null : name);
+            body = status(seat, order, memo, timeNs);
         } else if (id == 0 && memo.get(MASS_STATUS_REQ_ID) != null) {
             body = noOrder(memo, 0, 'I', timeNs).add(Tags.TEXT, "no live order matches");
         } else if (seat.hasForgotten()) {
@@ -189,6 +190,21 @@ final class Reports {
         }
         return new Report('8', false,
             MassReports.addStatusFields(body, memo).add(Tags.ORD_STATUS_REQ_ID, memo.get(Tags.ORD_STATUS_REQ_ID)));
+    }
+
+    /** ClOrdID is the newer and OrigClOrdID the older of the order's name and the one in the request. */
+    private Body status(final Seat seat, final Order order, final Memo memo, final long timeNs) {
+        final String asked = memo.get(Memo.CL_ORD_ID);
+        final String own = spelled(OrderReport.name(order), asked);
+        final String other = order.equals(seat.named(0, asked)) && !own.equals(asked) ? asked : null;
+        final boolean isOfCancel = other != null && seat.order(other) == null && order.ended() == EndReason.REQUESTED;
+        return order(order, memo, isOfCancel ? other : own, "0", 'I', timeNs)
+            .add(Tags.ORIG_CL_ORD_ID, isOfCancel ? own : other);
+    }
+
+    /** An order from a snapshot has only the digest of a long name, for which a request supplies the text. */
+    private static String spelled(final String name, final String asked) {
+        return asked != null && (asked.equals(name) || ClientIds.of(asked).equals(ClientIds.of(name))) ? asked : name;
     }
 
     /** An ExecutionReport would have to state an OrdStatus, which is not known. */
@@ -253,7 +269,7 @@ final class Reports {
         final String named = answer.name().isEmpty() ? NO_ORDER : answer.name();
         final Body body = routed(memo, order).add(Tags.ORDER_ID, order == null ? NO_ORDER : Long.toString(order.id()))
             .add(Tags.CL_ORD_ID, Objects.requireNonNullElse(memo.get(Memo.CL_ORD_ID), named))
-            .add(Tags.ORIG_CL_ORD_ID, order != null ? OrderReport.name(order)
+            .add(Tags.ORIG_CL_ORD_ID, order != null ? spelled(OrderReport.name(order), memo.get(Memo.ORIG_CL_ORD_ID))
                 : Objects.requireNonNullElse(memo.get(Memo.ORIG_CL_ORD_ID), named))
             .add(Tags.ORD_STATUS, order == null ? '8' : OrderReport.status(order))
             .add(Tags.ACCOUNT, order == null ? null : OrderReport.account(order.terms().instructions().account()))
