@@ -16,15 +16,16 @@ import picocli.CommandLine.Spec;
 import java.util.concurrent.Callable;
 
 /**
- * {@code everbook bench gateway}: what the doors cost.
+ * {@code everbook bench gateway}: the latency, throughput, memory and start time of a gateway.
  */
 @Command(
     name = "gateway",
     description =
         "Round trips through both doors beside the client library's, with three sites. Then one gateway of an "
-        + "embedded exchange: its rates, and its memory with a thousand connections and during a long resend.")
+        + "embedded exchange: its rates, and its memory with a thousand connections and during a long resend. "
+        + "With --only start: the start time of a gateway with a short and a long journal.")
 public final class GatewayBenchCommand implements Callable<Integer> {
-    private enum Part { SITES, EMBEDDED }
+    private enum Part { SITES, EMBEDDED, START }
 
     @Spec
     private CommandSpec spec;
@@ -32,15 +33,21 @@ public final class GatewayBenchCommand implements Callable<Integer> {
     @Mixin
     private Report report;
 
-    @Option(names = "--only", paramLabel = "PART", description = "${COMPLETION-CANDIDATES}; both if not given.")
+    @Option(names = "--only", paramLabel = "PART",
+        description = "${COMPLETION-CANDIDATES}; by default SITES and EMBEDDED.")
     private Part only;
 
-    @Option(names = "--rounds", defaultValue = "5", description = "Of round trips, by turns (${DEFAULT-VALUE}).")
+    @Option(names = "--rounds", defaultValue = "5", description = "Of round trips or restarts (${DEFAULT-VALUE}).")
     private int rounds;
 
     @Option(names = "--orders", defaultValue = "500000",
         description = "Through each door; they bring twice as many reports (${DEFAULT-VALUE}).")
     private int orders;
+
+    @Option(names = "--records", defaultValue = "1000000",
+        description = "With --only start: the length of the short journal; the long one has ten times as many "
+            + "(${DEFAULT-VALUE}).")
+    private int records;
 
     /**
      * For picocli.
@@ -50,22 +57,26 @@ public final class GatewayBenchCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        OptionRange.positive(spec, "--rounds", "--orders");
+        OptionRange.positive(spec, "--rounds", "--orders", "--records");
+        boolean passes = true;
         final Workspace workspace = new Workspace("bench-gateway", null);
         try (Cleanup cleanup = new Cleanup(workspace); StallReport stalls = new StallReport()) {
-            if (only != Part.EMBEDDED) {
+            if (only == null || only == Part.SITES) {
                 try (Providers providers = new Providers(workspace, TrialParts.measuredSiteJava())) {
                     cleanup.alsoClose(providers);
                     RoundTrips.measure(providers, rounds, report);
                 }
             }
-            if (only != Part.SITES) {
+            if (only == null || only == Part.EMBEDDED) {
                 DoorLoad.measure(workspace.disk(), orders, report);
+            }
+            if (only == Part.START) {
+                passes = GatewayStartBench.measure(workspace, records, rounds, report);
             }
             stalls.addTo(report);
         }
         workspace.removeTemporary();
         report.end();
-        return ExitCode.DONE;
+        return passes ? ExitCode.DONE : ExitCode.CHECK_FAILED;
     }
 }
