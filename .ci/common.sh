@@ -58,6 +58,11 @@ as_root() {
     fi
 }
 
+install_packages() {
+    as_root apt-get -q update
+    as_root apt-get -q install -y --no-install-recommends "$@"
+}
+
 install_tools() {
     local packages=()
     command -v javac >/dev/null || [[ -x ${JAVA_HOME:-}/bin/javac ]] || packages+=(openjdk-17-jdk-headless)
@@ -74,8 +79,7 @@ install_tools() {
     command -v npm >/dev/null || packages+=(npm)
     command -v mkfs.ext4 >/dev/null || [[ -x /sbin/mkfs.ext4 ]] || packages+=(e2fsprogs)
     if [[ ${#packages[@]} -gt 0 ]]; then
-        as_root apt-get -q update
-        as_root apt-get -q install -y --no-install-recommends "${packages[@]}"
+        install_packages "${packages[@]}"
     fi
 }
 
