@@ -30,7 +30,8 @@ final class DropCopy implements Service {
         };
         final boolean isTemporary = !remarks.isAvailable()
             || "Y".equals(logon.getOptionalString(TEMPORARY_NUMBERS).orElse(""))
-            || LastingService.resets(logon) && logon.isSetField(Tags.AFTER_EXEC_ID);
+            || LastingService.resets(logon) && "0".equals(logon.getOptionalString(Tags.AFTER_EXEC_ID).orElse(""))
+            || ReportReplay.DROP_COPY.refusal(logon, copies.of(participant), lobby.venue()) != null;
         current = isTemporary ? switchToTemporary.get()
             : new LastingDropCopy(connection, lobby, remarks, copies, participant, switchToTemporary);
     }

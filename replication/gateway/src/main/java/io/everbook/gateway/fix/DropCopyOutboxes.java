@@ -155,8 +155,13 @@ final class DropCopyOutboxes {
         expectIncoming(outbox, memo);
         if (type != null) {
             final Reports.Report message = Outboxes.said(type.charAt(0), memo, outbox);
-            outbox.add(new Row(outbox.last(), lastExecutionId, TimeUnit.NANOSECONDS.toMillis(record.timeNs()), 0, 0,
-                message.type(), false, message.body().toString()));
+            final long id = Math.max(lastExecutionId, venue.firstExecutionId() - 1);
+            final long timeMs = TimeUnit.NANOSECONDS.toMillis(record.timeNs());
+            outbox.add(new Row(outbox.last(), id, timeMs, 0, 0, message.type(), false, message.body().toString()));
+            outbox.lostBelow(0);
+            if (memo.get(ReportReplay.AFTER) != null) {
+                ReportReplay.DROP_COPY.apply(memo, id, timeMs, outbox, venue);
+            }
         }
     }
 

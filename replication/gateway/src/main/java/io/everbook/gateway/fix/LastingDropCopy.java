@@ -28,7 +28,8 @@ final class LastingDropCopy extends LastingService {
     private final Supplier<TemporaryDropCopy> fallback;
     private long greeting;
     private long remarkNs;
-    private boolean beganWithReset;
+    private Message firstLogon;
+    private String replayAfter;
 
     /** The message is null for a remark that only states the numbers. */
     private record Queued(char type, Message message, Memo memo) {
@@ -51,12 +52,13 @@ final class LastingDropCopy extends LastingService {
             connection.refuse("the drop copy's sequence numbers are unknown; log on with ResetSeqNumFlag (141)");
             return;
         }
-        beganWithReset = resets(logon);
+        firstLogon = logon;
         greeting = remarks.submit(copies.greeting(participant, resets(logon)), connection::isOpen, () -> {
             if (outbox.holder() != greeting) {
                 fallback.get().open(logon, nextIncoming);
             } else if (connection.isOpen()) {
                 outbox.reader(this);
+                replayAfter = ReportReplay.DROP_COPY.after(logon, outbox, lobby.venue());
                 nextIncoming.accept(Math.max(1, nextIncoming()));
             }
         });
@@ -64,7 +66,9 @@ final class LastingDropCopy extends LastingService {
 
     @Override
     public void say(final char type, final Message message, final int nextIncoming) {
-        enqueue(new Queued(type, message, describe(message, memoOf(type, nextIncoming))));
+        final Memo memo = describe(message, memoOf(type, nextIncoming)).add(ReportReplay.AFTER, replayAfter);
+        replayAfter = null;
+        enqueue(new Queued(type, message, memo));
     }
 
     @Override
@@ -89,16 +93,17 @@ final class LastingDropCopy extends LastingService {
     }
 
     private void onRecorded() {
-        if (outbox.holder() != greeting || queued.pollFirst() == null) {
+        if (greeting == 0) {
             return;
         }
         if (!remarks.isAvailable()) {
             connection.refuse("the exchange no longer accepts the gateway's key");
             return;
         }
+        if (queued.removeFirst().memo().get(ReportReplay.AFTER) != null) {
+            reader.beginAtReset();
+        }
         reader.begin();
-        // The Logon response must be written before the next record, which may replace this connection.
-        reader.pump();
         connection.reads(queued.size() < QUEUED_MAX);
         connection.wake();
         if (!queued.isEmpty()) {
@@ -110,15 +115,16 @@ final class LastingDropCopy extends LastingService {
     @Override
     public void onSuperseded() {
         greeting = 0;
-        final long next = reader.next();
-        final Deque<Row> unsent = reader.isBehind() ? outbox.piece(next) : new ArrayDeque<>();
-        final boolean isKept = !reader.isBehind() || unsent.size() == outbox.endOfPiece(next) - next;
-        if (!beganWithReset || !copies.isBeingReset(participant) || !isKept) {
+        if (!resets(firstLogon) || outbox.holder() == 0 || !copies.isBeingReset(participant)) {
             super.onSuperseded();
             return;
         }
         final TemporaryDropCopy temporary = fallback.get();
-        temporary.resume(next < 0 ? 1 : outbox.numberOf(next), unsent.peekFirst());
+        if (reader.next() < 0) {
+            temporary.open(firstLogon, nextIncoming -> { });
+        } else {
+            temporary.resume(reader.next());
+        }
         queued.stream().filter(each -> each.message() != null)
             .forEach(each -> temporary.say(each.type(), each.message(), 0));
         connection.reads(true);

@@ -53,7 +53,7 @@ final class OrderEntry extends LastingService implements Asker {
             connection.refuse("the session's numbers are older than the journal; log on with ResetSeqNumFlag (141)");
             return;
         }
-        final String refusal = ReportReplay.refusal(logon, outbox, lobby.venue());
+        final String refusal = ReportReplay.ORDER_ENTRY.refusal(logon, outbox, lobby.venue());
         if (refusal != null) {
             connection.refuse(refusal);
             return;
@@ -79,7 +79,7 @@ final class OrderEntry extends LastingService implements Asker {
             connection.refuse("MsgSeqNum too low, expecting " + outbox.nextIncoming());
         } else if (connection.isOpen()) {
             outbox.reader(this);
-            replayAfter = ReportReplay.after(logon, outbox, lobby.venue());
+            replayAfter = ReportReplay.ORDER_ENTRY.after(logon, outbox, lobby.venue());
             cancelOnDisconnect.start(askedGraceNs, System.nanoTime());
             nextIncoming.accept(outbox.isNumbered() ? outbox.nextIncoming() : 1);
         }

@@ -109,7 +109,7 @@ final class Outboxes {
                 isSaid ? said(type.charAt(0), answer.memo(), of(answer.session()))
                     : reports.answer(answer, decision.timeNs()));
             if (isSaid && answer.memo().get(ReportReplay.AFTER) != null) {
-                ReportReplay.apply(answer, timeMs, of(answer.session()), venue);
+                ReportReplay.ORDER_ENTRY.apply(answer.memo(), answer.id(), timeMs, of(answer.session()), venue);
             }
         }
     }

@@ -1,6 +1,6 @@
 package io.everbook.gateway.fix;
 
-import io.everbook.gateway.venue.Answer;
+import io.everbook.gateway.venue.Memo;
 import io.everbook.gateway.venue.Venue;
 import quickfix.Message;
 
@@ -11,7 +11,11 @@ import java.util.Deque;
  * Repeats a session's reports after a Logon that resets the sequence numbers, when a ResendRequest can no longer reach
  * them. The Logon's memo names an ExecID, and every gateway adds the reports after it as new messages.
  */
-final class ReportReplay {
+enum ReportReplay {
+    ORDER_ENTRY,
+    /** Its outbox holds copies, and only those since its first Logon. */
+    DROP_COPY;
+
     /** In the memo of a Logon: the ExecID after which reports are repeated. */
     static final int AFTER = 9020;
     /** Every gateway does the work on its one thread, so a replay goes back at most this many messages. */
@@ -22,11 +26,8 @@ final class ReportReplay {
     private static final int SHORT_MESSAGES = 16;
     private static final String POSS_RESEND = new Body().add(Tags.POSS_RESEND, 'Y').toString();
 
-    private ReportReplay() {
-    }
-
     /** Returns why the Logon's AfterExecID cannot be served, or null if it can or the Logon has none. */
-    static String refusal(final Message logon, final Outbox outbox, final Venue venue) {
+    String refusal(final Message logon, final Outbox outbox, final Venue venue) {
         final String after = logon.getOptionalString(Tags.AFTER_EXEC_ID).orElse(null);
         if (after == null || !LastingService.resets(logon)) {
             return null;
@@ -47,7 +48,7 @@ final class ReportReplay {
     }
 
     /** Returns the ExecID for the memo, or null. A session that has missed a loss gets its reports without asking. */
-    static String after(final Message logon, final Outbox outbox, final Venue venue) {
+    String after(final Message logon, final Outbox outbox, final Venue venue) {
         if (!LastingService.resets(logon)) {
             return null;
         }
@@ -59,20 +60,20 @@ final class ReportReplay {
     }
 
     /** Adds the repeated reports. The limit leaves room for messages that arrived since the Logon was checked. */
-    static void apply(final Answer logon, final long timeMs, final Outbox outbox, final Venue venue) {
-        final Deque<Row> reports = reportsAfter(logon.memo().number(AFTER), outbox, venue, 2 * limit(outbox, timeMs));
+    void apply(final Memo logon, final long id, final long timeMs, final Outbox outbox, final Venue venue) {
+        final Deque<Row> reports = reportsAfter(logon.number(AFTER), outbox, venue, 2 * limit(outbox, timeMs));
         outbox.replayedMs(timeMs);
         if (reports == null) {
             outbox.forgetNumbers();
             outbox.hold(0);
             return;
         }
-        reports.forEach(row -> outbox.add(new Row(outbox.last(), logon.id(), timeMs, row.participant(), row.session(),
+        reports.forEach(row -> outbox.add(new Row(outbox.last(), id, timeMs, row.participant(), row.session(),
             row.type(), false, POSS_RESEND + row.body())));
     }
 
     /** Returns null unless all of them are stored within the limit. */
-    private static Deque<Row> reportsAfter(final long after, final Outbox outbox, final Venue venue, final int limit) {
+    private Deque<Row> reportsAfter(final long after, final Outbox outbox, final Venue venue, final int limit) {
         final Deque<Row> reports = new ArrayDeque<>();
         long position = outbox.last();
         for (int left = limit; position >= 0; left--) {
@@ -83,11 +84,12 @@ final class ReportReplay {
             if (row.executionId() <= after) {
                 return reports;
             }
-            if (row.isCopied() || row.type() == LossReports.NEWS && !row.body().startsWith(POSS_RESEND)) {
+            final boolean isReport = this == DROP_COPY ? row.session() != 0 : row.isCopied();
+            if ((isReport || row.type() == LossReports.NEWS) && !row.body().startsWith(POSS_RESEND)) {
                 reports.addFirst(row);
             }
             position = row.previous();
         }
-        return after + 1 >= venue.firstExecutionId() ? reports : null;
+        return this == ORDER_ENTRY && after + 1 >= venue.firstExecutionId() ? reports : null;
     }
 }

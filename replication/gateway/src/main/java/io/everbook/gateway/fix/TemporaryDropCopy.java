@@ -4,6 +4,7 @@ import io.everbook.engine.Genesis;
 import quickfix.Message;
 import quickfix.UnsupportedMessageType;
 
+import java.util.Deque;
 import java.util.function.IntConsumer;
 
 /**
@@ -12,12 +13,16 @@ import java.util.function.IntConsumer;
  */
 final class TemporaryDropCopy extends PassingService {
     private static final int ROWS_PER_CYCLE = 256;
+    private static final String TOO_SLOW = "the drop copy has fallen behind what is kept";
 
     private final Spool spool;
     private final DropCopyOutboxes copies;
     private final int participant;
     private long position;
     private long after;
+    /** The indexes of the rows that a lasting drop copy had not yet sent on this connection. */
+    private long nextInherited;
+    private long endInherited;
 
     TemporaryDropCopy(final Connection connection, final DropCopyOutboxes copies, final int participant) {
         super(connection);
@@ -43,11 +48,12 @@ final class TemporaryDropCopy extends PassingService {
         }
     }
 
-    /** Continues a lasting drop copy from its first unsent row, or from now if that is null. */
-    void resume(final long nextNumber, final Row unsent) {
-        continueAt(nextNumber);
-        // A copy follows its original in the spool, so all unsent originals are after the last row that was sent.
-        position = unsent == null ? position : unsent.previous();
+    /** Continues the participant's lasting drop copy from the row with this index. */
+    void resume(final long index) {
+        final Outbox outbox = copies.of(participant);
+        continueAt(outbox.numberOf(index));
+        nextInherited = index;
+        endInherited = outbox.count();
     }
 
     @Override
@@ -57,9 +63,27 @@ final class TemporaryDropCopy extends PassingService {
 
     @Override
     public boolean pump() {
+        return nextInherited < endInherited ? sendInherited() : scan();
+    }
+
+    private boolean sendInherited() {
+        if (connection.wire().hasRoom()) {
+            final Outbox outbox = copies.of(participant);
+            final Deque<Row> rows = outbox.piece(nextInherited);
+            if (rows.size() < outbox.endOfPiece(nextInherited) - nextInherited) {
+                connection.refuse(TOO_SLOW);
+                return false;
+            }
+            rows.stream().limit(endInherited - nextInherited).forEach(row -> send(row.type(), row.body()));
+            nextInherited += rows.size();
+        }
+        return !connection.wire().isSlow();
+    }
+
+    private boolean scan() {
         for (int left = ROWS_PER_CYCLE; left > 0 && position < spool.end() && connection.wire().hasRoom(); left--) {
             if (!spool.holds(position)) {
-                connection.refuse("the drop copy has fallen behind what is kept");
+                connection.refuse(TOO_SLOW);
                 return false;
             }
             if (spool.rowAt(position) == position) {

@@ -1,10 +1,16 @@
 package io.everbook.gateway.fix;
 
+import io.everbook.api.ChangeLogicVersion;
+import io.everbook.embedded.EmbeddedConfig;
 import io.everbook.embedded.EmbeddedExchange;
+import io.everbook.engine.EngineConfig;
 import io.everbook.gateway.sandbox.DoorRig;
 import io.everbook.gateway.sandbox.FixLine;
+import io.everbook.gateway.sandbox.Practice;
+import io.everbook.gateway.sandbox.Served;
 import org.junit.jupiter.api.Test;
 
+import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -41,6 +47,29 @@ class CancelOnDisconnectTest extends DoorRig {
         ann.close();
         expect(copy, "11=next|150=0");
         expect(copy, "11=next|150=4");
+    }
+
+    @Test
+    void shouldRenewEachSwitchBeforeLogicVersion7() {
+        final Path older = directory.resolve("older");
+        final EngineConfig engine = Practice.engine().beginningWith(6);
+        try (EmbeddedExchange exchange =
+            EmbeddedExchange.open(EmbeddedConfig.builder().directory(older).engine(engine).conclude())) {
+            Practice.market().stream().filter(command -> !(command instanceof ChangeLogicVersion))
+                .forEach(command -> exchange.submitter(Practice.OPERATOR).submit(command).join());
+        }
+        served.close();
+        served = new Served(older, engine, Practice.doors(older.resolve("gateway"), 0, 0), DoorRig::warn);
+        IntStream.of(ANN, BOB).forEach(id -> signers.put(id, served.addTrader(id)));
+        expectEnd(line(ANN, "EVERBOOK-DC").logOn(signers.get(ANN), ""), "set ResetSeqNumFlag");
+        final FixLine copy = dropCopy();
+        final FixLine bob = withOrder(BOB, 1_500);
+
+        withOrder(ANN, 1_500).close();
+
+        expect(copy, "150=0");
+        expect(copy, "150=4");
+        expect(bob.send("1", "112=ping"), "35=0|34=3");
     }
 
     private FixLine dropCopy() {

@@ -1,9 +1,17 @@
 package io.everbook.gateway.fix;
 
+import io.everbook.api.EventListener;
+import io.everbook.api.NewOrder;
+import io.everbook.api.TradingSession;
 import io.everbook.gateway.sandbox.DoorRig;
 import io.everbook.gateway.sandbox.FixLine;
 import io.everbook.gateway.sandbox.Practice;
+import io.everbook.protocol.Side;
 import org.junit.jupiter.api.Test;
+
+import java.util.stream.IntStream;
+
+import static org.assertj.core.api.Assertions.assertThat;
 
 class LastingDropCopyTest extends DoorRig {
     @Test
@@ -49,6 +57,37 @@ class LastingDropCopyTest extends DoorRig {
         expect(earlier.send("1", "112=ping"), "35=0|34=5");
         expect(temporary, "34=2|11=three");
         expect(logOn(2, "|789=3", 4), "34=3|43=Y|11=three");
+    }
+
+    @Test
+    void shouldRepeatMissedReportsAfterAResetAndKeepTheNewNumbers() {
+        final FixLine yesterday = logOn(1, "|141=Y", 1);
+        buy(ANN, "seen");
+        final String last = FixLine.field(expect(yesterday, "11=seen"), 17);
+        yesterday.close();
+        buy(ANN, "missed");
+
+        expect(logOn(1, "|141=Y|9017=" + last, 1), "34=2|97=Y|11=missed|797=Y");
+        expect(logOn(1, "|141=Y|9017=0", 1), "34=2|11=seen");
+        expect(logOn(2, "|789=2", 3), "34=2|43=Y|11=missed");
+    }
+
+    @Test
+    void shouldLoseNothingForAClientThatIsBehindWhenAnotherResets() {
+        final int count = 25_000;
+        final FixLine slow = logOn(1, "|141=Y", 1);
+        served.exchange().call(exchange -> {
+            final TradingSession ann = exchange.logon(ANN, new EventListener() { });
+            IntStream.range(0, count).forEach(i -> ann.submit(
+                new NewOrder().instrument(9).clientOrderId("o" + i).side(Side.BUY).limit(1).quantity(1)));
+            return count;
+        }).join();
+        logOn(1, "|141=Y", 1);
+        buy(ANN, "o" + count);
+
+        for (int i = 0; i <= count; i++) {
+            assertThat(slow.receive()).contains("|34=" + (i + 2) + '|', "|11=o" + i + '|');
+        }
     }
 
     private FixLine logOn(final int number, final String more, final int expected) {
