@@ -1,5 +1,6 @@
 package io.everbook.cli.doors;
 
+import io.everbook.api.EverbookException;
 import io.everbook.cli.ExitCode;
 import io.everbook.cli.Report;
 import io.everbook.cli.trial.Cleanup;
@@ -7,31 +8,38 @@ import io.everbook.cli.trial.SiteProcess;
 import io.everbook.cli.trial.TrialParts;
 import io.everbook.cli.trial.Waiting;
 import io.everbook.cli.trial.Workspace;
+import io.everbook.standby.Promotion;
 
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 
 /**
- * Kills gateways, leaders and whole providers in turn under customers at one door, then holds what they were told
- * against the journal. On loopback; needs no root.
+ * The gateway failover scenarios. While the clients of one protocol trade, it fails their connections, stops and kills
+ * gateways, kills leaders and whole providers, and promotes a standby that lacks acknowledged records. It then compares
+ * what the clients received with the journal. It runs on loopback and does not need root.
  */
 public final class DoorFailover {
-    /** Of the scenarios. */
+    /** The names of the scenarios. */
     public static final List<String> NAMES = List.of("fix-failover", "json-failover");
 
-    /** Unless told otherwise. */
+    /** The default number of kills. */
     public static final int KILLS = 20;
 
     private static final long RECOVERY_MS = 60_000;
     private static final long STEADY_MS = 2_000;
+    private static final int KILLS_PER_ROUND = 9;
     private static final List<String> VICTIMS = List.of("gateway", "leader", "provider");
 
     private final Map<String, Object> figures = new TreeMap<>();
     private final Map<String, Long> longestMs = new TreeMap<>();
+    private final Map<String, Integer> faults = new TreeMap<>();
+    private final Map<String, String> skipped = new TreeMap<>();
     private final List<String> failures = new ArrayList<>();
     private final Providers providers;
     private final Report report;
@@ -43,13 +51,13 @@ public final class DoorFailover {
     }
 
     /**
-     * Plays one.
+     * Runs a scenario.
      *
-     * @param name      of the scenario.
-     * @param kills     how many.
-     * @param directory for its files; null: a temporary one.
-     * @param keep      whether they stay even if all is well.
-     * @param report    told how it went.
+     * @param name      the name of the scenario.
+     * @param kills     the number of kills; at least a gateway, a leader and a provider are killed.
+     * @param directory the directory for its files, or null for a temporary one.
+     * @param keep      whether to keep the files of a valid run.
+     * @param report    receives the result.
      * @return the exit code.
      */
     public static int run(
@@ -57,13 +65,13 @@ public final class DoorFailover {
         final Workspace workspace = new Workspace("verify", directory);
         final DoorFailover run;
         try (Cleanup cleanup = new Cleanup(workspace);
-            Providers providers = new Providers(workspace, TrialParts.siteJava())) {
+            Providers providers = new Providers(workspace, TrialParts.siteJava(), Providers.STANDBY)) {
             cleanup.alsoClose(providers);
             providers.start(Customers.COUNT, Providers.NAMES.size());
             run = new DoorFailover(providers, report);
             try (Customers customers =
                 name.equals(NAMES.get(0)) ? new FixCustomers(providers) : new JsonCustomers(providers)) {
-                run.play(customers, kills, workspace);
+                run.play(customers, Math.max(kills, VICTIMS.size()));
             }
         }
         final boolean isValid = run.failures.isEmpty();
@@ -73,7 +81,9 @@ public final class DoorFailover {
         run.failures.forEach(failure -> report.line("  FAILED %s", failure));
         report.line("  %s, all served again after at most ms %s%n  %s", run.figures, run.longestMs,
             isValid ? "VALID" : "INVALID, files in " + workspace.disk());
-        report.field("scenario", name).field("kills", kills).field("figures", run.figures)
+        run.printSkipped();
+        report.field("scenario", name).field("kills", Math.max(kills, VICTIMS.size())).field("faults", run.faults)
+            .field("skipped", run.skipped).field("figures", run.figures)
             .field("longestRecoveryMs", run.longestMs).field("failures", run.failures)
             .field("correctness", correctness).field("timing", timing)
             .field("verdict", isValid ? "VALID" : "INVALID").end();
@@ -84,22 +94,53 @@ public final class DoorFailover {
         return isValid ? ExitCode.DONE : ExitCode.CHECK_FAILED;
     }
 
-    private void play(final Customers customers, final int kills, final Workspace workspace) {
-        boolean goesOn = awaitServed(customers, "the start");
-        for (int kill = 0; goesOn && kill < kills; kill++) {
-            goesOn = strike(customers, VICTIMS.get(kill % VICTIMS.size()), kill / VICTIMS.size());
-        }
-        customers.stop();
-        if (goesOn && awaitServed(customers, "the end")) {
-            customers.check(Customers.Ledger.read(workspace.journal(providers.leader().name())), figures, failures);
-        }
-        if (!providers.areGatewaysAlive()) {
-            failures.add("a gateway has ended by itself");
+    private void printSkipped() {
+        skipped.forEach((client, reason) -> report.line("  NOT TESTED with %s: %s", client, reason));
+    }
+
+    private void play(final Customers customers, final int kills) {
+        skipped.putAll(customers.skipped());
+        printSkipped();
+        try {
+            injectFaults(customers, kills);
+            customers.stop();
+            awaitServed(customers, "the end");
+            customers.check(providers.journal(), figures, failures);
+            customers.checkLoss(failures);
+            if (!providers.areGatewaysAlive()) {
+                failures.add("a gateway exited by itself");
+            }
+        } catch (final EverbookException | UncheckedIOException ex) {
+            failures.add(ex.getMessage());
         }
     }
 
-    /** Every other provider that fails is the leader's. */
-    private boolean strike(final Customers customers, final String victim, final int round) {
+    private void injectFaults(final Customers customers, final int kills) {
+        awaitServed(customers, "the start");
+        for (int kill = 0; kill < kills; kill++) {
+            if (kill % KILLS_PER_ROUND == 0) {
+                restartGateway(customers, kill / KILLS_PER_ROUND % Providers.NAMES.size());
+                customers.lineFaults().forEach((name, fault) -> {
+                    fault.run();
+                    recover(customers, name, "the relays");
+                });
+            }
+            kill(customers, VICTIMS.get(kill % VICTIMS.size()), kill / VICTIMS.size());
+        }
+        promoteWithLoss(customers);
+        // Moves the clients on, also to the gateway that missed the promotion, and restarts those that saw it.
+        restartGateway(customers, 1);
+        kill(customers, "gateway", 2);
+    }
+
+    private void restartGateway(final Customers customers, final int at) {
+        providers.stopGateway(at);
+        recover(customers, "gatewayStop", Providers.NAMES.get(at));
+        restore(customers, () -> startGateway(at));
+    }
+
+    /** Every second provider that fails is the leader's. */
+    private void kill(final Customers customers, final String victim, final int round) {
         final SiteProcess leader = providers.leader();
         final int at = "gateway".equals(victim) ? round % Providers.NAMES.size()
             : (leader.member() + ("provider".equals(victim) ? round % 2 : 0)) % Providers.NAMES.size();
@@ -112,37 +153,66 @@ public final class DoorFailover {
         if (losesGateway) {
             providers.killGateway(at);
         }
-        final long killedNs = System.nanoTime();
-        final boolean isServed = awaitServed(customers, "the kill of the " + victim + " at " + site.name());
-        final long tookMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - killedNs);
-        longestMs.merge(victim, tookMs, Math::max);
-        report.line("killed the %s at %s: all served after %d ms", victim, site.name(), tookMs);
-        customers.pause(true); // who starts reads the whole journal, and needs all of a small machine
-        if (losesSite) {
-            site.start();
-            providers.sites().awaitCaughtUp(site);
-        }
-        if (losesGateway) {
-            providers.startGateway(at);
-            providers.awaitGateway(at);
-        }
+        recover(customers, victim, site.name());
+        restore(customers, () -> {
+            if (losesSite) {
+                site.start();
+                providers.sites().awaitCaughtUp(site);
+            }
+            if (losesGateway) {
+                startGateway(at);
+            }
+        });
+    }
+
+    /** Two gateways live through the promotion. The third is killed with the members and starts after it. */
+    private void promoteWithLoss(final Customers customers) {
+        providers.cutOffStandby();
+        Waiting.holds(() -> false, STEADY_MS);
+        awaitServed(customers, "the loss of the standby");
+        providers.sites().killAll();
+        providers.killGateway(0);
+        customers.pause(true);
+        figures.put("lastKeptSequence",
+            providers.promoteStandby(new Promotion("verify").keepTrading(true)).lastSequence());
+        customers.pause(false);
+        recover(customers, "lossyPromotion", Providers.STANDBY);
+        restore(customers, () -> startGateway(0));
+    }
+
+    private void startGateway(final int at) {
+        providers.startGateway(at);
+        providers.awaitGateway(at);
+    }
+
+    /** Trading pauses during a restart, which needs all CPUs of a small machine. */
+    private void restore(final Customers customers, final Runnable restart) {
+        customers.pause(true);
+        restart.run();
         customers.pause(false);
         Waiting.holds(() -> false, STEADY_MS);
-        return isServed;
+        awaitServed(customers, "a restart");
+    }
+
+    private void recover(final Customers customers, final String fault, final String place) {
+        final long startNs = System.nanoTime();
+        faults.merge(fault, 1, Integer::sum);
+        awaitServed(customers, "the fault '" + fault + "' at " + place);
+        final long tookMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNs);
+        longestMs.merge(fault, tookMs, Math::max);
+        report.line("fault '%s' at %s: all served after %d ms", fault, place, tookMs);
     }
 
     /** Responses already in flight do not count. A late recovery fails the timing, and the run continues. */
-    private boolean awaitServed(final Customers customers, final String after) {
+    private void awaitServed(final Customers customers, final String after) {
         final long sinceNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(50);
-        if (Waiting.holds(() -> customers.areServedSince(sinceNs), RECOVERY_MS)) {
-            return true;
+        final BooleanSupplier isServed = () -> customers.unservedSince(sinceNs).isEmpty();
+        if (!Waiting.holds(isServed, RECOVERY_MS)) {
+            lateRecoveries++;
+            failures.add("not all customers were served within " + RECOVERY_MS + " ms of " + after);
+            report.line("still waiting for %s", customers.unservedSince(sinceNs));
+            Waiting.until(isServed, RECOVERY_MS,
+                () -> "service to return after " + after + " for " + customers.unservedSince(sinceNs));
         }
-        lateRecoveries++;
-        failures.add("not all customers were served within " + RECOVERY_MS + " ms of " + after);
-        final boolean isServed = Waiting.holds(() -> customers.areServedSince(sinceNs), RECOVERY_MS);
-        if (!isServed) {
-            failures.add("service did not return after " + after);
-        }
-        return isServed;
     }
 }

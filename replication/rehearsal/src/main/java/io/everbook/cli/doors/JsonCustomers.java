@@ -4,14 +4,12 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import io.everbook.cli.trial.Waiting;
-import io.everbook.engine.risk.Ledger;
 import io.everbook.gateway.sandbox.JsonLine;
 import io.everbook.gateway.sandbox.Practice;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,17 +22,17 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntConsumer;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /**
- * Traders over WebSocket who, after any silence or error, send again all that has no answer, under the same client
- * order ids, to the next gateway. Beside them one follows the depth stream, and keeps a book by it.
+ * WebSocket traders. After a timeout or an error, each resends its open requests to the next gateway under the same
+ * client order ids. One more client keeps an order book from the depth stream.
  */
 final class JsonCustomers implements Customers {
-    private static final Pattern ORDER_ID = Pattern.compile("\"orderId\":\"?(\\d+)");
+    private static final String LISTED_ORDERS = "ordersListedAsVoid";
+    private static final String LISTED_TRADES = "tradesListedAsVoid";
 
+    private final Map<String, Integer> voided = new TreeMap<>(Map.of(LISTED_ORDERS, 0, LISTED_TRADES, 0));
     private final List<Trader> traders = new ArrayList<>();
     private final AtomicLong retries = new AtomicLong();
     private final AtomicLong repeats = new AtomicLong();
@@ -46,6 +44,10 @@ final class JsonCustomers implements Customers {
     private volatile long updates;
     private long sent;
     private volatile boolean isPaused;
+
+    /** An order as its response described it. */
+    private record Acknowledged(long orderId, long timeMs, List<Long> tradeIds) {
+    }
 
     JsonCustomers(final Providers providers) {
         this.providers = providers;
@@ -89,7 +91,7 @@ final class JsonCustomers implements Customers {
                 final JsonObject update = JsonParser.parseString(stream.receive()).getAsJsonObject();
                 if (update.get("u").getAsLong() > known) {
                     if (isFirst ? update.get("U").getAsLong() > known + 1 : update.get("U").getAsLong() != known + 1) {
-                        complaints.add("the depth stream has a hole behind " + known + ": " + update);
+                        complaints.add("the depth stream has a gap after " + known + ": " + update);
                     }
                     apply(book, update, "b", "a");
                     known = update.get("u").getAsLong();
@@ -130,30 +132,36 @@ final class JsonCustomers implements Customers {
 
     @Override
     public void stop() {
-        clock.shutdownNow();
+        clock.shutdown();
+        Waiting.holds(clock::isTerminated, 5_000);
     }
 
     @Override
-    public boolean areServedSince(final long timeNs) {
-        return traders.stream().allMatch(trader -> trader.isServedSince(timeNs));
+    public List<String> unservedSince(final long timeNs) {
+        return traders.stream().filter(trader -> !trader.isServedSince(timeNs)).map(trader -> "trader " + trader.id)
+            .toList();
     }
 
     @Override
-    public void check(final Ledger journal, final Map<String, Object> figures, final List<String> failures) {
+    public void checkLoss(final List<String> failures) {
+        Stream.of(LISTED_ORDERS, LISTED_TRADES).filter(kind -> voided.get(kind) == 0)
+            .forEach(kind -> failures.add("the traders received no " + kind));
+    }
+
+    @Override
+    public void check(final JournalOrders journal, final Map<String, Object> figures, final List<String> failures) {
         for (final Trader trader : traders) {
-            LongStream.rangeClosed(1, trader.count).mapToObj(count -> Customers.name(trader.id, count))
-                .filter(name -> !journal.ordersNamed(name).equals(Arrays.asList(trader.learned.get(name)))).limit(1)
-                .forEach(name -> failures.add(
-                    name + " was told as " + trader.learned.get(name) + ", and is " + journal.ordersNamed(name)));
+            trader.differences(journal).stream().limit(1).forEach(failures::add);
         }
+        figures.putAll(voided);
         if (!Waiting.holds(() -> book.equals(apply(new HashMap<>(), depth(providers.jsonPort(0)), "bids", "asks")),
             5_000)) {
             failures.add("the book of the depth stream is " + book + ", the exchange's "
                 + depth(providers.jsonPort(0)));
         }
         complaints.stream().limit(COUNT).forEach(failures::add);
-        figures.putAll(Map.of("orders", sent, "retries", retries.get(), "retriesOfDecided", repeats.get(),
-            "depthUpdates", updates));
+        figures.putAll(Map.of("orders", traders.stream().mapToLong(trader -> trader.count).sum(),
+            "retries", retries.get(), "retriesOfDecided", repeats.get(), "depthUpdates", updates));
     }
 
     @Override
@@ -163,7 +171,7 @@ final class JsonCustomers implements Customers {
     }
 
     private final class Trader {
-        private final Map<String, Long> learned = new ConcurrentHashMap<>();
+        private final Map<String, Acknowledged> learned = new ConcurrentHashMap<>();
         private final NavigableMap<Long, Long> unanswered = new TreeMap<>();
         private final int id;
         private JsonLine line;
@@ -175,6 +183,9 @@ final class JsonCustomers implements Customers {
         }
 
         private synchronized void order() {
+            if (unanswered.size() >= MAX_OPEN_REQUESTS) {
+                return;
+            }
             unanswered.put(++count, System.nanoTime());
             try {
                 send(count);
@@ -205,19 +216,44 @@ final class JsonCustomers implements Customers {
         }
 
         private synchronized boolean isDefinite(final String answer) {
-            final Matcher orderId = ORDER_ID.matcher(answer);
-            final String name = answer.split("\"")[3];
-            if (!orderId.find()) {
+            final JsonObject response = JsonParser.parseString(answer).getAsJsonObject();
+            final boolean isRepeat = answer.contains("Duplicate order sent.");
+            final JsonObject order = isRepeat
+                ? response.getAsJsonObject("error").getAsJsonObject("data").getAsJsonObject("order")
+                : response.getAsJsonObject("result");
+            if (order == null) {
                 if (!answer.matches(".*\"code\":-10(01|07|21).*")) {
                     complaints.add("a gateway said " + answer);
                 }
                 return false;
             }
-            repeats.addAndGet(answer.contains("Duplicate order sent.") ? 1 : 0);
-            learned.put(name, Long.parseLong(orderId.group(1)));
+            final String name = response.get("id").getAsString();
+            repeats.addAndGet(isRepeat ? 1 : 0);
+            learned.put(name, new Acknowledged(order.get("orderId").getAsLong(),
+                order.get(isRepeat ? "time" : "transactTime").getAsLong(),
+                JsonLoss.values(order, "fills", "tradeId").map(JsonElement::getAsLong).toList()));
             unanswered.remove(Long.parseLong(name.substring(name.lastIndexOf('-') + 1)));
             answeredNs = System.nanoTime();
             return true;
+        }
+
+        /** Every acknowledged order is in the journal exactly once, unless the gateways declare it void. */
+        private List<String> differences(final JournalOrders journal) {
+            final JsonLoss loss = new JsonLoss(providers, id);
+            final List<String> differences = new ArrayList<>();
+            voided.merge(LISTED_TRADES, loss.trades().size(), Integer::sum);
+            learned.forEach((name, order) -> {
+                final boolean isListed = loss.listsOrder(name, order.timeMs());
+                final boolean isVoid = isListed || loss.covers(order.timeMs());
+                voided.merge(isListed ? LISTED_ORDERS : "ordersVoidedByTimeAlone", isVoid ? 1 : 0, Integer::sum);
+                if (!journal.ordersNamed(name).equals(isVoid ? List.of() : List.of(order.orderId()))) {
+                    differences.add(name + " was reported as " + (isVoid ? "void" : order)
+                        + ", but the journal has the orders " + journal.ordersNamed(name));
+                } else if (isListed && !loss.trades().containsAll(order.tradeIds())) {
+                    differences.add(name + " is listed as void, but its trades " + order.tradeIds() + " are not");
+                }
+            });
+            return differences;
         }
 
         private synchronized boolean isServedSince(final long timeNs) {

@@ -6,6 +6,7 @@ import io.everbook.api.Command;
 import io.everbook.api.DefineKey;
 import io.everbook.api.EventListener;
 import io.everbook.api.EverbookException;
+import io.everbook.api.JournalReader;
 import io.everbook.api.KeyRight;
 import io.everbook.cli.Everbook;
 import io.everbook.cli.trial.ChildProcess;
@@ -21,9 +22,14 @@ import io.everbook.client.ClientConfig;
 import io.everbook.client.ExchangeClient;
 import io.everbook.gateway.sandbox.Practice;
 import io.everbook.gateway.sandbox.Signer;
+import io.everbook.journal.Journals;
 import io.everbook.protocol.Reason;
 import io.everbook.site.SiteConfig;
 import io.everbook.site.access.NewKey;
+import io.everbook.site.access.SecretDigest;
+import io.everbook.standby.Promotion;
+import io.everbook.standby.PromotionReport;
+import io.everbook.standby.Standby;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.BackoffIdleStrategy;
 
@@ -39,6 +45,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
@@ -51,6 +58,7 @@ import java.util.stream.Stream;
  */
 final class Providers implements AutoCloseable {
     static final List<String> NAMES = List.of("aws", "gcp", "onprem");
+    static final String STANDBY = "standby-oslo";
 
     private static final long START_MS = 120_000;
     private static final String SECRET = "operator";
@@ -59,17 +67,21 @@ final class Providers implements AutoCloseable {
     private final ChildProcess[] gateways = new ChildProcess[NAMES.size()];
     private final int[] ports = freePorts(2 * NAMES.size());
     private final Set<Integer> ready = ConcurrentHashMap.newKeySet();
+    private final String password = UUID.randomUUID().toString();
     private final Workspace workspace;
     private final JavaCommand java;
     private final SiteGroup sites;
     private MediaDriver driver;
 
-    /** Spare sites have no gateway, and don't run until they are started. */
-    Providers(final Workspace workspace, final JavaCommand java, final String... spare) {
+    /** Further sites have no gateway. A spare one does not run until it is started. */
+    Providers(final Workspace workspace, final JavaCommand java, final String... further) {
+        this(workspace, java, Stream.concat(NAMES.stream(), Stream.of(further)).toList());
+    }
+
+    Providers(final Workspace workspace, final JavaCommand java, final List<String> siteNames) {
         this.workspace = workspace;
         this.java = java;
-        sites = new SiteGroup(
-            Stream.concat(NAMES.stream(), Stream.of(spare)).toList(), workspace, Map.of(Practice.OPERATOR, SECRET),
+        sites = new SiteGroup(siteNames, workspace, Map.of(Practice.OPERATOR, SECRET),
             new TrialParts(java, ControlledSite.class.getName(), ExchangeClient::new, Map.of("engine.risk", "SPOT")),
             Hosts.LOOPBACK);
     }
@@ -124,22 +136,31 @@ final class Providers implements AutoCloseable {
     }
 
     ExchangeClient client(final int participant, final int session, final String secret, final EventListener listener) {
-        return new ExchangeClient(new ClientConfig().members(sites.members()).participant(participant).secret(secret)
+        final ClientConfig config = new ClientConfig().members(sites.members());
+        if (!sites.standbys().isEmpty()) {
+            config.standbys(sites.standbys());
+        }
+        return new ExchangeClient(config.participant(participant).secret(secret)
             .session(session).resumeFromEvent(ClientConfig.NEW_EVENTS).aeronDirectory(driver.aeronDirectoryName())
             .listener(listener));
     }
 
-    void startGateway(final int at) {
+    /** Writes the configuration file of a gateway. */
+    Path gatewayFile(final int at) {
         final String name = "gateway-" + NAMES.get(at);
         write(workspace.configuration(name), String.join("\n", "gateway.dir=" + workspace.shm().resolve(name),
             "gateway.host=127.0.0.1", "gateway.credentialsFile=" + workspace.configuration("gateway-key"),
-            "cluster.members=" + sites.members(), "engine.risk=SPOT",
-            "engine.maxOrders=" + SiteConfig.load(workspace.configuration(NAMES.get(at))).engine().maxOrders(),
+            "cluster.members=" + sites.members(), "cluster.standbys=" + sites.standbys(),
             "fix.listen=127.0.0.1:" + fixPort(at), "json.listen=127.0.0.1:" + jsonPort(at), "json.weight=0",
             "json.orders=0", "symbol.1=BTC/USDT", "symbol.2=ETH/USDT"));
+        return workspace.configuration(name);
+    }
+
+    void startGateway(final int at) {
+        final String name = "gateway-" + NAMES.get(at);
         ready.remove(at);
         gateways[at] = ChildProcess.start(name, java.of(Everbook.class.getName(), "gateway", "--config",
-            workspace.configuration(name).toString()), workspace.logs(), line -> {
+            gatewayFile(at).toString()), workspace.logs(), line -> {
                 if (line.startsWith("READY")) {
                     ready.add(at);
                 }
@@ -155,6 +176,57 @@ final class Providers implements AutoCloseable {
 
     void killGateway(final int at) {
         gateways[at].kill();
+    }
+
+    /** Stops a gateway with SIGTERM, as a service manager does. */
+    void stopGateway(final int at) {
+        ProcessHandle.of(gateways[at].pid()).ifPresent(ProcessHandle::destroy);
+        if (!gateways[at].awaitExit(START_MS)) {
+            throw new EverbookException("the gateway at " + NAMES.get(at) + " did not stop; see " + workspace.logs());
+        }
+    }
+
+    /** Kills the standby once it has caught up, so that it misses everything that the members decide from now on. */
+    void cutOffStandby() {
+        final long decided;
+        try (JournalReader journal = Journals.open(workspace.journal(leader().name()))) {
+            decided = journal.lastSequence();
+        }
+        Waiting.until(() -> {
+            standby().askState();
+            return standby().state().sequence() >= decided;
+        }, START_MS, () -> "the standby to catch up");
+        standby().kill();
+    }
+
+    /** Starts the standby again and promotes it. The members must be down. */
+    PromotionReport promoteStandby(final Promotion promotion) {
+        standby().start();
+        Waiting.until(() -> "STANDBY".equals(standby().state().role()), START_MS, () -> "the standby to start");
+        return new Standby(SiteConfig.load(workspace.configuration(STANDBY))).promote(promotion);
+    }
+
+    private SiteProcess standby() {
+        return sites.sites().stream().filter(site -> STANDBY.equals(site.name())).findAny().orElseThrow();
+    }
+
+    /** Reads the orders in the leader's journal. */
+    JournalOrders journal() {
+        return JournalOrders.read(workspace.journal(leader().name()));
+    }
+
+    Workspace workspace() {
+        return workspace;
+    }
+
+    /** Lets every participant log on with {@link #password()}. */
+    void definePasswords() {
+        administer(signers.keySet().stream().<Command<?>>map(
+            id -> Practice.key(id, Practice.PASSWORD, new NewKey(password, SecretDigest.slow(password)))).toList());
+    }
+
+    String password() {
+        return password;
     }
 
     boolean areGatewaysAlive() {

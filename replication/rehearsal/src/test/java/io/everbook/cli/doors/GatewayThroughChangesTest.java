@@ -79,13 +79,13 @@ class GatewayThroughChangesTest {
 
     private List<String> differencesToTheJournal(final SiteProcess site, final Customers customers) {
         final List<String> differences = new ArrayList<>();
-        customers.check(Customers.Ledger.read(workspace.journal(site.name())), new HashMap<>(), differences);
+        customers.check(JournalOrders.read(workspace.journal(site.name())), new HashMap<>(), differences);
         return differences;
     }
 
     private void awaitServed(final Customers customers, final String after) {
         final long sinceNs = System.nanoTime();
-        Waiting.until(() -> customers.areServedSince(sinceNs), 60_000,
+        Waiting.until(() -> customers.unservedSince(sinceNs).isEmpty(), 60_000,
             () -> "answers after " + after + "; see " + workspace.logs());
     }
 
