@@ -24,6 +24,7 @@ import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
 import java.util.Map;
+import java.util.stream.Stream;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -64,5 +65,24 @@ class ServedBecomesSitesTest extends DoorRig {
         bob.send(JsonLine.order("buy", 1, "100"), true);
         assertThat(next(bob)).contains("'status':'FILLED'");
         expect(ann, "34=4|150=F|11=entered at the embedded exchange");
+        cancelAllWhileBusy(ann, "530=1|55=BTC/USDT");
+        cancelAllWhileBusy(ann, "530=7");
+    }
+
+    /** Only sites decide other commands while a large order matches, so an embedded exchange cannot show this. */
+    private static void cancelAllWhileBusy(final FixLine ann, final String scope) {
+        final String name = scope.substring(4, 5);
+        expect(ann.send("D", FixLine.order("frozen" + name, 1, "50")), "150=0");
+        for (int i = 0; i < 12; i++) {
+            expect(ann.send("D", FixLine.order(name + '-' + i, 2, "100").replace("38=0.001", "38=0.01|111=0.00001")),
+                "150=0");
+        }
+
+        ann.write(ann.frame("D", FixLine.now(), FixLine.order(name, 1, "100").replace("38=0.001", "38=0.12")), false);
+        ann.send("q", "11=all|" + scope + "|60=" + FixLine.now());
+
+        assertThat(Stream.generate(ann::receive).filter(each -> each.contains("|35=r|")).findFirst())
+            .get().asString().contains("|531=" + name + '|');
+        expect(ann.send("AF", "584=left|585=7"), "911=0");
     }
 }
