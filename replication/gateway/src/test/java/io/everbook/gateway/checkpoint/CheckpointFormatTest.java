@@ -1,0 +1,65 @@
+package io.everbook.gateway.checkpoint;
+
+import io.everbook.gateway.door.Lobby;
+import io.everbook.gateway.fix.FixDoor;
+import io.everbook.gateway.json.JsonDoor;
+import io.everbook.gateway.venue.Venue;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.lang.reflect.ParameterizedType;
+import java.lang.reflect.Type;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * The keys of a checkpoint are the names of record components, so an innocent rename would lose stored data.
+ */
+class CheckpointFormatTest {
+    private final List<String> lines = new ArrayList<>();
+    private final Map<Class<?>, String> seen = new HashMap<>();
+
+    @Test
+    void shouldKeepEveryStoredKey(@TempDir final Path directory) throws IOException {
+        final Venue venue = new Venue(Map.of(), 1);
+        final Lobby lobby = new Lobby(venue, null, null, () -> null, text -> { });
+        new FixDoor(lobby, null, null, directory, 1).close();
+        new JsonDoor(lobby, 0, 0);
+        venue.parts().forEach(part -> describe(part.name(), part.type()));
+        final Path actual = Files.write(Path.of("target", "checkpoint-keys.txt"), lines);
+
+        try (InputStream expected = getClass().getResourceAsStream("checkpoint-keys.txt")) {
+            assertThat(lines).as("convert older checkpoints on reading, then copy %s to the resources", actual)
+                .containsExactlyInAnyOrderElementsOf(new String(expected.readAllBytes(), UTF_8).lines().toList());
+        }
+    }
+
+    private void describe(final String key, final Type type) {
+        if (type instanceof ParameterizedType collection) {
+            final Type[] arguments = collection.getActualTypeArguments();
+            describe(key + "[]", arguments[arguments.length - 1]);
+            return;
+        }
+        final Class<?> plain = (Class<?>) type;
+        if (!plain.isRecord()) {
+            final boolean isOwnEnum = plain.isEnum() && plain.getName().startsWith("io.everbook.gateway");
+            lines.add(key + ": " + (isOwnEnum ? Arrays.toString(plain.getEnumConstants()) : plain.getSimpleName()));
+        } else if (seen.putIfAbsent(plain, key) != null) {
+            lines.add(key + ": as " + seen.get(plain));
+        } else {
+            Stream.of(plain.getRecordComponents())
+                .forEach(component -> describe(key + '.' + component.getName(), component.getGenericType()));
+        }
+    }
+}
