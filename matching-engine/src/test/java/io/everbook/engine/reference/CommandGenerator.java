@@ -100,7 +100,8 @@ final class CommandGenerator {
     }
 
     private Step sessionAndConnection() {
-        if (state.limits.has(Family.AMOUNTS) && chance.percent(15)) {
+        final boolean isAnySwitchSet = state.sessions.values().stream().anyMatch(each -> each.deadMansSetting != 0);
+        if (state.limits.has(Family.AMOUNTS) && chance.percent(isAnySwitchSet ? 50 : 3)) {
             return step(chance.percent(95) ? 0 : chance.below(14), definitions.gatewayRemark());
         }
         final int dice = chance.below(108);

@@ -103,7 +103,7 @@ final class DefinitionGenerator {
         final ReferenceSession target = chance.oneOf(state.sessions.values().stream()
             .filter(session -> session.deadMansSetting != 0 || session.id == 1).toList());
         return CommandBytes.of(CommandBytes.GATEWAY_REMARK, 0, 0, 0).putI64(48, chance.oneOf(1, 1, 1, 2, 0))
-            .putI64(56, chance.percent(90) ? target.deadMansSetting : chance.extreme())
+            .putI64(56, chance.percent(70) ? target.deadMansSetting : chance.extreme())
             .putI64(64, chance.percent(90) ? chance.oneOf(0, 20_000, 60_000, 300_000) : chance.extreme())
             .putI32(72, chance.percent(70) ? target.id : 0);
     }
