@@ -25,7 +25,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * cases. A seed fixes the requests, but not how those of different sessions interleave.
  */
 class GatewayRandomTest {
-    private static final long FIRST_SEED = Long.getLong("everbook.gateway.seed", 1);
+    private static final long FIRST_SEED = Long.getLong("everbook.gateway.seed", 2);
     private static final int SEEDS = Integer.getInteger("everbook.gateway.seeds", 1);
     private static final int SHRINK_RUNS = Integer.getInteger("everbook.gateway.shrinkRuns", 150);
     private static final int BURSTS = 450;

@@ -23,9 +23,10 @@ import java.util.concurrent.Callable;
     description =
         "Round trips through both doors beside the client library's, with three sites. Then one gateway of an "
         + "embedded exchange: its rates, and its memory with a thousand connections and during a long resend. "
-        + "With --only start: the start time of a gateway with a short and a long journal.")
+        + "With --only start: the start time of a gateway with a short and a long journal. "
+        + "With --only logons: the time for 1,000 FIX sessions to log on at once.")
 public final class GatewayBenchCommand implements Callable<Integer> {
-    private enum Part { SITES, EMBEDDED, START }
+    private enum Part { SITES, EMBEDDED, START, LOGONS }
 
     @Spec
     private CommandSpec spec;
@@ -72,6 +73,9 @@ public final class GatewayBenchCommand implements Callable<Integer> {
             }
             if (only == Part.START) {
                 passes = GatewayStartBench.measure(workspace, records, rounds, report);
+            }
+            if (only == Part.LOGONS) {
+                LogonBenchmark.measure(workspace.disk(), report);
             }
             stalls.addTo(report);
         }
