@@ -1,6 +1,8 @@
 package io.everbook.gateway.sandbox;
 
 import io.everbook.api.Command;
+import io.everbook.api.DefineParticipant;
+import io.everbook.api.DefineSession;
 import io.everbook.embedded.EmbeddedConfig;
 import io.everbook.embedded.EmbeddedExchange;
 import io.everbook.embedded.Submitter;
@@ -75,6 +77,13 @@ public final class Served implements AutoCloseable {
         Practice.trader(id).forEach(this::administer);
         administer(Practice.key(id, Practice.KEY, key));
         return new Signer(key);
+    }
+
+    /** Adds a trader without an account. An asset's total has room for the funds of only about 90 traders. */
+    public void addUnfundedTrader(final int id, final String keyName, final NewKey key) {
+        administer(new DefineParticipant().participant(id));
+        administer(new DefineSession().newSession(id).participant(id));
+        administer(Practice.key(id, keyName, key));
     }
 
     @Override

@@ -8,6 +8,7 @@ import io.everbook.gateway.sandbox.Line;
 import io.everbook.gateway.sandbox.Practice;
 import io.everbook.gateway.sandbox.Served;
 import io.everbook.gateway.sandbox.Signer;
+import io.everbook.site.access.NewKey;
 
 import java.lang.management.BufferPoolMXBean;
 import java.lang.management.ManagementFactory;
@@ -49,7 +50,7 @@ final class DoorLoad {
     }
 
     private void fix(final int orders) {
-        try (FixLine line = fixLine(FIX)) {
+        try (FixLine line = fixLine(FIX, served.addTrader(FIX))) {
             rate("fix", orders, (name, isLast) -> line.write(
                 line.frame("D", FixLine.now(), FixLine.order("n" + name, 1 + name % 2, "50000")), isLast), () -> {
                     int reports = 0;
@@ -63,8 +64,13 @@ final class DoorLoad {
         }
     }
 
-    private FixLine fixLine(final int trader) {
-        final Signer signer = served.addTrader(trader);
+    private FixLine unfunded(final int trader) {
+        final NewKey key = NewKey.pair();
+        served.addUnfundedTrader(trader, Practice.KEY, key);
+        return fixLine(trader, new Signer(key));
+    }
+
+    private FixLine fixLine(final int trader, final Signer signer) {
         final FixLine line = new FixLine(Line.connect(served.gateway().fixPort()), trader, "EVERBOOK");
         require(line.logOn(signer, "").receive().contains("|35=A|"), "no Logon");
         return line;
@@ -111,7 +117,7 @@ final class DoorLoad {
 
     /** Requests for a status go through the log and are kept for a resend, as orders are, and leave no order. */
     private void connections() {
-        final List<FixLine> lines = IntStream.range(0, CONNECTIONS).mapToObj(i -> fixLine(FIX + 2 + i)).toList();
+        final List<FixLine> lines = IntStream.range(0, CONNECTIONS).mapToObj(i -> unfunded(FIX + 2 + i)).toList();
         final List<Long> heaps = new ArrayList<>();
         for (int round = 0; round < ROUNDS; round++) {
             for (final FixLine line : lines) {

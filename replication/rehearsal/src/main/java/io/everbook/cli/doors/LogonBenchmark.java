@@ -1,7 +1,5 @@
 package io.everbook.cli.doors;
 
-import io.everbook.api.DefineParticipant;
-import io.everbook.api.DefineSession;
 import io.everbook.cli.Report;
 import io.everbook.gateway.sandbox.FixLine;
 import io.everbook.gateway.sandbox.Line;
@@ -39,10 +37,7 @@ final class LogonBenchmark {
         final Path own = directory.resolve("logons-" + kind);
         try (Served served = new Served(own, Practice.doors(own.resolve("gateway"), 0, 0), ServeCommand::warn)) {
             for (int i = 0; i < SESSIONS; i++) {
-                final int id = Practice.FIRST_TRADER + i;
-                served.administer(new DefineParticipant().participant(id));
-                served.administer(new DefineSession().newSession(id).participant(id));
-                served.administer(Practice.key(id, Practice.PASSWORD, keys.get(i)));
+                served.addUnfundedTrader(Practice.FIRST_TRADER + i, Practice.PASSWORD, keys.get(i));
             }
             final long firstMs = logOnAll(served.gateway().fixPort(), keys);
             final long againMs = logOnAll(served.gateway().fixPort(), keys);
