@@ -135,7 +135,7 @@ public final class JsonDoor implements Door {
 
     @Override
     public void onLoss(final LostRecords loss) {
-        users.onLoss(loss);
+        users.onLoss();
     }
 
     @Override

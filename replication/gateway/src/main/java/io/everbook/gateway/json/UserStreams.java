@@ -39,6 +39,7 @@ final class UserStreams {
     private final EventCursor events = new EventCursor();
     private final Venue venue;
     private final OrderShapes shapes;
+    private long lossReportSequence;
 
     /** One session's stream on one connection, authorised by the connection's logon or by a signature. */
     record Subscription(Socket socket, long id, Call.Customer customer, boolean isByLogon) {
@@ -101,6 +102,10 @@ final class UserStreams {
     }
 
     void onDecision(final Decision decision, final Collection<OrderLists.OrderList> changedLists) {
+        if (decision.sequence() == lossReportSequence) {
+            final LostRecords loss = venue.losses().get(venue.losses().size() - 1);
+            accounts.keySet().forEach(subscription -> sendLoss(subscription, loss));
+        }
         if (bySession.isEmpty()) {
             return;
         }
@@ -166,8 +171,9 @@ final class UserStreams {
         }
     }
 
-    void onLoss(final LostRecords loss) {
-        accounts.keySet().forEach(subscription -> sendLoss(subscription, loss));
+    /** The loss is reported with the next record, which gives the time of the promotion. */
+    void onLoss() {
+        lossReportSequence = venue.sequence() + 1;
     }
 
     private static void sendLoss(final Subscription subscription, final LostRecords loss) {

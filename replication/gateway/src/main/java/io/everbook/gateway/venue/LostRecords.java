@@ -8,7 +8,7 @@ import java.util.List;
  *
  * @param generation  the generation that the promotion began.
  * @param keptNs      the time of the last record that was kept.
- * @param timeNs      the time of the promotion.
+ * @param timeNs      the time of the promotion. It is known only from the generation's second record on.
  * @param firstVoidId the first void execution id.
  * @param lastVoidId  the last void execution id. Below logic version 7 ids are used again, and the range is empty.
  * @param trades      the void fills of all sessions.
@@ -21,6 +21,10 @@ public record LostRecords(
     /** Returns the number of generations in which void reports can have been sent; 0 below logic version 7. */
     public long generations() {
         return lastVoidId < firstVoidId ? 0 : 1 + Promotions.generationsOf(lastVoidId - firstVoidId);
+    }
+
+    LostRecords at(final long promotedNs) {
+        return new LostRecords(generation, keptNs, promotedNs, firstVoidId, lastVoidId, trades, orders);
     }
 
     /** Whether an execution id belongs to a lost record. */

@@ -43,12 +43,22 @@ final class Promotions {
         timeNs = record.timeNs();
         idOffset = logicVersion < UNIQUE_IDS_SINCE ? 0 : generation / Epoch.SITES * IDS_PER_GENERATION;
         if (!begins || started.planned() == 1) {
+            dateLastLoss();
             return null;
         }
         final LostRecords loss = salvaged.losses().stream().filter(each -> each.generation() == generation).findAny()
+            .map(known -> known.at(timeNs))
             .orElseGet(() -> loss(kept, kept.idOffset() + record.firstExecutionId(), salvagedSeats));
         losses = Stream.concat(losses.stream().skip(losses.size() / LOSSES_KEPT), Stream.of(loss)).toList();
         return loss;
+    }
+
+    /** A generation's first record repeats the time of the last kept one, so the next record dates the promotion. */
+    private void dateLastLoss() {
+        final LostRecords last = losses.isEmpty() ? null : losses.get(losses.size() - 1);
+        if (last != null && last.timeNs() == last.keptNs() && timeNs > last.timeNs()) {
+            losses = Stream.concat(losses.stream().limit(losses.size() - 1), Stream.of(last.at(timeNs))).toList();
+        }
     }
 
     /** The upper half of the old generation's ids is left for the reports that correct the void ones. */

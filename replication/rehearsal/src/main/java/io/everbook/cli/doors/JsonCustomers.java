@@ -243,8 +243,8 @@ final class JsonCustomers implements Customers {
             final List<String> differences = new ArrayList<>();
             voided.merge(LISTED_TRADES, loss.trades().size(), Integer::sum);
             learned.forEach((name, order) -> {
-                final boolean isListed = loss.listsOrder(name, order.timeMs());
-                final boolean isVoid = isListed || loss.covers(order.timeMs());
+                final boolean isVoid = loss.isVoid(name, order.timeMs());
+                final boolean isListed = isVoid && loss.lists(name);
                 voided.merge(isListed ? LISTED_ORDERS : "ordersVoidedByTimeAlone", isVoid ? 1 : 0, Integer::sum);
                 if (!journal.ordersNamed(name).equals(isVoid ? List.of() : List.of(order.orderId()))) {
                     differences.add(name + " was reported as " + (isVoid ? "void" : order)

@@ -14,19 +14,23 @@ import java.util.stream.Stream;
 
 /**
  * What the gateways' {@code voidedReports} tell one JSON session about a lossy promotion. Each gateway lists the void
- * orders and trades that it had read. The time window covers the rest.
+ * trades and the affected orders that it had read. The time window shows which orders were never accepted.
  */
 final class JsonLoss {
     private final Set<String> orders = new HashSet<>();
     private final Set<Long> trades = new HashSet<>();
+    private final Providers providers;
+    private final int session;
     private final long startMs;
     private final long endMs;
 
     /** Queries every gateway, and throws unless all report the same single loss. */
     JsonLoss(final Providers providers, final int session) {
+        this.providers = providers;
+        this.session = session;
         final Set<List<Long>> windows = new HashSet<>();
         for (int at = 0; at < Providers.NAMES.size(); at++) {
-            final JsonObject loss = query(providers, at, session);
+            final JsonObject loss = lossAt(at);
             windows.add(List.of(loss.get("startTime").getAsLong(), loss.get("endTime").getAsLong()));
             values(loss, "orders", "clientOrderId").forEach(name -> orders.add(name.getAsString()));
             values(loss, "trades", "id").forEach(id -> trades.add(id.getAsLong()));
@@ -38,16 +42,19 @@ final class JsonLoss {
         endMs = windows.iterator().next().get(1);
     }
 
-    private static JsonObject query(final Providers providers, final int at, final int session) {
+    private JsonObject lossAt(final int at) {
+        final String response = query(at, "voidedReports", "");
+        final JsonArray losses = JsonParser.parseString(response).getAsJsonObject().getAsJsonArray("result");
+        if (losses == null || losses.size() != 1) {
+            throw new EverbookException("expected one loss at " + Providers.NAMES.get(at) + ", but got " + response);
+        }
+        return losses.get(0).getAsJsonObject();
+    }
+
+    private String query(final int at, final String method, final String params) {
         try (JsonLine line = JsonLine.loggedOn(providers.jsonPort(at), session, providers.signer(session))) {
-            line.send(JsonLine.request("1", "voidedReports", "timestamp=" + System.currentTimeMillis()), true);
-            final String response = line.receive();
-            final JsonArray losses = JsonParser.parseString(response).getAsJsonObject().getAsJsonArray("result");
-            if (losses == null || losses.size() != 1) {
-                throw new EverbookException(
-                    "expected one loss at " + Providers.NAMES.get(at) + ", but got " + response);
-            }
-            return losses.get(0).getAsJsonObject();
+            line.send(JsonLine.request("1", method, "timestamp=" + System.currentTimeMillis() + params), true);
+            return line.receive();
         }
     }
 
@@ -57,13 +64,15 @@ final class JsonLoss {
             .map(element -> element.getAsJsonObject().get(property));
     }
 
-    /** An order that was retried after the promotion is valid, even if its first attempt is listed. */
-    boolean listsOrder(final String name, final long acceptedMs) {
-        return acceptedMs < endMs && orders.contains(name);
+    boolean lists(final String name) {
+        return orders.contains(name);
     }
 
-    boolean covers(final long timeMs) {
-        return timeMs > startMs && timeMs < endMs;
+    /** An order from the millisecond of the last kept record may be on either side, so its status decides. */
+    boolean isVoid(final String name, final long acceptedMs) {
+        return acceptedMs == startMs
+            ? !query(0, "order.status", "&symbol=BTCUSDT&origClientOrderId=" + name).contains("\"orderId\"")
+            : acceptedMs > startMs && acceptedMs < endMs;
     }
 
     Set<Long> trades() {

@@ -1,6 +1,7 @@
 package io.everbook.cli.doors;
 
 import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import io.everbook.api.Reopen;
 import io.everbook.cli.trial.TrialParts;
@@ -81,6 +82,7 @@ class LossyPromotionTest {
         receive("150=0");
         final String voidFill = buy("lost");
         assertThat(buyersCoins()).isEqualByComparingTo("1000000.002");
+        final long lostMs = System.currentTimeMillis();
         promote();
 
         connect(4);
@@ -97,7 +99,9 @@ class LossyPromotionTest {
         buy("later");
         assertThat(blotter.differences(providers.journal().visibleTo(SELLER))).isEmpty();
         assertThat(blotter.counts()).containsEntry(FixBlotter.VOIDED_BY_NEWS, 0L);
-        assertThat(query("voidedReports").toString()).contains("\"lost\"").doesNotContain("\"kept\"", "\"later\"");
+        final JsonObject loss = query("voidedReports").getAsJsonArray().get(0).getAsJsonObject();
+        assertThat(lostMs).isStrictlyBetween(loss.get("startTime").getAsLong(), loss.get("endTime").getAsLong());
+        assertThat(loss.toString()).contains("\"lost\"").doesNotContain("\"kept\"", "\"later\"");
     }
 
     private void promote() {
