@@ -126,7 +126,7 @@
                 <transformer implementation="org.apache.maven.plugins.shade.resource.ServicesResourceTransformer"/>
                 <transformer implementation="org.apache.maven.plugins.shade.resource.IncludeResourceTransformer">
                   <resource>simplelogger.properties</resource>
-                  <file>${maven.multiModuleProjectDirectory}/replication/rehearsal/src/main/shade/simplelogger.properties</file>
+                  <file>${maven.multiModuleProjectDirectory}/replication/testkit/src/main/shade/simplelogger.properties</file>
                 </transformer>
                 <transformer implementation="org.apache.maven.plugins.shade.resource.ManifestResourceTransformer">
                   <mainClass>org.openjdk.jmh.Main</mainClass>

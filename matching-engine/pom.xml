@@ -151,8 +151,8 @@
             <param>io.everbook.engine.match.*</param>
             <param>io.everbook.engine.risk.*</param>
             <param>io.everbook.engine.phase.Auctions</param>
-            <param>io.everbook.engine.trade.Calls</param>
-            <param>io.everbook.engine.trade.Reductions</param>
+            <param>io.everbook.engine.trade.StateTransitions</param>
+            <param>io.everbook.engine.trade.ReduceOnlyOrders</param>
             <param>io.everbook.engine.trade.ClientIds</param>
             <param>io.everbook.engine.order.Peg*</param>
             <param>io.everbook.engine.order.OrderReplace</param>
@@ -165,7 +165,7 @@
           <excludedTestClasses>
             <param>io.everbook.engine.rules.Reference*</param>
             <param>io.everbook.engine.rules.RuleTest</param>
-            <param>io.everbook.engine.rules.PlantedBugsTest</param>
+            <param>io.everbook.engine.rules.InjectedBugsTest</param>
             <param>io.everbook.engine.reference.ReplicaTest</param>
             <param>io.everbook.engine.reference.ShrinkerTest</param>
             <param>io.everbook.engine.reference.LedgerTest</param>

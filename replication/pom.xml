@@ -18,7 +18,7 @@
     <module>gateway</module>
     <module>console</module>
     <module>launcher</module>
-    <module>rehearsal</module>
+    <module>testkit</module>
   </modules>
 
   <properties>

@@ -62,7 +62,7 @@ public final class EmbeddedExchange implements AutoCloseable {
     private final EmbeddedConfig config;
     private final JournalWriter journal;
     private final ExchangeCore core;
-    private final LogonDesk desk;
+    private final LogonHandler desk;
     private final SpaceGuard space;
     private final EntryGuard guard = new EntryGuard();
     private final ExchangeThread thread;
@@ -76,7 +76,7 @@ public final class EmbeddedExchange implements AutoCloseable {
         failures = new FailureReporter(config, guard);
         space = new SpaceGuard(config);
         core = new ExchangeCore(config, journal);
-        desk = new LogonDesk(this, core);
+        desk = new LogonHandler(this, core);
         thread = new ExchangeThread(new ExchangeAgent(this, guard, config.maxWaiting()), guard, config.messages());
     }
 

@@ -53,7 +53,7 @@ final class ExchangeAgent implements Agent {
 
     /** Any thread. */
     <T> CompletableFuture<T> ask(final Function<? super EmbeddedExchange, T> question) {
-        final Question<T> asked = new Question<>(exchange, this, question);
+        final ExchangeCall<T> asked = new ExchangeCall<>(exchange, this, question);
         take(asked);
         return asked.future();
     }
@@ -134,7 +134,7 @@ final class ExchangeAgent implements Agent {
      * itself where the caller's thread may use the exchange.
      */
     <T> T await(final Function<? super EmbeddedExchange, T> question) {
-        final Question<T> asked = new Question<>(exchange, this, question);
+        final ExchangeCall<T> asked = new ExchangeCall<>(exchange, this, question);
         if (guard.isOwnedElsewhere()) {
             while (!offer(asked)) {
                 Thread.yield();

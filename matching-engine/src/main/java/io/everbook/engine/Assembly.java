@@ -5,15 +5,15 @@ import io.everbook.engine.admin.Definitions;
 import io.everbook.engine.admin.InstrumentCommands;
 import io.everbook.engine.admin.LedgerCommands;
 import io.everbook.engine.admin.LimitCommands;
-import io.everbook.engine.admin.PolicyDesk;
+import io.everbook.engine.admin.PolicyCommands;
 import io.everbook.engine.admin.SiteCommands;
 import io.everbook.engine.gate.AbsentSessions;
 import io.everbook.engine.gate.Authority;
 import io.everbook.engine.gate.BusyCheck;
 import io.everbook.engine.gate.CommandGate;
+import io.everbook.engine.gate.DualControlCheck;
 import io.everbook.engine.gate.KeyCommands;
 import io.everbook.engine.gate.Logons;
-import io.everbook.engine.gate.Oversight;
 import io.everbook.engine.partition.EngineState;
 import io.everbook.engine.phase.Auctions;
 import io.everbook.engine.phase.DueWork;
@@ -30,7 +30,7 @@ final class Assembly extends TradingAssembly {
     final BusyCheck busy;
     final AbsentSessions absentSessions;
     final Logons logons;
-    final Oversight oversight;
+    final DualControlCheck oversight;
     final KeyCommands keys;
     final Phases phases;
     final DueWork dueWork;
@@ -40,7 +40,7 @@ final class Assembly extends TradingAssembly {
     final InstrumentCommands instruments;
     final AccountCommands accounts;
     final LedgerCommands ledger;
-    final PolicyDesk policies;
+    final PolicyCommands policies;
     final SiteCommands siteCommands;
     final LimitCommands limits;
 
@@ -53,7 +53,7 @@ final class Assembly extends TradingAssembly {
         busy = new BusyCheck(state);
         absentSessions = new AbsentSessions(state, withdrawals, accountEvents);
         logons = new Logons(state, gate, orderEvents, absentSessions);
-        oversight = new Oversight(state, accessEvents);
+        oversight = new DualControlCheck(state, accessEvents);
         keys = new KeyCommands(state, absentSessions, accessEvents);
 
         // phase: what the trading day and the clock bring.
@@ -71,7 +71,7 @@ final class Assembly extends TradingAssembly {
         instruments = new InstrumentCommands(state, calls, withdrawals, definitionEvents, marketEvents, accessEvents);
         accounts = new AccountCommands(state, withdrawals, accountEvents);
         ledger = new LedgerCommands(state, reductions, ledgerEvents);
-        policies = new PolicyDesk(state, scheduler, calls, reserves, marketEvents);
+        policies = new PolicyCommands(state, scheduler, calls, reserves, marketEvents);
         siteCommands = new SiteCommands(state, definitionEvents);
         limits = new LimitCommands(state, accessEvents);
     }

@@ -35,7 +35,7 @@ final class Dispatch {
     private final SiteCommands siteCommands;
     private final Generations generations;
     private final DueWork dueWork;
-    private final Decisions decisions;
+    private final CommandRouter decisions;
 
     Dispatch(final EngineState state, final Assembly parts) {
         this.state = state;
@@ -47,7 +47,7 @@ final class Dispatch {
         siteCommands = parts.siteCommands;
         generations = parts.generations;
         dueWork = parts.dueWork;
-        decisions = new Decisions(state, parts);
+        decisions = new CommandRouter(state, parts);
     }
 
     /** Gives the command's template; 0 if its form or its origin is wrong. */

@@ -2,7 +2,7 @@ package io.everbook.engine;
 
 import io.everbook.api.EverbookException;
 import io.everbook.api.RiskPolicy;
-import io.everbook.engine.admin.PolicyDesk;
+import io.everbook.engine.admin.PolicyCommands;
 import io.everbook.engine.book.Instrument;
 import io.everbook.engine.book.OrderId;
 import io.everbook.engine.command.IncomingCommand;
@@ -21,7 +21,7 @@ import io.everbook.engine.snapshot.SnapshotReader;
 import io.everbook.engine.snapshot.SnapshotWriter;
 import io.everbook.engine.snapshot.StateHash;
 import io.everbook.engine.state.Invariant;
-import io.everbook.engine.trade.Reductions;
+import io.everbook.engine.trade.ReduceOnlyOrders;
 import io.everbook.engine.work.PendingWork;
 import org.agrona.DirectBuffer;
 
@@ -47,9 +47,9 @@ public final class MatchingEngine {
     private final DueWork dueWork;
     private final Pegs pegs;
     private final PendingWork work;
-    private final Reductions reductions;
+    private final ReduceOnlyOrders reductions;
     private final BusyCheck busy;
-    private final PolicyDesk policies;
+    private final PolicyCommands policies;
     private final Dispatch dispatch;
     private final StateHash hash;
     private final AccessViews accessViews;

@@ -13,7 +13,6 @@ import io.everbook.engine.event.SpecialPublisher;
 import io.everbook.engine.event.WorkPublisher;
 import io.everbook.engine.order.Activations;
 import io.everbook.engine.order.AmountQuantity;
-import io.everbook.engine.order.Cover;
 import io.everbook.engine.order.EntryCheck;
 import io.everbook.engine.order.ListEntry;
 import io.everbook.engine.order.MassCancelling;
@@ -23,20 +22,21 @@ import io.everbook.engine.order.OrderEntry;
 import io.everbook.engine.order.OrderFinder;
 import io.everbook.engine.order.OrderReplace;
 import io.everbook.engine.order.Pegs;
+import io.everbook.engine.order.PreTradeRiskCheck;
 import io.everbook.engine.order.QuoteEntry;
 import io.everbook.engine.partition.EngineState;
-import io.everbook.engine.trade.Calls;
+import io.everbook.engine.trade.BulkCancellations;
 import io.everbook.engine.trade.Clearing;
 import io.everbook.engine.trade.ClientIds;
 import io.everbook.engine.trade.MatchGuard;
-import io.everbook.engine.trade.OrderEnding;
+import io.everbook.engine.trade.OrderCloser;
 import io.everbook.engine.trade.OrderRun;
 import io.everbook.engine.trade.QuoteProtection;
-import io.everbook.engine.trade.Reductions;
+import io.everbook.engine.trade.ReduceOnlyOrders;
 import io.everbook.engine.trade.Reserves;
 import io.everbook.engine.trade.Scheduler;
-import io.everbook.engine.trade.TradeDesk;
-import io.everbook.engine.trade.Withdrawals;
+import io.everbook.engine.trade.StateTransitions;
+import io.everbook.engine.trade.TradeHandler;
 
 /** Creates the components on the path of an order: its checks, its run against the book, and its events. */
 abstract class TradingAssembly {
@@ -52,7 +52,7 @@ abstract class TradingAssembly {
     final OrderAmend orderAmend;
     final OrderReplace orderReplace;
     final Pegs pegs;
-    final Reductions reductions;
+    final ReduceOnlyOrders reductions;
     final MassCancelling massCancelling;
     final MarketPublisher marketEvents;
     final LedgerPublisher ledgerEvents;
@@ -60,12 +60,12 @@ abstract class TradingAssembly {
     final DefinitionPublisher definitionEvents;
     final AccessPublisher accessEvents;
     final Reserves reserves;
-    final OrderEnding ending;
+    final OrderCloser ending;
     final Clearing clearing;
-    final TradeDesk desk;
-    final Calls calls;
+    final TradeHandler desk;
+    final StateTransitions calls;
     final Scheduler scheduler;
-    final Withdrawals withdrawals;
+    final BulkCancellations withdrawals;
     final Activations activations;
 
     TradingAssembly(final EngineState state) {
@@ -86,20 +86,20 @@ abstract class TradingAssembly {
         // trade: how orders run against the book, what their trades bring about, and how they end.
         reserves = new Reserves(state);
         clientIds = new ClientIds(state, specialEvents, accessEvents);
-        ending = new OrderEnding(state, command, orderEvents, reserves, clientIds);
+        ending = new OrderCloser(state, command, orderEvents, reserves, clientIds);
         clearing = new Clearing(state, reserves, orderEvents, ledgerEvents);
         protection = new QuoteProtection(state, ending, quoteEvents);
-        desk = new TradeDesk(state, clearing, specialEvents, ending, protection);
-        calls = new Calls(state, marketEvents);
+        desk = new TradeHandler(state, clearing, specialEvents, ending, protection);
+        calls = new StateTransitions(state, marketEvents);
         final MatchGuard guard = new MatchGuard(state, specialEvents, ending, desk, calls, reserves);
-        reductions = new Reductions(state, reserves, desk, ending, specialEvents);
+        reductions = new ReduceOnlyOrders(state, reserves, desk, ending, specialEvents);
         scheduler = new Scheduler(state, new WorkPublisher(state, frame), reductions);
-        withdrawals = new Withdrawals(state, scheduler, ending, reserves);
+        withdrawals = new BulkCancellations(state, scheduler, ending, reserves);
         final OrderRun run = new OrderRun(state, guard, desk, ending, specialEvents, reserves, reductions);
 
         // order: what commands do to orders, once these have passed their checks.
         final AmountQuantity amounts = new AmountQuantity(state, guard, run.liquidity());
-        final Cover cover = new Cover(state, reserves, guard, run.liquidity(), amounts);
+        final PreTradeRiskCheck cover = new PreTradeRiskCheck(state, reserves, guard, run.liquidity(), amounts);
         run.register(scheduler, cover::holdCost);
         activations = new Activations(state, scheduler, run, ending, specialEvents, calls, cover, reductions);
         pegs = new Pegs(state, run, ending, cover, scheduler, specialEvents);

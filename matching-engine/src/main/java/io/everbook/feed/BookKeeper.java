@@ -39,7 +39,7 @@ import java.util.List;
 final class BookKeeper implements EventListener {
     private final Int2ObjectHashMap<InstrumentFeed> byId = new Int2ObjectHashMap<>();
     private final List<InstrumentFeed> instruments = new ArrayList<>();
-    private final Entrant entrant = new Entrant();
+    private final IncomingOrder entrant = new IncomingOrder();
     private final BookChanges changes;
     private long sequence;
     private long timeNs;

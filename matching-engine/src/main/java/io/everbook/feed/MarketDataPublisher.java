@@ -23,7 +23,7 @@ public final class MarketDataPublisher {
 
     private final JournalReader reader;
     private final MarketDataBuilder builder;
-    private final FeedAnswers answers;
+    private final FeedResponder answers;
     private final PacketSink live;
     private boolean silent;
 
@@ -51,7 +51,7 @@ public final class MarketDataPublisher {
         this.reader = reader;
         this.live = live;
         builder = new MarketDataBuilder(partition, this::publish);
-        answers = new FeedAnswers(builder, reader, partition, retransmissionBytes);
+        answers = new FeedResponder(builder, reader, partition, retransmissionBytes);
     }
 
     /**

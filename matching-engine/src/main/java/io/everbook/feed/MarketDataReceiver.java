@@ -38,7 +38,7 @@ public final class MarketDataReceiver {
     private final MissingPackets missing;
     private final SnapshotParts snapshot;
     private final SourceWatch source;
-    private final ToldTrades told = new ToldTrades();
+    private final DeliveredTrades told = new DeliveredTrades();
     private final TradeFetch trades;
     private ReceiverState state = ReceiverState.JOINING;
     private int generation = UNKNOWN;

@@ -4,7 +4,7 @@ package io.everbook.feed;
  * Asks for the packets that a receiver misses: all that it knows of at once, then again what has not come in time.
  */
 final class MissingPackets {
-    private static final int PACKETS_AT_ONCE = 4 * FeedAnswers.MAX_PACKETS;
+    private static final int PACKETS_AT_ONCE = 4 * FeedResponder.MAX_PACKETS;
 
     private final ReceiverTimes times;
     private final FeedRequests requests;
@@ -62,7 +62,7 @@ final class MissingPackets {
         final long last = Math.min(highest, next + window.capacity() - 1);
         int room = PACKETS_AT_ONCE;
         for (long from = next; from <= last && room > 0; from = window.beginOfHole(askedTo + 1, last)) {
-            askedTo = Math.min(window.endOfHole(from, last), from + FeedAnswers.MAX_PACKETS - 1);
+            askedTo = Math.min(window.endOfHole(from, last), from + FeedResponder.MAX_PACKETS - 1);
             room -= (int) (askedTo - from + 1);
             counts.retransmissionRequests++;
             requests.retransmission(from, askedTo);

@@ -7,7 +7,7 @@ import org.agrona.DirectBuffer;
  * they would make each request bring little more than the one part that is next.
  */
 final class SnapshotParts {
-    private static final int PARTS_AT_ONCE = FeedAnswers.MAX_PACKETS;
+    private static final int PARTS_AT_ONCE = FeedResponder.MAX_PACKETS;
     private static final int NONE = -1;
 
     private final ReceiverTimes times;

@@ -84,8 +84,8 @@ final class ArchiveManifest {
         final Path unfinished = directory.resolve(FILE_NAME + ".unfinished");
         Files.write(unfinished, (Iterable<String>) Stream.concat(Stream.of(TITLE),
             parts.stream().map(Part::render))::iterator);
-        FileForcer.forcePath(unfinished);
+        FileSyncer.forcePath(unfinished);
         Files.move(unfinished, directory.resolve(FILE_NAME), ATOMIC_MOVE, REPLACE_EXISTING);
-        FileForcer.forcePath(directory);
+        FileSyncer.forcePath(directory);
     }
 }

@@ -28,7 +28,7 @@ final class CoveredFiles {
             for (final Path file : files) {
                 Files.delete(file);
             }
-            FileForcer.forcePath(directory);
+            FileSyncer.forcePath(directory);
         }
         return files.size();
     }

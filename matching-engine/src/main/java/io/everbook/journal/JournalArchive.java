@@ -122,7 +122,7 @@ public final class JournalArchive {
                 chain = record.checksum();
             }
         }
-        FileForcer.forcePath(unfinished);
+        FileSyncer.forcePath(unfinished);
         Files.move(unfinished, file, ATOMIC_MOVE, REPLACE_EXISTING);
         return chain;
     }

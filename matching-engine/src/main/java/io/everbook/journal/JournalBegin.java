@@ -42,8 +42,8 @@ record JournalBegin(long sequence, long chain, boolean isEmpty) {
         try (PositionFile position = PositionFile.open(file)) {
             position.write(sequence, isEmpty ? 1 : 0, chain);
         }
-        FileForcer.forcePath(file);
-        FileForcer.forcePath(directory);
+        FileSyncer.forcePath(file);
+        FileSyncer.forcePath(directory);
     }
 
     /**

@@ -33,7 +33,7 @@ public final class JournalForce {
     }
 
     private static void force(final Path file) {
-        try (FileChannel channel = FileForcer.open(file, READ)) {
+        try (FileChannel channel = FileSyncer.open(file, READ)) {
             force(channel);
         } catch (final IOException e) {
             throw new EverbookException("cannot open " + file + ", to force it to the disk: " + e, e);

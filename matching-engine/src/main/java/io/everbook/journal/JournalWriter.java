@@ -34,7 +34,7 @@ public final class JournalWriter implements AutoCloseable {
     private final WriterRun run;
     private final RecordAppender appender;
     private final FreeSpace freeSpace;
-    private final FileForcer forcer;
+    private final FileSyncer forcer;
     private final RecordHeaderDecoder header = new RecordHeaderDecoder();
     private UnsafeBuffer copy;
     private Throwable death;
@@ -53,7 +53,7 @@ public final class JournalWriter implements AutoCloseable {
         this.run = run;
         this.appender = appender;
         freeSpace = new FreeSpace(config);
-        forcer = new FileForcer(config.directory());
+        forcer = new FileSyncer(config.directory());
     }
 
     /**
@@ -303,7 +303,7 @@ public final class JournalWriter implements AutoCloseable {
      */
     private void forceFound(final boolean isForced) {
         try {
-            FileForcer.forcePath(directory().resolve(QueueFiles.METADATA));
+            FileSyncer.forcePath(directory().resolve(QueueFiles.METADATA));
             if (inLastFile > 0) {
                 forcer.file(appender.currentFile());
                 if (!isForced) {

@@ -137,7 +137,7 @@ final class QueueFiles {
             }
             PrivateDirectories.create(directory);
             for (final Path parent : parents) {
-                FileForcer.forcePath(parent);
+                FileSyncer.forcePath(parent);
             }
         } catch (final IOException e) {
             throw new EverbookException("cannot make the journal's directory " + directory + ": " + e, e);

@@ -67,7 +67,7 @@ final class TornTail {
             } else {
                 cut(torn, from);
             }
-            FileForcer.forcePath(directory);
+            FileSyncer.forcePath(directory);
             return check.sequence();
         } catch (final IOException e) {
             throw new EverbookException("cannot mend the journal's end in " + directory + ": " + e, e);
@@ -194,7 +194,7 @@ final class TornTail {
     }
 
     private void replace(final Path file, final Path mended) throws IOException {
-        FileForcer.forcePath(mended);
+        FileSyncer.forcePath(mended);
         if (isLeft) {
             Files.createLink(aside(file), file);
         }

@@ -92,8 +92,8 @@ final class WriterRun implements AutoCloseable {
         try {
             if (!Files.exists(file) || lostPower()) {
                 Files.writeString(file, Long.toHexString(bootId), StandardCharsets.US_ASCII);
-                FileForcer.forcePath(file);
-                FileForcer.forcePath(directory);
+                FileSyncer.forcePath(file);
+                FileSyncer.forcePath(directory);
             }
         } catch (final IOException e) {
             throw new EverbookException("cannot write " + file + ": " + e, e);
@@ -119,13 +119,13 @@ final class WriterRun implements AutoCloseable {
      * to be mended.
      */
     void persist() throws IOException {
-        FileForcer.forcePath(directory.resolve(FORCED));
+        FileSyncer.forcePath(directory.resolve(FORCED));
     }
 
     /** To be called when everything was forced. */
     void end() throws IOException {
         Files.deleteIfExists(file);
-        FileForcer.forcePath(directory);
+        FileSyncer.forcePath(directory);
     }
 
     @Override

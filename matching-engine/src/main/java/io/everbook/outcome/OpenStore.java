@@ -43,7 +43,7 @@ final class OpenStore implements AutoCloseable {
             goesOn = entries == null && canGoOn();
             state.onMachine(BootId.read());
             generation = open(goesOn ? Generation.open(config.directory(), state) : beginAgain(entries));
-            final EndedOrders ended = open(new EndedOrders(generation.endedFile(), state));
+            final ClosedOrders ended = open(new ClosedOrders(generation.endedFile(), state));
             state.completeFrom(journal.lastSequence());
             applier = new RecordApplier(generation, ended, config, state.firstSequence() == 1);
         } catch (final Throwable t) {

@@ -33,7 +33,7 @@ final class OrderNames {
         }
     }
 
-    void releaseOldest(final EndedOrders ended) {
+    void releaseOldest(final ClosedOrders ended) {
         ended.oldestName(key);
         release(ended.oldestOrder());
     }

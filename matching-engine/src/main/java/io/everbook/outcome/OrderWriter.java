@@ -30,7 +30,7 @@ final class OrderWriter {
 
     private final StoreMap<LongValue, OrderValue> orders;
     private final OrderNames names;
-    private final EndedOrders ended;
+    private final ClosedOrders ended;
     private final long keptNs;
     private final boolean fromGenesis;
     private final LongValue key = Values.newHeapInstance(LongValue.class);
@@ -44,7 +44,7 @@ final class OrderWriter {
      * @param fromGenesis whether the journal holds its first record, and so every order's acceptance.
      */
     OrderWriter(
-        final Generation generation, final EndedOrders ended, final long keptNs, final boolean fromGenesis) {
+        final Generation generation, final ClosedOrders ended, final long keptNs, final boolean fromGenesis) {
         this.orders = generation.orders();
         this.names = new OrderNames(generation.clientIds());
         this.ended = ended;
@@ -55,7 +55,7 @@ final class OrderWriter {
     void accepted(final OrderAcceptedDecoder event) {
         release();
         activeId = event.orderId();
-        OrderLife.accepted(active, event);
+        OrderLifecycle.accepted(active, event);
         names.give(activeId, active);
     }
 
@@ -64,27 +64,27 @@ final class OrderWriter {
         activeId = event.orderId();
         load(activeId, active, event.header(), event.instrument(), event.sideRaw(), event.clientOrderId());
         names.rename(activeId, active, event.clientOrderId());
-        OrderLife.amended(active, event);
+        OrderLifecycle.amended(active, event);
     }
 
     void executed(final OrderExecutedDecoder event) {
         final OrderValue order = find(
             event.orderId(), event.header(), event.instrument(), event.sideRaw(), event.clientOrderId());
-        OrderLife.executed(order, event);
+        OrderLifecycle.executed(order, event);
         save(event.orderId(), order);
     }
 
     void triggered(final OrderTriggeredDecoder event) {
         final OrderValue order = find(
             event.orderId(), event.header(), event.instrument(), NO_SIDE, event.clientOrderId());
-        OrderLife.triggered(order, event);
+        OrderLifecycle.triggered(order, event);
         save(event.orderId(), order);
     }
 
     void displayed(final OrderDisplayedDecoder event) {
         final OrderValue order = kept(event.orderId());
         if (order != null) {
-            OrderLife.displayed(order, event);
+            OrderLifecycle.displayed(order, event);
             save(event.orderId(), order);
         }
     }
@@ -94,7 +94,7 @@ final class OrderWriter {
         if (event.quantity() > 0) {
             final OrderValue order = find(
                 event.orderId(), event.header(), event.instrument(), event.sideRaw(), event.clientOrderId());
-            OrderLife.prevented(order, event);
+            OrderLifecycle.prevented(order, event);
             save(event.orderId(), order);
         }
     }
@@ -103,7 +103,7 @@ final class OrderWriter {
     void busted(final TradeBustedDecoder event) {
         final OrderValue order = kept(event.orderId());
         if (order != null && event.correctedPrice() != TradeBustedDecoder.correctedPriceNullValue()) {
-            OrderLife.corrected(order, event);
+            OrderLifecycle.corrected(order, event);
             write(event.orderId(), order);
         }
     }
@@ -111,7 +111,7 @@ final class OrderWriter {
     void cancelled(final OrderCancelledDecoder event) {
         final OrderValue order = find(
             event.orderId(), event.header(), event.instrument(), event.sideRaw(), event.clientOrderId());
-        OrderLife.ended(order, event.header(), OutcomeStatus.CANCELLED, event.reasonRaw(),
+        OrderLifecycle.ended(order, event.header(), OutcomeStatus.CANCELLED, event.reasonRaw(),
             event.price(), event.quantity(), event.executedQuantity());
         save(event.orderId(), order);
     }
@@ -119,7 +119,7 @@ final class OrderWriter {
     void expired(final OrderExpiredDecoder event) {
         final OrderValue order = find(
             event.orderId(), event.header(), event.instrument(), event.sideRaw(), event.clientOrderId());
-        OrderLife.ended(order, event.header(), OutcomeStatus.EXPIRED, event.reasonRaw(),
+        OrderLifecycle.ended(order, event.header(), OutcomeStatus.EXPIRED, event.reasonRaw(),
             event.price(), event.quantity(), event.executedQuantity());
         save(event.orderId(), order);
     }
@@ -171,7 +171,7 @@ final class OrderWriter {
         key.setValue(orderId);
         if (!orders.get(key, order)) {
             requireBeforeFirstRecord(orderId, header.sequence());
-            OrderLife.begin(order, header, instrument, side, name);
+            OrderLifecycle.begin(order, header, instrument, side, name);
             names.give(orderId, order);
         }
     }

@@ -51,7 +51,7 @@ final class RecordApplier {
 
     RecordApplier(
         final Generation generation,
-        final EndedOrders ended,
+        final ClosedOrders ended,
         final OutcomeConfig config,
         final boolean fromGenesis) {
         sessions = new SessionWriter(generation.sessions());

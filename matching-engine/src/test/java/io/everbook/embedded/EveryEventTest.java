@@ -56,7 +56,7 @@ class EveryEventTest {
     private final long[] seen = new long[SESSIONS];
     private final LongArrayList told = new LongArrayList();
     private final EventListener everyone =
-        Heard.by((template, session, number) -> told.addLong(code(template, session, number)));
+        RecordingListener.by((template, session, number) -> told.addLong(code(template, session, number)));
     private final EventListener[] ears = new EventListener[SESSIONS];
     private final Set<Integer> templates = new HashSet<>();
     private EmbeddedExchange exchange;
@@ -71,7 +71,7 @@ class EveryEventTest {
     void shouldTellEveryEventOnceAndInOrder(final Durability durability) {
         for (int i = 0; i < SESSIONS; i++) {
             final int place = i;
-            ears[i] = Heard.by((template, session, number) -> hear(place, number));
+            ears[i] = RecordingListener.by((template, session, number) -> hear(place, number));
         }
         while (call < (durability == Durability.DISK ? CALLS / 10 : CALLS)) {
             live(durability);
@@ -160,7 +160,7 @@ class EveryEventTest {
     private void check() {
         final LongArrayList recorded = new LongArrayList();
         final long[] last = new long[SESSIONS];
-        final EventListener reading = Heard.by((template, session, number) -> {
+        final EventListener reading = RecordingListener.by((template, session, number) -> {
             recorded.addLong(code(template, session, number));
             templates.add(template);
             if (number > 0 && session >= FIRST) {
@@ -171,7 +171,7 @@ class EveryEventTest {
             reader.seek(checkedSequence + 1);
             final RecordView record = new RecordView();
             while (reader.next(record)) {
-                Heard.read(record, reading);
+                RecordingListener.read(record, reading);
                 checkedSequence = record.sequence();
             }
         }

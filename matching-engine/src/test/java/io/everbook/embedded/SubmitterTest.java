@@ -255,7 +255,8 @@ class SubmitterTest {
         final long[] heard = new long[sessions.length];
         try (EmbeddedExchange exchange = open(config())) {
             runTogether(sessions.length, place -> submitAnything(exchange.submitter(sessions[place],
-                Heard.by((template, session, number) -> count(heard, place, number))), new SplittableRandom(place)));
+                RecordingListener.by((template, session, number) -> count(heard, place, number))),
+                new SplittableRandom(place)));
         }
 
         assertThat(messages).isEmpty();
@@ -287,7 +288,8 @@ class SubmitterTest {
         try (JournalReader reader = JournalReader.open(directory.resolve("journal"))) {
             final RecordView record = new RecordView();
             while (reader.next(record)) {
-                Heard.read(record, Heard.by((template, session, number) -> last.merge(session, number, Math::max)));
+                RecordingListener.read(record,
+                    RecordingListener.by((template, session, number) -> last.merge(session, number, Math::max)));
             }
         }
         return IntStream.of(sessions).mapToLong(last::get).toArray();

@@ -104,7 +104,7 @@ class GenerationTest {
     /** A publisher whose records are handed in. */
     private final class Publisher {
         private final MarketDataBuilder builder = new MarketDataBuilder(1, this::publish);
-        private final FeedAnswers answers = new FeedAnswers(builder, null, 1, 1 << 20);
+        private final FeedResponder answers = new FeedResponder(builder, null, 1, 1 << 20);
         private boolean silent;
         private long lastTold;
 

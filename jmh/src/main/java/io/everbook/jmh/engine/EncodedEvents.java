@@ -55,7 +55,7 @@ final class EncodedEvents implements Events {
 
     /** Begins the events of a message. */
     void begin(final int message, final long of, final Session from, final Sessions all) {
-        instrument = Door.instrument(flow, message);
+        instrument = CommandPathEngine.instrument(flow, message);
         sequence = of;
         session = from;
         sessions = all;

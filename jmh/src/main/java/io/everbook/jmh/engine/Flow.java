@@ -1,7 +1,7 @@
 package io.everbook.jmh.engine;
 
-import io.everbook.cli.replay.FlowRow;
 import io.everbook.protocol.Side;
+import io.everbook.testkit.replay.FlowRow;
 
 import java.nio.file.Path;
 import java.util.HashMap;

@@ -17,9 +17,9 @@ final class Latency {
     private static final long MAX_NS = TimeUnit.SECONDS.toNanos(10);
 
     private final Flow flow;
-    private final Contender contender;
+    private final BenchmarkedEngine contender;
 
-    Latency(final Flow flow, final Contender contender) {
+    Latency(final Flow flow, final BenchmarkedEngine contender) {
         this.flow = flow;
         this.contender = contender;
     }
@@ -82,6 +82,6 @@ final class Latency {
         for (int message = 0; message < flow.unmeasured(); message++) {
             contender.apply(message);
         }
-        return Math.min(flow.size(), flow.unmeasured() + Trial.ROUND);
+        return Math.min(flow.size(), flow.unmeasured() + BenchmarkFork.ROUND);
     }
 }

@@ -29,7 +29,7 @@ public class Orders extends Defaults {
     private String flow;
 
     private Flow messages;
-    private Contender contender;
+    private BenchmarkedEngine contender;
 
     /**
      * Creates it.
@@ -44,8 +44,8 @@ public class Orders extends Defaults {
     public void rehearse() {
         messages = Flows.of("wide".equals(flow) ? flow : recorded().toString());
         contender = FRONT_DOOR.equals(engine)
-            ? new FrontDoor(messages, false)
-            : Racer.of(engine).enter(messages);
+            ? new FullCommandPath(messages, false)
+            : EngineKind.of(engine).enter(messages);
         contender.rehearse();
         contender.begin();
     }

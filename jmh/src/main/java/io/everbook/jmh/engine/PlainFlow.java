@@ -26,12 +26,12 @@ final class PlainFlow {
     private static final int MOST_LIVE = 5_000;
 
     private final MassCancel cancelAll = new MassCancel();
-    private final Door door = new Door(SESSIONS, 64, 1);
+    private final CommandPathEngine door = new CommandPathEngine(SESSIONS, 64, 1);
     private final UnsafeBuffer commands =
         new UnsafeBuffer(ByteBuffer.allocateDirect(COMMANDS * ROOM + Command.MAX_ENCODED_LENGTH));
     private final int[] lengths = new int[COMMANDS];
     private final int[] senders = new int[COMMANDS];
-    private final long[] numbers = new long[Door.FIRST + SESSIONS];
+    private final long[] numbers = new long[CommandPathEngine.FIRST + SESSIONS];
 
     PlainFlow() {
         encode(new SplittableRandom(5));
@@ -43,11 +43,12 @@ final class PlainFlow {
         for (int i = 0; i < COMMANDS; i++) {
             if (live.size() > MOST_LIVE || !live.isEmpty() && random.nextInt(100) < 40) {
                 final int order = live.remove(random.nextInt(live.size()));
-                put(i, senders[order], new CancelOrder().instrument(Door.FIRST_INSTRUMENT).clientOrderId(0, order + 1));
+                put(i, senders[order],
+                    new CancelOrder().instrument(CommandPathEngine.FIRST_INSTRUMENT).clientOrderId(0, order + 1));
             } else {
                 middle += random.nextInt(3) - 1;
                 live.add(i);
-                put(i, Door.FIRST + random.nextInt(SESSIONS), order(random, i + 1, middle));
+                put(i, CommandPathEngine.FIRST + random.nextInt(SESSIONS), order(random, i + 1, middle));
             }
         }
     }
@@ -55,7 +56,7 @@ final class PlainFlow {
     private static NewOrder order(final SplittableRandom random, final int clientId, final long middle) {
         final boolean buys = random.nextBoolean();
         final long away = random.nextInt(100) < 85 ? 1 + random.nextInt(40) : -random.nextInt(3);
-        return new NewOrder().instrument(Door.FIRST_INSTRUMENT).clientOrderId(0, clientId)
+        return new NewOrder().instrument(CommandPathEngine.FIRST_INSTRUMENT).clientOrderId(0, clientId)
             .side(buys ? Side.BUY : Side.SELL)
             .limit(buys ? middle - away : middle + away).quantity(1 + random.nextInt(50));
     }
@@ -66,7 +67,7 @@ final class PlainFlow {
     }
 
     void beginAgain() {
-        for (int session = Door.FIRST; session < Door.FIRST + SESSIONS; session++) {
+        for (int session = CommandPathEngine.FIRST; session < CommandPathEngine.FIRST + SESSIONS; session++) {
             door.send(session, ++numbers[session], cancelAll);
         }
         for (int i = 0; i < COMMANDS; i++) {

@@ -1,7 +1,7 @@
 package io.everbook.jmh.engine;
 
-import io.everbook.cli.replay.FlowReport;
-import io.everbook.cli.replay.FlowReport.Line;
+import io.everbook.testkit.replay.FlowReport;
+import io.everbook.testkit.replay.FlowReport.Line;
 
 /**
  * Where a bare book's events go, eight longs each, the newest over the oldest:

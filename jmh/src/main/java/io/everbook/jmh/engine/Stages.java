@@ -33,7 +33,7 @@ final class Stages {
         CLASSES.put("client order ids", List.of("ClientOrderIndex", "SessionOrders", "OrderFinder"));
         CLASSES.put("books and matching", List.of(
             "Orders", "OrderSlab", "Book", "BookSide", "LevelSlab", "LevelTree", "Grid", "Matcher", "Instrument"));
-        CLASSES.put("events", List.of("EventFrame", "EventPublisher", "EventMemory", "TradeDesk"));
+        CLASSES.put("events", List.of("EventFrame", "EventPublisher", "EventMemory", "TradeHandler"));
     }
 
     private final Map<String, Integer> samples = new LinkedHashMap<>();

@@ -130,7 +130,7 @@ public final class Keys {
                 Words.within("a key's participant", in, 1, Integer.MAX_VALUE),
                 Words.text("a key's name", in, DefineKeyDecoder.nameLength()),
                 Words.text("a key's proof", in, DefineKeyDecoder.proofLength()),
-                Words.within("a key's rights", in, 1, KeyForm.RIGHTS),
+                Words.within("a key's rights", in, 1, KeyCommandParser.RIGHTS),
                 readSessions(in),
                 Words.text("a key's networks", in, DefineKeyDecoder.networksLength()),
                 Words.atLeast("a key's expiry", in, 0)));

@@ -8,7 +8,7 @@ import io.everbook.engine.risk.Accounts;
 import io.everbook.engine.session.Role;
 import io.everbook.engine.session.Session;
 import io.everbook.engine.session.Throttle;
-import io.everbook.engine.trade.Withdrawals;
+import io.everbook.engine.trade.BulkCancellations;
 import io.everbook.protocol.ChangeAccountDecoder;
 import io.everbook.protocol.ChangeSessionDecoder;
 import io.everbook.protocol.CloseAccountDecoder;
@@ -21,7 +21,7 @@ import io.everbook.protocol.Reason;
  */
 public final class AccountCommands {
     private final EngineState state;
-    private final Withdrawals withdrawals;
+    private final BulkCancellations withdrawals;
     private final AccountPublisher publisher;
     private final DefineAccountDecoder define = new DefineAccountDecoder();
     private final ChangeAccountDecoder change = new ChangeAccountDecoder();
@@ -29,7 +29,8 @@ public final class AccountCommands {
     private final ChangeSessionDecoder session = new ChangeSessionDecoder();
 
     /** Ends the orders of an account that is switched off through the withdrawals. */
-    public AccountCommands(final EngineState state, final Withdrawals withdrawals, final AccountPublisher publisher) {
+    public AccountCommands(
+        final EngineState state, final BulkCancellations withdrawals, final AccountPublisher publisher) {
         this.state = state;
         this.withdrawals = withdrawals;
         this.publisher = publisher;

@@ -9,8 +9,8 @@ import io.everbook.engine.event.DefinitionPublisher;
 import io.everbook.engine.event.MarketPublisher;
 import io.everbook.engine.partition.EngineState;
 import io.everbook.engine.risk.Positions;
-import io.everbook.engine.trade.Calls;
-import io.everbook.engine.trade.Withdrawals;
+import io.everbook.engine.trade.BulkCancellations;
+import io.everbook.engine.trade.StateTransitions;
 import io.everbook.protocol.Allocation;
 import io.everbook.protocol.ChangeInstrumentDecoder;
 import io.everbook.protocol.ChangeInstrumentRulesDecoder;
@@ -27,8 +27,8 @@ import io.everbook.protocol.Side;
 public final class InstrumentCommands {
     private final EngineState state;
     private final AssetUnits units;
-    private final Calls calls;
-    private final Withdrawals withdrawals;
+    private final StateTransitions calls;
+    private final BulkCancellations withdrawals;
     private final DefinitionPublisher definitions;
     private final MarketPublisher events;
     private final AccessPublisher answers;
@@ -40,8 +40,8 @@ public final class InstrumentCommands {
     /** Tells of filters through the definitions, of rules and removals through the events. */
     public InstrumentCommands(
         final EngineState state,
-        final Calls calls,
-        final Withdrawals withdrawals,
+        final StateTransitions calls,
+        final BulkCancellations withdrawals,
         final DefinitionPublisher definitions,
         final MarketPublisher events,
         final AccessPublisher answers) {

@@ -9,7 +9,7 @@ import io.everbook.engine.risk.Ledger;
 import io.everbook.engine.risk.RecentTrades;
 import io.everbook.engine.state.WideSums;
 import io.everbook.engine.trade.Corrections;
-import io.everbook.engine.trade.Reductions;
+import io.everbook.engine.trade.ReduceOnlyOrders;
 import io.everbook.protocol.AdjustBalanceDecoder;
 import io.everbook.protocol.BustTradeDecoder;
 import io.everbook.protocol.Reason;
@@ -26,7 +26,7 @@ public final class LedgerCommands {
     private final EngineState state;
     private final Ledger ledger;
     private final Corrections corrections;
-    private final Reductions reductions;
+    private final ReduceOnlyOrders reductions;
     private final LedgerPublisher publisher;
     private final AdjustBalanceDecoder adjust = new AdjustBalanceDecoder();
     private final SetFeesDecoder fees = new SetFeesDecoder();
@@ -35,7 +35,7 @@ public final class LedgerCommands {
     /** Creates it. */
     public LedgerCommands(
         final EngineState state,
-        final Reductions reductions,
+        final ReduceOnlyOrders reductions,
         final LedgerPublisher publisher) {
         this.state = state;
         this.ledger = state.ledger();

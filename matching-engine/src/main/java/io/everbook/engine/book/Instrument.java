@@ -15,7 +15,7 @@ public final class Instrument {
     private final int id;
     private final Book book;
     private final Stops stops;
-    private final Followers followers;
+    private final PeggedOrders followers;
     private final Breaker breaker = new Breaker();
     private Filters filters;
     private Grid ticks;
@@ -41,7 +41,7 @@ public final class Instrument {
         final InstrumentState state,
         final Book book,
         final Stops stops,
-        final Followers followers) {
+        final PeggedOrders followers) {
         this.slot = slot;
         this.id = id;
         filters(filters);
@@ -150,7 +150,7 @@ public final class Instrument {
     }
 
     /** {@return its pegged orders that move with the market} */
-    public Followers followers() {
+    public PeggedOrders followers() {
         return followers;
     }
 

@@ -111,7 +111,7 @@ public final class Instruments {
         }
         final Instrument instrument = new Instrument(
             count, id, filters, state, new Book(filters.tickSize(), orders.slab(), levels),
-            new Stops(orders.slab(), orders.specials()), new Followers(orders.specials()));
+            new Stops(orders.slab(), orders.specials()), new PeggedOrders(orders.specials()));
         instruments[count] = instrument;
         index.put(id, count);
         count++;

@@ -11,7 +11,7 @@ package io.everbook.engine.book;
  * The sum of open quantities may pass 63 bits, so that it is kept with a carry. No part of the state depends on which
  * slot a level has. Grows by pages; allocates nothing else.
  */
-final class LevelSlab extends Lines {
+final class LevelSlab extends CacheLineTable {
     static final int NONE = -1;
 
     private static final int INITIAL = 256;

@@ -13,7 +13,7 @@ import org.agrona.UnsafeApi;
  * Word 5 holds session 20, instrument 20, account 24 bits; what only special orders have is in {@link SpecialTerms}.
  * Which rows are in use, {@link OrderSlab} knows.
  */
-public abstract class OrderRows extends Lines {
+public abstract class OrderRows extends CacheLineTable {
     /** No slot. */
     public static final int NONE = -1;
 

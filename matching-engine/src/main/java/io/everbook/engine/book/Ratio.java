@@ -27,16 +27,16 @@ public record Ratio(int decimals, long multiplier, long divisor) {
      * @param b the other.
      */
     public long units(final long a, final long b) {
-        return isOne() ? Wide.product(a, b) : Long.signum(a) * Long.signum(b) * size(Math.abs(a), Math.abs(b));
+        return isOne() ? WideMath.product(a, b) : Long.signum(a) * Long.signum(b) * size(Math.abs(a), Math.abs(b));
     }
 
     private long size(final long a, final long b) {
-        final long whole = Wide.cappedQuotient(a, b, divisor);
+        final long whole = WideMath.cappedQuotient(a, b, divisor);
         if (whole == Long.MAX_VALUE) {
             return whole;
         }
-        final long ofRest = Wide.quotient(a * b - whole * divisor, multiplier, divisor);
-        return Math.min(Wide.product(whole, multiplier), Long.MAX_VALUE - ofRest) + ofRest;
+        final long ofRest = WideMath.quotient(a * b - whole * divisor, multiplier, divisor);
+        return Math.min(WideMath.product(whole, multiplier), Long.MAX_VALUE - ofRest) + ofRest;
     }
 
     /**

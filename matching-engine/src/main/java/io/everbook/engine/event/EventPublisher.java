@@ -5,7 +5,7 @@ import io.everbook.engine.book.OrderSlab;
 import io.everbook.engine.command.IncomingCommand;
 import io.everbook.engine.command.OrderTerms;
 import io.everbook.engine.partition.EngineState;
-import io.everbook.engine.partition.Succession;
+import io.everbook.engine.partition.GenerationHistory;
 import io.everbook.engine.session.Session;
 import io.everbook.engine.state.LittleEndian;
 import io.everbook.protocol.AlreadyDecidedEncoder;
@@ -69,7 +69,7 @@ public final class EventPublisher {
 
     /** SessionRestated, a signal: what was kept of an earlier generation. */
     public void restated(final IncomingCommand command, final int generation) {
-        final Succession.End end = state.succession().endOf(generation);
+        final GenerationHistory.End end = state.succession().endOf(generation);
         final int offset = frame.claim(SessionRestatedEncoder.BLOCK_LENGTH);
         restated.wrapAndApplyHeader(buffer(), offset, messageHeader)
             .lastSequence(end == null ? -1 : end.sequence())

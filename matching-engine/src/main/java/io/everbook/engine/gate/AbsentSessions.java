@@ -7,7 +7,7 @@ import io.everbook.engine.partition.Timer;
 import io.everbook.engine.session.Leases;
 import io.everbook.engine.session.Session;
 import io.everbook.engine.state.DueTimes;
-import io.everbook.engine.trade.Withdrawals;
+import io.everbook.engine.trade.BulkCancellations;
 import io.everbook.protocol.CloseReason;
 import io.everbook.protocol.DisconnectPolicy;
 import io.everbook.protocol.EndReason;
@@ -26,7 +26,7 @@ public final class AbsentSessions {
     private static final long COLD_START_GRACE_NS = 60_000_000_000L;
 
     private final EngineState state;
-    private final Withdrawals withdrawals;
+    private final BulkCancellations withdrawals;
     private final AccountPublisher publisher;
     private final SetDeadMansSwitchDecoder decoder = new SetDeadMansSwitchDecoder();
     private final GatewayRemarkDecoder remark = new GatewayRemarkDecoder();
@@ -35,7 +35,8 @@ public final class AbsentSessions {
     private final Consumer<Session> onReopened = this::restartGrace;
 
     /** Ends orders through the withdrawals, a session's all at once. */
-    public AbsentSessions(final EngineState state, final Withdrawals withdrawals, final AccountPublisher publisher) {
+    public AbsentSessions(
+        final EngineState state, final BulkCancellations withdrawals, final AccountPublisher publisher) {
         this.state = state;
         this.withdrawals = withdrawals;
         this.publisher = publisher;

@@ -4,7 +4,7 @@ import io.everbook.api.KeyRight;
 import io.everbook.api.ParticipantKey;
 import io.everbook.api.Quota;
 import io.everbook.engine.access.Access;
-import io.everbook.engine.access.KeyForm;
+import io.everbook.engine.access.KeyCommandParser;
 import io.everbook.engine.access.Keys;
 import io.everbook.engine.access.MasterKeys;
 import io.everbook.engine.command.IncomingCommand;
@@ -56,7 +56,7 @@ public final class KeyCommands {
     /** Adds a key, in place of one of the same name. */
     public Reason define(final IncomingCommand command) {
         define.wrap(command.buffer(), command.bodyOffset(), DefineKeyDecoder.BLOCK_LENGTH, command.version());
-        final ParticipantKey key = KeyForm.read(keys.nextId(), define);
+        final ParticipantKey key = KeyCommandParser.read(keys.nextId(), define);
         final ParticipantKey old = keys.find(key.participant(), key.name());
         final Reason reason = keyFault(key, old);
         if (reason != Reason.NONE) {
@@ -74,7 +74,7 @@ public final class KeyCommands {
     }
 
     private Reason keyFault(final ParticipantKey key, final ParticipantKey old) {
-        if (!KeyForm.isRight(key) || key.isExpired(state.timeNs())
+        if (!KeyCommandParser.isRight(key) || key.isExpired(state.timeNs())
             || key.has(KeyRight.JOURNAL) && !state.hasGatewayRules()) {
             return Reason.INVALID_FIELD;
         }

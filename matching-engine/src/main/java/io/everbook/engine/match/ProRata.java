@@ -1,7 +1,7 @@
 package io.everbook.engine.match;
 
 import io.everbook.api.AllocationPolicy;
-import io.everbook.engine.book.Wide;
+import io.everbook.engine.book.WideMath;
 
 import java.util.function.BooleanSupplier;
 
@@ -43,8 +43,8 @@ final class ProRata implements AllocationPolicy {
         }
         for (int i = first; i < count; i++) {
             final long share = wraps && checksSum.getAsBoolean()
-                ? Math.min(shown[i], Wide.quotient(rest, shown[i] >> COARSE_SHIFT, coarseTotal))
-                : Wide.quotient(rest, shown[i], total);
+                ? Math.min(shown[i], WideMath.quotient(rest, shown[i] >> COARSE_SHIFT, coarseTotal))
+                : WideMath.quotient(rest, shown[i], total);
             shares[i] = share < minAllocation ? 0 : share - share % lotSize;
         }
     }

@@ -8,17 +8,17 @@ import io.everbook.engine.command.OrderTerms;
 import io.everbook.engine.event.SpecialPublisher;
 import io.everbook.engine.partition.EngineState;
 import io.everbook.engine.state.Budget;
-import io.everbook.engine.trade.Calls;
-import io.everbook.engine.trade.OrderEnding;
+import io.everbook.engine.trade.OrderCloser;
 import io.everbook.engine.trade.OrderLists;
 import io.everbook.engine.trade.OrderRun;
-import io.everbook.engine.trade.Reductions;
+import io.everbook.engine.trade.ReduceOnlyOrders;
 import io.everbook.engine.trade.Scheduler;
-import io.everbook.engine.work.Elections;
+import io.everbook.engine.trade.StateTransitions;
 import io.everbook.engine.work.Frame;
 import io.everbook.engine.work.PendingWork;
 import io.everbook.engine.work.Step;
 import io.everbook.engine.work.Task;
+import io.everbook.engine.work.TriggeredOrderQueue;
 import io.everbook.protocol.EndReason;
 import io.everbook.protocol.InstrumentState;
 import io.everbook.protocol.Side;
@@ -43,22 +43,22 @@ public final class Activations {
     private final PendingWork work;
     private final Scheduler scheduler;
     private final OrderRun run;
-    private final OrderEnding ending;
+    private final OrderCloser ending;
     private final SpecialPublisher events;
-    private final Calls calls;
-    private final Cover cover;
-    private final Reductions reductions;
+    private final StateTransitions calls;
+    private final PreTradeRiskCheck cover;
+    private final ReduceOnlyOrders reductions;
 
     /** Has what was elected run like any other order. */
     public Activations(
         final EngineState state,
         final Scheduler scheduler,
         final OrderRun run,
-        final OrderEnding ending,
+        final OrderCloser ending,
         final SpecialPublisher events,
-        final Calls calls,
-        final Cover cover,
-        final Reductions reductions) {
+        final StateTransitions calls,
+        final PreTradeRiskCheck cover,
+        final ReduceOnlyOrders reductions) {
         this.state = state;
         this.slab = state.slab();
         this.specials = state.orders().specials();
@@ -88,7 +88,7 @@ public final class Activations {
     }
 
     private void advance(final Instrument instrument, final Frame frame) {
-        final Elections elections = work.task().elections();
+        final TriggeredOrderQueue elections = work.task().elections();
         if (reductions.trimNext(instrument)) {
             return;
         }
@@ -103,7 +103,7 @@ public final class Activations {
     }
 
     /** Starts one trailing stop, or elects one stop, or finds that the oldest untested trade does neither. */
-    private void testTrade(final Stops stops, final Elections elections) {
+    private void testTrade(final Stops stops, final TriggeredOrderQueue elections) {
         final long price = elections.untestedPrice();
         state.budget().spend(Budget.EVENT);
         if (stops.startTrail(price)) {
@@ -121,7 +121,7 @@ public final class Activations {
         }
     }
 
-    private void activateNext(final Instrument instrument, final Frame frame, final Elections elections) {
+    private void activateNext(final Instrument instrument, final Frame frame, final TriggeredOrderQueue elections) {
         final long price = elections.nextPrice();
         final int order = state.findOrder(elections.next());
         state.budget().spend(Budget.EVENT);

@@ -27,10 +27,10 @@ final class AmendCheck {
     private final OrderSlab slab;
     private final OrderLists lists;
     private final Matcher matcher;
-    private final Cover cover;
+    private final PreTradeRiskCheck cover;
     private final SizeCheck sizes;
 
-    AmendCheck(final EngineState state, final Matcher matcher, final Cover cover) {
+    AmendCheck(final EngineState state, final Matcher matcher, final PreTradeRiskCheck cover) {
         this.state = state;
         this.orders = state.orders();
         this.slab = orders.slab();

@@ -1,10 +1,10 @@
 package io.everbook.engine.order;
 
-import io.everbook.engine.book.Followers;
 import io.everbook.engine.book.Instrument;
 import io.everbook.engine.book.InstrumentRules;
 import io.everbook.engine.book.OrderSlab;
 import io.everbook.engine.book.Orders;
+import io.everbook.engine.book.PeggedOrders;
 import io.everbook.engine.book.Stops;
 import io.everbook.engine.command.IncomingCommand;
 import io.everbook.engine.command.InstrumentStates;
@@ -14,7 +14,7 @@ import io.everbook.engine.partition.EngineState;
 import io.everbook.engine.risk.Quote;
 import io.everbook.engine.session.Session;
 import io.everbook.engine.trade.ClientIds;
-import io.everbook.engine.trade.Reductions;
+import io.everbook.engine.trade.ReduceOnlyOrders;
 import io.everbook.protocol.InstrumentState;
 import io.everbook.protocol.PegPrice;
 import io.everbook.protocol.Reason;
@@ -30,9 +30,9 @@ public final class EntryCheck {
     private final Orders orders;
     private final OrderSlab slab;
     private final Matcher matcher;
-    private final Cover cover;
+    private final PreTradeRiskCheck cover;
     private final SizeCheck sizes;
-    private final Reductions reductions;
+    private final ReduceOnlyOrders reductions;
     private final ClientIds clientIds;
     private final PegPrices pegs;
     private final boolean judged;
@@ -41,8 +41,8 @@ public final class EntryCheck {
     public EntryCheck(
         final EngineState state,
         final Matcher matcher,
-        final Cover cover,
-        final Reductions reductions,
+        final PreTradeRiskCheck cover,
+        final ReduceOnlyOrders reductions,
         final ClientIds clientIds) {
         this.state = state;
         this.orders = state.orders();
@@ -202,7 +202,7 @@ public final class EntryCheck {
         if (terms.follows() || terms.pegPrice == PegPrice.MID.value() || !instrument.terms().ticks().isEmpty()) {
             terms.price = instrument.passive(terms.side, terms.price);
         }
-        return terms.follows() && instrument.followers().count() == Followers.MOST
+        return terms.follows() && instrument.followers().count() == PeggedOrders.MOST
             ? Reason.TOO_MANY : tickFault(instrument, terms.pegLimit);
     }
 

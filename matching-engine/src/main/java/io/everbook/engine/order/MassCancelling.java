@@ -7,7 +7,7 @@ import io.everbook.engine.event.DefinitionPublisher;
 import io.everbook.engine.partition.EngineState;
 import io.everbook.engine.session.Role;
 import io.everbook.engine.session.Session;
-import io.everbook.engine.trade.OrderEnding;
+import io.everbook.engine.trade.OrderCloser;
 import io.everbook.protocol.EndReason;
 import io.everbook.protocol.MassCancelDecoder;
 import io.everbook.protocol.Reason;
@@ -24,12 +24,12 @@ public final class MassCancelling {
     private static final int BOTH_SIDES = Side.NULL_VAL.value();
 
     private final EngineState state;
-    private final OrderEnding ending;
+    private final OrderCloser ending;
     private final DefinitionPublisher totals;
     private final MassCancelDecoder decoder = new MassCancelDecoder();
 
     /** Tells of each order through the ending, and at last of the totals. */
-    public MassCancelling(final EngineState state, final OrderEnding ending, final DefinitionPublisher totals) {
+    public MassCancelling(final EngineState state, final OrderCloser ending, final DefinitionPublisher totals) {
         this.state = state;
         this.ending = ending;
         this.totals = totals;

@@ -9,11 +9,11 @@ import io.everbook.engine.command.OrderTerms;
 import io.everbook.engine.event.EventPublisher;
 import io.everbook.engine.event.SpecialPublisher;
 import io.everbook.engine.partition.EngineState;
-import io.everbook.engine.trade.OrderEnding;
+import io.everbook.engine.trade.OrderCloser;
 import io.everbook.engine.trade.OrderLists;
 import io.everbook.engine.trade.OrderRun;
 import io.everbook.engine.trade.Reserves;
-import io.everbook.engine.trade.TradeDesk;
+import io.everbook.engine.trade.TradeHandler;
 import io.everbook.protocol.AmendOrderDecoder;
 import io.everbook.protocol.AmendSpecialOrderDecoder;
 import io.everbook.protocol.Contingency;
@@ -32,9 +32,9 @@ public final class OrderAmend {
     private final OrderFinder finder;
     private final AmendCheck check;
     private final Reserves reserves;
-    private final OrderEnding ending;
+    private final OrderCloser ending;
     private final OrderRun run;
-    private final TradeDesk desk;
+    private final TradeHandler desk;
     private final Activations activations;
     private final EventPublisher publisher;
     private final SpecialPublisher specialEvents;
@@ -46,10 +46,10 @@ public final class OrderAmend {
     public OrderAmend(
         final EngineState state,
         final OrderFinder finder,
-        final Cover cover,
-        final OrderEnding ending,
+        final PreTradeRiskCheck cover,
+        final OrderCloser ending,
         final OrderRun run,
-        final TradeDesk desk,
+        final TradeHandler desk,
         final Activations activations,
         final EventPublisher publisher,
         final SpecialPublisher specialEvents) {

@@ -1,7 +1,7 @@
 package io.everbook.engine.order;
 
 import io.everbook.engine.command.IncomingCommand;
-import io.everbook.engine.trade.OrderEnding;
+import io.everbook.engine.trade.OrderCloser;
 import io.everbook.protocol.EndReason;
 import io.everbook.protocol.Reason;
 
@@ -10,10 +10,10 @@ import io.everbook.protocol.Reason;
  */
 public final class OrderCancel {
     private final OrderFinder finder;
-    private final OrderEnding ending;
+    private final OrderCloser ending;
 
     /** Cancels what the finder finds, by either id. */
-    public OrderCancel(final OrderFinder finder, final OrderEnding ending) {
+    public OrderCancel(final OrderFinder finder, final OrderCloser ending) {
         this.finder = finder;
         this.ending = ending;
     }

@@ -7,7 +7,7 @@ import io.everbook.engine.command.OrderTerms;
 import io.everbook.engine.event.SpecialPublisher;
 import io.everbook.engine.partition.EngineState;
 import io.everbook.engine.session.Session;
-import io.everbook.engine.trade.OrderEnding;
+import io.everbook.engine.trade.OrderCloser;
 import io.everbook.protocol.CancelReplaceDecoder;
 import io.everbook.protocol.CancelReplaceMode;
 import io.everbook.protocol.EndReason;
@@ -23,7 +23,7 @@ public final class OrderReplace {
     private final OrderFinder finder;
     private final EntryCheck check;
     private final OrderEntry entry;
-    private final OrderEnding ending;
+    private final OrderCloser ending;
     private final SpecialPublisher events;
     private final CancelReplaceDecoder decoder = new CancelReplaceDecoder();
     private final NewSpecialOrderDecoder order = new NewSpecialOrderDecoder();
@@ -35,7 +35,7 @@ public final class OrderReplace {
         final OrderFinder finder,
         final EntryCheck check,
         final OrderEntry entry,
-        final OrderEnding ending,
+        final OrderCloser ending,
         final SpecialPublisher events) {
         this.state = state;
         this.finder = finder;

@@ -1,12 +1,12 @@
 package io.everbook.engine.order;
 
-import io.everbook.engine.book.Followers;
 import io.everbook.engine.book.Instrument;
 import io.everbook.engine.book.OrderSlab;
+import io.everbook.engine.book.PeggedOrders;
 import io.everbook.engine.command.OrderTerms;
 import io.everbook.engine.event.SpecialPublisher;
 import io.everbook.engine.partition.EngineState;
-import io.everbook.engine.trade.OrderEnding;
+import io.everbook.engine.trade.OrderCloser;
 import io.everbook.engine.trade.OrderRun;
 import io.everbook.engine.trade.Scheduler;
 import io.everbook.engine.work.Frame;
@@ -33,8 +33,8 @@ public final class Pegs {
     private final OrderSlab slab;
     private final PegPrices prices;
     private final OrderRun run;
-    private final OrderEnding ending;
-    private final Cover cover;
+    private final OrderCloser ending;
+    private final PreTradeRiskCheck cover;
     private final PendingWork work;
     private final Scheduler scheduler;
     private final SpecialPublisher events;
@@ -43,8 +43,8 @@ public final class Pegs {
     public Pegs(
         final EngineState state,
         final OrderRun run,
-        final OrderEnding ending,
-        final Cover cover,
+        final OrderCloser ending,
+        final PreTradeRiskCheck cover,
         final Scheduler scheduler,
         final SpecialPublisher events) {
         this.state = state;
@@ -99,7 +99,7 @@ public final class Pegs {
 
     /** Queues each peg twice, by id because one that moves may end others. The id is negated for the step back. */
     private void startRound(final Instrument instrument, final Frame frame, final LongQueue round) {
-        final Followers pegs = instrument.followers();
+        final PeggedOrders pegs = instrument.followers();
         if (frame.get(ROUND) < ROUNDS && instrument.isMatching() && hasMoved(instrument)) {
             frame.set(ROUND, frame.get(ROUND) + 1);
             for (int sign = -1; sign <= 1; sign += 2) {

@@ -10,7 +10,7 @@ import io.everbook.engine.event.QuotePublisher;
 import io.everbook.engine.partition.EngineState;
 import io.everbook.engine.risk.Quote;
 import io.everbook.engine.session.Session;
-import io.everbook.engine.trade.OrderEnding;
+import io.everbook.engine.trade.OrderCloser;
 import io.everbook.engine.trade.QuoteProtection;
 import io.everbook.protocol.EndReason;
 import io.everbook.protocol.MassQuoteDecoder;
@@ -31,8 +31,8 @@ public final class QuoteEntry {
     private final EntryCheck check;
     private final OrderEntry entry;
     private final QuoteProtection protection;
-    private final Cover cover;
-    private final OrderEnding ending;
+    private final PreTradeRiskCheck cover;
+    private final OrderCloser ending;
     private final Activations activations;
     private final EventPublisher orderEvents;
     private final QuotePublisher publisher;
@@ -48,8 +48,8 @@ public final class QuoteEntry {
         final EntryCheck check,
         final OrderEntry entry,
         final QuoteProtection protection,
-        final Cover cover,
-        final OrderEnding ending,
+        final PreTradeRiskCheck cover,
+        final OrderCloser ending,
         final Activations activations,
         final EventPublisher orderEvents,
         final QuotePublisher publisher) {

@@ -65,7 +65,7 @@ public class EngineState {
     private final SiteVersions siteVersions = new SiteVersions();
     private final SitePolicies sitePolicies = new SitePolicies();
     private final Access access = new Access();
-    private final Succession succession = new Succession();
+    private final GenerationHistory succession = new GenerationHistory();
     private final DueTimes expiries = new DueTimes();
     private final DueTimes timers = new DueTimes();
     private final DueTimes indicatives = new DueTimes();
@@ -239,7 +239,7 @@ public class EngineState {
     }
 
     /** {@return the heir, and the ends of generations} */
-    public Succession succession() {
+    public GenerationHistory succession() {
         return succession;
     }
 

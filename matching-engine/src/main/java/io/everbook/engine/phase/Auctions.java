@@ -12,11 +12,11 @@ import io.everbook.engine.order.Activations;
 import io.everbook.engine.order.EntryCheck;
 import io.everbook.engine.partition.EngineState;
 import io.everbook.engine.state.Budget;
+import io.everbook.engine.trade.BulkCancellations;
 import io.everbook.engine.trade.Clearing;
-import io.everbook.engine.trade.OrderEnding;
+import io.everbook.engine.trade.OrderCloser;
 import io.everbook.engine.trade.Scheduler;
-import io.everbook.engine.trade.TradeDesk;
-import io.everbook.engine.trade.Withdrawals;
+import io.everbook.engine.trade.TradeHandler;
 import io.everbook.engine.work.Frame;
 import io.everbook.engine.work.LongQueue;
 import io.everbook.engine.work.PendingWork;
@@ -47,10 +47,10 @@ public final class Auctions {
     private final OrderSlab slab;
     private final SpecialTerms specials;
     private final PendingWork work;
-    private final TradeDesk desk;
-    private final OrderEnding ending;
+    private final TradeHandler desk;
+    private final OrderCloser ending;
     private final Activations activations;
-    private final Withdrawals withdrawals;
+    private final BulkCancellations withdrawals;
     private final Clearing clearing;
     private final MarketPublisher events;
 
@@ -58,10 +58,10 @@ public final class Auctions {
     public Auctions(
         final EngineState state,
         final Scheduler scheduler,
-        final TradeDesk desk,
-        final OrderEnding ending,
+        final TradeHandler desk,
+        final OrderCloser ending,
         final Activations activations,
-        final Withdrawals withdrawals,
+        final BulkCancellations withdrawals,
         final Clearing clearing,
         final MarketPublisher events) {
         this.state = state;

@@ -7,8 +7,8 @@ import io.everbook.engine.partition.Timer;
 import io.everbook.engine.partition.WithdrawnOrders;
 import io.everbook.engine.state.Budget;
 import io.everbook.engine.state.DueTimes;
+import io.everbook.engine.trade.BulkCancellations;
 import io.everbook.engine.trade.Scheduler;
-import io.everbook.engine.trade.Withdrawals;
 import io.everbook.engine.work.PendingWork;
 import io.everbook.protocol.EndReason;
 
@@ -25,7 +25,7 @@ public final class DueWork {
     private final DueTimes timers;
     private final DueTimes indicatives;
     private final Scheduler scheduler;
-    private final Withdrawals withdrawals;
+    private final BulkCancellations withdrawals;
     private final Phases phases;
     private final ReopeningSteps steps;
     private final AbsentSessions absent;
@@ -35,7 +35,7 @@ public final class DueWork {
     public DueWork(
         final EngineState state,
         final Scheduler scheduler,
-        final Withdrawals withdrawals,
+        final BulkCancellations withdrawals,
         final Phases phases,
         final ReopeningSteps steps,
         final AbsentSessions absent,

@@ -4,7 +4,7 @@ import io.everbook.api.Epoch;
 import io.everbook.engine.command.IncomingCommand;
 import io.everbook.engine.event.EventFrame;
 import io.everbook.engine.partition.EngineState;
-import io.everbook.engine.partition.Succession;
+import io.everbook.engine.partition.GenerationHistory;
 import io.everbook.protocol.GenerationStartedDecoder;
 import io.everbook.protocol.SiteDecreeDecoder;
 
@@ -15,7 +15,7 @@ public final class Generations {
     private final GenerationStartedDecoder started = new GenerationStartedDecoder();
     private final SiteDecreeDecoder decree = new SiteDecreeDecoder();
     private final EngineState state;
-    private final Succession succession;
+    private final GenerationHistory succession;
     private final ReopeningCommands reopening;
     private final EventFrame frame;
 
@@ -54,7 +54,8 @@ public final class Generations {
         decree.wrap(command.buffer(), command.bodyOffset(), SiteDecreeDecoder.BLOCK_LENGTH, command.version());
         if (decree.generation() == generation() && decree.target() >= 0 && decree.target() < Epoch.SITES) {
             switch (decree.kind()) {
-                case NAME_HEIR -> name(succession.heir() == Succession.NOBODY || succession.heir() == decree.site());
+                case NAME_HEIR ->
+                    name(succession.heir() == GenerationHistory.NOBODY || succession.heir() == decree.site());
                 case FORCE_HEIR -> name(true);
                 case HAND_OVER -> handOver(Epoch.generationAfter(generation(), decree.target()));
                 case OUTAGE -> reopening.outage();

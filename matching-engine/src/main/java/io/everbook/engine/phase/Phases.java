@@ -6,9 +6,9 @@ import io.everbook.engine.command.InstrumentStates;
 import io.everbook.engine.event.AccessPublisher;
 import io.everbook.engine.event.MarketPublisher;
 import io.everbook.engine.partition.EngineState;
-import io.everbook.engine.trade.Calls;
+import io.everbook.engine.trade.BulkCancellations;
 import io.everbook.engine.trade.Scheduler;
-import io.everbook.engine.trade.Withdrawals;
+import io.everbook.engine.trade.StateTransitions;
 import io.everbook.engine.work.Frame;
 import io.everbook.engine.work.Step;
 import io.everbook.engine.work.Task;
@@ -28,10 +28,10 @@ public final class Phases {
     private static final int REASON = NEXT_STATE + 1;
 
     private final EngineState state;
-    private final Calls calls;
+    private final StateTransitions calls;
     private final Auctions auctions;
     private final Scheduler scheduler;
-    private final Withdrawals withdrawals;
+    private final BulkCancellations withdrawals;
     private final MarketPublisher events;
     private final AccessPublisher answers;
     private final ChangeInstrumentStateDecoder change = new ChangeInstrumentStateDecoder();
@@ -42,10 +42,10 @@ public final class Phases {
     /** Withdraws day orders, and what was for an auction alone, where an instrument closes. */
     public Phases(
         final EngineState state,
-        final Calls calls,
+        final StateTransitions calls,
         final Auctions auctions,
         final Scheduler scheduler,
-        final Withdrawals withdrawals,
+        final BulkCancellations withdrawals,
         final MarketPublisher events,
         final AccessPublisher answers) {
         this.state = state;

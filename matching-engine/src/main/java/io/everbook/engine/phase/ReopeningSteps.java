@@ -6,9 +6,9 @@ import io.everbook.engine.event.MarketPublisher;
 import io.everbook.engine.partition.EngineState;
 import io.everbook.engine.partition.Reopening;
 import io.everbook.engine.state.DueTimes;
-import io.everbook.engine.trade.Calls;
+import io.everbook.engine.trade.BulkCancellations;
 import io.everbook.engine.trade.Scheduler;
-import io.everbook.engine.trade.Withdrawals;
+import io.everbook.engine.trade.StateTransitions;
 import io.everbook.engine.work.Frame;
 import io.everbook.engine.work.Step;
 import io.everbook.protocol.EndReason;
@@ -28,10 +28,10 @@ public final class ReopeningSteps {
     private static final int SELL = Side.SELL.value();
 
     private final EngineState state;
-    private final Calls calls;
+    private final StateTransitions calls;
     private final Auctions auctions;
     private final Scheduler scheduler;
-    private final Withdrawals withdrawals;
+    private final BulkCancellations withdrawals;
     private final MarketPublisher events;
     private long countedAt;
     private int loggedOn;
@@ -39,10 +39,10 @@ public final class ReopeningSteps {
     /** Tells every move to the operator, and so to market data. */
     public ReopeningSteps(
         final EngineState state,
-        final Calls calls,
+        final StateTransitions calls,
         final Auctions auctions,
         final Scheduler scheduler,
-        final Withdrawals withdrawals,
+        final BulkCancellations withdrawals,
         final MarketPublisher events) {
         this.state = state;
         this.calls = calls;

@@ -3,9 +3,9 @@ package io.everbook.engine.snapshot;
 import io.everbook.api.ParticipantKey;
 import io.everbook.engine.command.FieldCheck;
 import io.everbook.engine.partition.Bounds;
-import io.everbook.engine.partition.Dealings;
 import io.everbook.engine.partition.EngineState;
 import io.everbook.engine.partition.Limits;
+import io.everbook.engine.partition.QuoteAndLedgerCodec;
 import io.everbook.engine.partition.Timer;
 import io.everbook.engine.session.DecidedWindow;
 import io.everbook.engine.session.Role;
@@ -112,7 +112,7 @@ public final class SnapshotReader {
     }
 
     private void readDealings(final SnapshotWords.Reader words) {
-        Dealings.read(state, words);
+        QuoteAndLedgerCodec.read(state, words);
         state.ledger().trades().read(
             words, state.instruments().count(), state.sessions().count(), state.accounts().count());
         if (hasExtras) {

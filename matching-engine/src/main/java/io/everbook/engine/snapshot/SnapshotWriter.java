@@ -1,9 +1,9 @@
 package io.everbook.engine.snapshot;
 
 import io.everbook.engine.book.OrderSlab;
-import io.everbook.engine.partition.Dealings;
 import io.everbook.engine.partition.EngineState;
 import io.everbook.engine.partition.Limits;
+import io.everbook.engine.partition.QuoteAndLedgerCodec;
 import io.everbook.engine.session.DecidedWindow;
 import io.everbook.engine.session.Role;
 import io.everbook.engine.session.Session;
@@ -94,7 +94,7 @@ public final class SnapshotWriter {
 
     /** What refers to orders. */
     private void writeDealings(final SnapshotWords.Writer words) {
-        Dealings.write(state, words);
+        QuoteAndLedgerCodec.write(state, words);
         state.ledger().trades().write(words);
         if (hasExtras) {
             new Extras(state).write(words);

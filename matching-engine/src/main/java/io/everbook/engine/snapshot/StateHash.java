@@ -6,8 +6,8 @@ import io.everbook.engine.book.InstrumentRules;
 import io.everbook.engine.book.OrderQueue;
 import io.everbook.engine.book.OrderSlab;
 import io.everbook.engine.book.Orders;
-import io.everbook.engine.partition.Dealings;
 import io.everbook.engine.partition.EngineState;
+import io.everbook.engine.partition.QuoteAndLedgerCodec;
 import io.everbook.engine.session.Connections;
 import io.everbook.engine.session.Sessions;
 import io.everbook.engine.state.Hasher;
@@ -40,7 +40,7 @@ public final class StateHash {
     public long business() {
         hasher.begin(BUSINESS);
         state.accounts().write(words);
-        Dealings.write(state, words);
+        QuoteAndLedgerCodec.write(state, words);
         addInstruments();
         addSlots();
         extras.writeBooks(words);

@@ -32,9 +32,9 @@ public final class MatchGuard implements Guard, Owners {
     private final Orders orders;
     private final OrderSlab slab;
     private final SpecialPublisher events;
-    private final OrderEnding ending;
-    private final TradeDesk desk;
-    private final Calls calls;
+    private final OrderCloser ending;
+    private final TradeHandler desk;
+    private final StateTransitions calls;
     private final Reserves reserves;
     private final RiskPolicy policy;
     /** A trade that the policy is asked about. */
@@ -46,9 +46,9 @@ public final class MatchGuard implements Guard, Owners {
     public MatchGuard(
         final EngineState state,
         final SpecialPublisher events,
-        final OrderEnding ending,
-        final TradeDesk desk,
-        final Calls calls,
+        final OrderCloser ending,
+        final TradeHandler desk,
+        final StateTransitions calls,
         final Reserves reserves) {
         this.state = state;
         this.orders = state.orders();

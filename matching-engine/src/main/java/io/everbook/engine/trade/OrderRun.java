@@ -42,11 +42,11 @@ public final class OrderRun {
     private final Matcher matcher;
     private final MatchGuard guard;
     private final Liquidity liquidity;
-    private final TradeDesk desk;
-    private final OrderEnding ending;
+    private final TradeHandler desk;
+    private final OrderCloser ending;
     private final SpecialPublisher events;
     private final Reserves reserves;
-    private final Reductions reductions;
+    private final ReduceOnlyOrders reductions;
     private final PolicyFaults faults;
     private CostHolder costs;
 
@@ -54,11 +54,11 @@ public final class OrderRun {
     public OrderRun(
         final EngineState state,
         final MatchGuard guard,
-        final TradeDesk desk,
-        final OrderEnding ending,
+        final TradeHandler desk,
+        final OrderCloser ending,
         final SpecialPublisher events,
         final Reserves reserves,
-        final Reductions reductions) {
+        final ReduceOnlyOrders reductions) {
         final Orders orders = state.orders();
         this.state = state;
         this.slab = orders.slab();

@@ -17,13 +17,13 @@ import io.everbook.protocol.SetMarketMakerProtectionDecoder;
 public final class QuoteProtection {
     private final EngineState state;
     private final OrderSlab slab;
-    private final OrderEnding ending;
+    private final OrderCloser ending;
     private final QuotePublisher publisher;
     private boolean holding;
     private final SetMarketMakerProtectionDecoder decoder = new SetMarketMakerProtectionDecoder();
 
     /** Tells that it has triggered, and then cancels through the ending. */
-    public QuoteProtection(final EngineState state, final OrderEnding ending, final QuotePublisher publisher) {
+    public QuoteProtection(final EngineState state, final OrderCloser ending, final QuotePublisher publisher) {
         this.state = state;
         this.slab = state.slab();
         this.ending = ending;

@@ -18,11 +18,11 @@ public final class Scheduler {
     private final PendingWork work;
     private final Budget budget;
     private final WorkPublisher events;
-    private final Reductions reductions;
+    private final ReduceOnlyOrders reductions;
     private final Handler[] handlers = new Handler[Step.values().length];
 
     /** Creates a scheduler without handlers. A restored state may have frozen instruments already. */
-    public Scheduler(final EngineState state, final WorkPublisher events, final Reductions reductions) {
+    public Scheduler(final EngineState state, final WorkPublisher events, final ReduceOnlyOrders reductions) {
         this.state = state;
         this.work = state.work();
         this.budget = state.budget();

@@ -20,7 +20,7 @@ public final class Task {
     private static final int MAX_DEPTH = 12;
 
     private final Frame[] frames = new Frame[MAX_DEPTH];
-    private final Elections elections = new Elections();
+    private final TriggeredOrderQueue elections = new TriggeredOrderQueue();
     private final RowHeap joiningStops = new RowHeap(2);
     private final RowHeap changedAccounts = new RowHeap(1);
     private final LongQueue pegs = new LongQueue();
@@ -92,7 +92,7 @@ public final class Task {
     }
 
     /** {@return the orders that go live after a run} */
-    public Elections elections() {
+    public TriggeredOrderQueue elections() {
         return elections;
     }
 

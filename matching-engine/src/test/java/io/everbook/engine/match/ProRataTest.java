@@ -1,6 +1,6 @@
 package io.everbook.engine.match;
 
-import io.everbook.engine.book.Wide;
+import io.everbook.engine.book.WideMath;
 import org.junit.jupiter.api.Test;
 
 import java.math.BigInteger;
@@ -18,12 +18,12 @@ class ProRataTest {
             final long c = 1 + (random.nextLong() >>> 1 + random.nextInt(62)) % Long.MAX_VALUE;
             final long a = random.nextLong(c + 1);
             final long b = random.nextLong() >>> 1 + random.nextInt(62);
-            assertThat(Wide.quotient(a, b, c)).as("%d * %d / %d", a, b, c).isEqualTo(
+            assertThat(WideMath.quotient(a, b, c)).as("%d * %d / %d", a, b, c).isEqualTo(
                 BigInteger.valueOf(a).multiply(BigInteger.valueOf(b)).divide(BigInteger.valueOf(c)).longValueExact());
         }
-        assertThat(Wide.quotient(Long.MAX_VALUE, Long.MAX_VALUE, Long.MAX_VALUE)).isEqualTo(Long.MAX_VALUE);
-        assertThat(Wide.quotient(1L << 32, 1L << 31, 1L << 40)).as("the 64th bit set").isEqualTo(1L << 23);
-        assertThat(Wide.quotient(0, 5, 7)).isZero();
+        assertThat(WideMath.quotient(Long.MAX_VALUE, Long.MAX_VALUE, Long.MAX_VALUE)).isEqualTo(Long.MAX_VALUE);
+        assertThat(WideMath.quotient(1L << 32, 1L << 31, 1L << 40)).as("the 64th bit set").isEqualTo(1L << 23);
+        assertThat(WideMath.quotient(0, 5, 7)).isZero();
     }
 
     @Test

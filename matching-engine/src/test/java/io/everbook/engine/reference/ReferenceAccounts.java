@@ -23,7 +23,7 @@ final class ReferenceAccounts {
     private static final long COLD_START_GRACE_NS = 60_000_000_000L;
 
     private final ReferenceState state;
-    private final ReferenceEndings endings;
+    private final ReferenceOrderCloser endings;
 
     ReferenceAccounts(final ReferenceParts parts) {
         this.state = parts.state;
@@ -57,7 +57,7 @@ final class ReferenceAccounts {
             && (account.offByExchange || isExchange(sender));
         final List<ReferenceOrder> orders = account.enabled ? List.of() : state.sessions.values().stream()
             .flatMap(session -> session.orders.stream()).filter(order -> order.account == account.id).toList();
-        final ReferenceEndings.Bulk bulk = endings.cancelAll(orders, EndReason.KILL_SWITCH);
+        final ReferenceOrderCloser.Bulk bulk = endings.cancelAll(orders, EndReason.KILL_SWITCH);
         endings.tell();
         state.answer("AccountChanged").with("account", account.id).with("cancelled", bulk.told())
             .with("remaining", bulk.untold()).with("enabled", enabled);

@@ -20,7 +20,7 @@ final class ReferenceAuction {
     private final ReferenceState state;
     private final ReferenceEvents events;
     private final ReferenceBooks books;
-    private final ReferenceEndings endings;
+    private final ReferenceOrderCloser endings;
     private final ReferenceMoney money;
     private final ReferenceBalances balances;
     private final ReferenceQuotes quotes;

@@ -181,7 +181,8 @@ final class ReferenceInstruments {
         }
         state.instruments.remove(instrument.id);
         state.removedInstruments.add(instrument.id);
-        final ReferenceEndings.Bulk ended = parts.endings.cancelAll(instrument.orders(), EndReason.INSTRUMENT_REMOVED);
+        final ReferenceOrderCloser.Bulk ended =
+            parts.endings.cancelAll(instrument.orders(), EndReason.INSTRUMENT_REMOVED);
         state.answer("InstrumentRemoved").with("instrument", instrument.id)
             .with("remaining", parts.endings.remainingOf(ended));
         parts.endings.tell();

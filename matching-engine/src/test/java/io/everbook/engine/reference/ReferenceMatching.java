@@ -20,7 +20,7 @@ final class ReferenceMatching {
     private final ReferenceState state;
     private final ReferenceEvents events;
     private final ReferenceBooks books;
-    private final ReferenceEndings endings;
+    private final ReferenceOrderCloser endings;
     private final SelfTrades selfTrades;
     private final ReferenceReach reach;
     private final ReferencePhases phases;

@@ -7,7 +7,7 @@ class ReferenceParts {
     final ReferenceState state;
     final ReferenceEvents events;
     final ReferenceBooks books;
-    final ReferenceEndings endings;
+    final ReferenceOrderCloser endings;
     final SelfTrades selfTrades;
     final ReferenceReach reach;
     final ReferenceMoney money;
@@ -27,7 +27,7 @@ class ReferenceParts {
         this.state = state;
         this.events = new ReferenceEvents(state);
         this.books = books(state, events);
-        this.endings = new ReferenceEndings(state, events, books);
+        this.endings = new ReferenceOrderCloser(state, events, books);
         this.selfTrades = new SelfTrades(state);
         this.reach = new ReferenceReach(state, selfTrades);
         this.money = new ReferenceMoney(state, reach);

@@ -21,7 +21,7 @@ final class ReferenceStops {
     private final ReferencePositions positions;
     private final ReferenceEvents events;
     private final ReferenceBooks books;
-    private final ReferenceEndings endings;
+    private final ReferenceOrderCloser endings;
     private final ReferenceMatching matching;
     private final ReferencePhases phases;
     private final ReferenceMoney money;

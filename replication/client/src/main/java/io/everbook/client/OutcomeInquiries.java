@@ -37,7 +37,7 @@ final class OutcomeInquiries implements AutoCloseable {
     private final ReturnAddressEncoder address = new ReturnAddressEncoder();
     private final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer();
     private final InquiryLink.Listener onAnswer = this::onAnswer;
-    private final Question[] questions = new Question[QUESTIONS_MAX];
+    private final PendingQuery[] questions = new PendingQuery[QUESTIONS_MAX];
     private final ClientConfig config;
     private final Credentials credentials;
     private final Supplier<InquiryLink> links;
@@ -60,7 +60,7 @@ final class OutcomeInquiries implements AutoCloseable {
         patienceNs = config.timeouts().outcomeTimeoutNs();
         correlationId = config.epochClock().nanoTime();
         for (int i = 0; i < QUESTIONS_MAX; i++) {
-            questions[i] = new Question();
+            questions[i] = new PendingQuery();
         }
     }
 
@@ -128,7 +128,7 @@ final class OutcomeInquiries implements AutoCloseable {
         return work;
     }
 
-    private int poll(final Question question, final int place) {
+    private int poll(final PendingQuery question, final int place) {
         if (nowNs - question.deadlineNs >= 0) {
             remove(place);
             listener.onUnanswered(question.correlationId);
@@ -137,7 +137,7 @@ final class OutcomeInquiries implements AutoCloseable {
         return nowNs - question.nextAskNs >= 0 ? ask(question) : 0;
     }
 
-    private int ask(final Question question) {
+    private int ask(final PendingQuery question) {
         final byte[] channel = link.responseChannel();
         if (channel == null || !send(question, channel)) {
             return 0;
@@ -149,7 +149,7 @@ final class OutcomeInquiries implements AutoCloseable {
     }
 
     /** The site of the question, or the next one if that can't be sent to. */
-    private boolean send(final Question question, final byte[] channel) {
+    private boolean send(final PendingQuery question, final byte[] channel) {
         final byte[] proof = credentials.forRequest(channel);
         address.wrapAndApplyHeader(buffer, 0, messageHeader)
             .responseStream(link.responseStream())
@@ -217,7 +217,7 @@ final class OutcomeInquiries implements AutoCloseable {
     }
 
     private void remove(final int place) {
-        final Question removed = questions[place];
+        final PendingQuery removed = questions[place];
         questions[place] = questions[--count];
         questions[count] = removed;
     }

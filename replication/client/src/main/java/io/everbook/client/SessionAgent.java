@@ -31,11 +31,11 @@ final class SessionAgent implements ClusterLink.Listener, EgressAdapter.Handler 
     private final SessionPublisher publisher;
     private final PendingCommands pending;
     private final EventStream events;
-    private final HoleFiller holes;
+    private final GapFiller holes;
     private final EgressAdapter egress = new EgressAdapter(this);
     private final SessionLogon logon;
     private final LogonTimer logonTimer;
-    private final SilenceWatch watch;
+    private final LivenessMonitor watch;
     private final Backoff backoff;
     private volatile ClientState state = ClientState.CONNECTING;
     private String dropReason;
@@ -71,10 +71,10 @@ final class SessionAgent implements ClusterLink.Listener, EgressAdapter.Handler 
         timeouts = config.timeouts();
         observer = config.observer();
         events = new EventStream(config, policy.fills(), listener, pending, counters);
-        holes = new HoleFiller(config, inquiries, events, counters);
+        holes = new GapFiller(config, inquiries, events, counters);
         logon = new SessionLogon(config, policy, pending, events, listener);
         logonTimer = new LogonTimer(timeouts);
-        watch = new SilenceWatch(timeouts, pending);
+        watch = new LivenessMonitor(timeouts, pending);
         backoff = new Backoff(timeouts);
         link.connect();
     }

@@ -24,12 +24,12 @@ final class Books implements AutoCloseable {
     private final Thread thread = new Thread(this::run, "console-books");
     private final MarketView view = new MarketView();
     private final List<SiteConfig> sites;
-    private final Supplier<Picture> picture;
+    private final Supplier<ClusterView> picture;
     private volatile long wantedUntilNs = System.nanoTime();
     private volatile String missing = "Joining the market data.";
     private volatile boolean isClosed;
 
-    Books(final List<SiteConfig> sites, final Supplier<Picture> picture) {
+    Books(final List<SiteConfig> sites, final Supplier<ClusterView> picture) {
         this.sites = List.copyOf(sites);
         this.picture = picture;
         thread.setDaemon(true);
@@ -83,7 +83,7 @@ final class Books implements AutoCloseable {
 
     /** Changes when the site ends. */
     private long startedMs(final SiteConfig site) {
-        return picture.get().of(site.self()).map(status -> Picture.figure(status, "startedMs")).orElse(-1L);
+        return picture.get().of(site.self()).map(status -> ClusterView.figure(status, "startedMs")).orElse(-1L);
     }
 
     private static String driver(final SiteConfig site) {

@@ -13,12 +13,13 @@ import java.util.Objects;
  * threads of its own. It may run in a site's process; one of its own outlives the site.
  */
 public final class Console implements AutoCloseable {
-    private final Watch watch;
+    private final StatusPoller watch;
     private final Books books;
     private MetricsServer server;
 
     private Console(final ConsoleConfig config) {
-        watch = new Watch(config.sites.get(0), Objects.requireNonNullElse(config.host, config.sites.get(0).host()));
+        watch =
+            new StatusPoller(config.sites.get(0), Objects.requireNonNullElse(config.host, config.sites.get(0).host()));
         books = new Books(config.sites, watch::picture);
     }
 

@@ -31,7 +31,7 @@ final class History {
     record Failover(long atMs, String leader, long gapMs) {
     }
 
-    synchronized void add(final Picture picture, final long nowMs) {
+    synchronized void add(final ClusterView picture, final long nowMs) {
         picture.leader().filter(leader -> leader.epoch() > epoch).ifPresent(this::onTerm);
         if (Math.abs(nowMs - sampledMs) >= STEP_MS) { // either way: the clock may be set back
             sampledMs = nowMs;
@@ -51,8 +51,8 @@ final class History {
 
     /** The first term of an exchange has no gap before it. */
     private void onTerm(final PeerStatus leader) {
-        final long gapUs = Picture.figure(leader, "termGapUs");
-        final long atMs = Picture.figure(leader, "termBeganMs");
+        final long gapUs = ClusterView.figure(leader, "termGapUs");
+        final long atMs = ClusterView.figure(leader, "termBeganMs");
         epoch = leader.epoch();
         if (gapUs > 0 && failovers.stream().noneMatch(known -> known.atMs() == atMs)) {
             keep(failovers, new Failover(atMs, leader.name(), TimeUnit.MICROSECONDS.toMillis(gapUs)), FAILOVERS);

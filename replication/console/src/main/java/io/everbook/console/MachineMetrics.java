@@ -44,17 +44,17 @@ final class MachineMetrics {
             new File(directory, "journal").list((in, name) -> name.endsWith(".cq4")), new String[0]).length);
         disk("halted_differing", "1 if it has halted since its records differ from the others'.",
             directory -> new File(directory, "differs").exists() ? 1 : 0);
-        new Family(registry, "site", "reader").add("reader_records_total", "Records that a reader is done with.",
+        new MetricFamily(registry, "site", "reader").add("reader_records_total", "Records that a reader is done with.",
             to -> sites.forEach(site -> readers(site).forEach(at -> to.add(at.sequence(), site.name(), at.name()))));
         for (final SystemCounterDescriptor counter : OF_AERON) {
-            new Family(registry, "site").add("aeron_" + counter.name().toLowerCase(Locale.ROOT) + "_total",
+            new MetricFamily(registry, "site").add("aeron_" + counter.name().toLowerCase(Locale.ROOT) + "_total",
                 "The media driver's counter " + counter + ".",
                 to -> sites.forEach(site -> read(site, counter).ifPresent(value -> to.add(value, site.name()))));
         }
     }
 
     private void disk(final String name, final String help, final ToLongFunction<File> value) {
-        new Family(registry, "site").add(name, help, to -> sites.stream()
+        new MetricFamily(registry, "site").add(name, help, to -> sites.stream()
             .filter(site -> Files.isDirectory(site.directory()))
             .forEach(site -> to.add(value.applyAsLong(site.directory().toFile()), site.name())));
     }

@@ -23,11 +23,11 @@ final class Page {
     private static final Gson JSON = new Gson();
 
     private final Reply file = read();
-    private final Watch watch;
+    private final StatusPoller watch;
     private final Books books;
     private final List<SiteConfig> local;
 
-    Page(final Watch watch, final Books books, final List<SiteConfig> local) {
+    Page(final StatusPoller watch, final Books books, final List<SiteConfig> local) {
         this.watch = watch;
         this.books = books;
         this.local = local;
@@ -42,18 +42,18 @@ final class Page {
         if (!asked.matches()) {
             return Reply.text(400, "the one thing to ask for is instrument=NUMBER");
         }
-        final Picture picture = watch.picture();
+        final ClusterView picture = watch.picture();
         return new Reply(200, "application/json", Reply.NOTHING, JSON.toJson(Map.of(
             "leader", picture.leader().map(PeerStatus::name).orElse(""), "spare", picture.spare(),
-            "concerns", Concerns.of(picture, local),
+            "concerns", HealthWarnings.of(picture, local),
             "sites", picture.sites().stream().map(site -> describe(picture, site)).toList(),
             "samples", watch.history().samples(), "failovers", watch.history().failovers(),
             "market", books.describe(asked.group(1) == null ? 0 : Integer.parseInt(asked.group(1))))));
     }
 
-    private static Map<String, Object> describe(final Picture picture, final SiteMember site) {
+    private static Map<String, Object> describe(final ClusterView picture, final SiteMember site) {
         return picture.of(site).map(status -> Map.<String, Object>of("name", site.name(), "role", status.roleName(),
-                "notReady", status.notReady(), "sequence", status.sequence(), "lagBytes", Picture.lagBytes(status),
+                "notReady", status.notReady(), "sequence", status.sequence(), "lagBytes", ClusterView.lagBytes(status),
                 "roundTripsUs", picture.roundTripsUs(status)))
             .orElse(Map.of("name", site.name(), "role", "SILENT", "notReady", "no answer", "roundTripsUs", Map.of()));
     }

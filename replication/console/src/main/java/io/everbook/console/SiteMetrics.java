@@ -21,13 +21,13 @@ final class SiteMetrics {
     private static final double US = 1e-6;
 
     private final PrometheusRegistry registry;
-    private final Supplier<Picture> picture;
-    private final Family bySite;
+    private final Supplier<ClusterView> picture;
+    private final MetricFamily bySite;
 
-    SiteMetrics(final PrometheusRegistry registry, final Supplier<Picture> picture) {
+    SiteMetrics(final PrometheusRegistry registry, final Supplier<ClusterView> picture) {
         this.registry = registry;
         this.picture = picture;
-        bySite = new Family(registry, "site");
+        bySite = new MetricFamily(registry, "site");
     }
 
     void register() {
@@ -41,12 +41,12 @@ final class SiteMetrics {
     }
 
     private void ofExchange() {
-        final Family one = new Family(registry);
+        final MetricFamily one = new MetricFamily(registry);
         one.add("leader_present", "1 if a site leads.", to -> to.add(picture.get().leader().isPresent() ? 1 : 0));
         one.add("members_spare", "Members that may be lost before the exchange stops.",
             to -> to.add(picture.get().spare()));
-        new Family(registry, "site", "kind").add("site_up", "1 if the site answers.", to -> {
-            final Picture now = picture.get();
+        new MetricFamily(registry, "site", "kind").add("site_up", "1 if the site answers.", to -> {
+            final ClusterView now = picture.get();
             now.sites().forEach(site -> to.add(now.of(site).isPresent() ? 1 : 0, site.name(),
                 now.members().contains(site) ? "member" : "standby"));
         });
@@ -67,7 +67,7 @@ final class SiteMetrics {
     private void ofLog() {
         add("records_total", "Records in the site's journal: its sequence.", PeerStatus::sequence);
         add("log_bytes_total", "Bytes of the log that it has applied.", PeerStatus::logPosition);
-        add("lag_bytes", "Bytes that it knows are committed, and hasn't applied.", Picture::lagBytes);
+        add("lag_bytes", "Bytes that it knows are committed, and hasn't applied.", ClusterView::lagBytes);
         figure("sitesDiffering", 1, "sites_differing", "Sites whose records contradict this one's.");
         figure("archiveLongestTurnUs", US, "archive_longest_turn_seconds", "The archive's longest piece of work.");
     }
@@ -82,8 +82,8 @@ final class SiteMetrics {
     }
 
     private void ofNetwork() {
-        new Family(registry, "site", "peer").add("round_trip_seconds", "To another member.", to -> {
-            final Picture now = picture.get();
+        new MetricFamily(registry, "site", "peer").add("round_trip_seconds", "To another member.", to -> {
+            final ClusterView now = picture.get();
             now.answers().values().forEach(status ->
                 now.roundTripsUs(status).forEach((peer, us) -> to.add(us * US, status.name(), peer)));
         });
@@ -127,7 +127,7 @@ final class SiteMetrics {
     /** A site of an older build may not have it. */
     private void figure(final String figure, final double unit, final String name, final String help) {
         add(name, help, status -> status.figures().containsKey(figure),
-            status -> Picture.figure(status, figure) * unit);
+            status -> ClusterView.figure(status, figure) * unit);
     }
 
     private void standby(final String name, final String help, final ToDoubleFunction<StandbyStatus> value) {

@@ -4,10 +4,10 @@ import io.everbook.api.EverbookException;
 import io.everbook.api.FatalErrorHandler;
 import io.everbook.client.JournalDiscontinuityException;
 import io.everbook.embedded.EmbeddedExchange;
-import io.everbook.gateway.link.EmbeddedLink;
-import io.everbook.gateway.link.Link;
-import io.everbook.gateway.link.SitesLink;
-import io.everbook.gateway.venue.Venue;
+import io.everbook.gateway.state.ExchangeView;
+import io.everbook.gateway.upstream.ClusterExchangeLink;
+import io.everbook.gateway.upstream.EmbeddedExchangeLink;
+import io.everbook.gateway.upstream.ExchangeLink;
 import io.everbook.logging.FatalErrors;
 import io.everbook.logging.Log;
 
@@ -27,7 +27,7 @@ public final class Gateway implements AutoCloseable {
     private volatile GatewayAgent agent;
     private volatile boolean isClosing;
 
-    private Gateway(final GatewayConfig config, final int partition, final Function<Venue, Link> link) {
+    private Gateway(final GatewayConfig config, final int partition, final Function<ExchangeView, ExchangeLink> link) {
         config.check();
         GatewayLibraries.require();
         new Thread(() -> run(config, partition, link), "gateway").start();
@@ -44,9 +44,9 @@ public final class Gateway implements AutoCloseable {
     public static Gateway launch(final GatewayConfig config) {
         GatewayConfig.require(config.sites != null, "no sites are given");
         config.engine.requirePolicies();
-        final AtomicReference<SitesLink> link = new AtomicReference<>();
+        final AtomicReference<ClusterExchangeLink> link = new AtomicReference<>();
         return new Gateway(config, config.engine.partition(), venue -> {
-            link.set(new SitesLink(venue, link.get() == null ? config.sites : link.get().successorConfig(),
+            link.set(new ClusterExchangeLink(venue, link.get() == null ? config.sites : link.get().successorConfig(),
                 config.engine, config.directory, config.messages));
             return link.get();
         });
@@ -63,10 +63,10 @@ public final class Gateway implements AutoCloseable {
      */
     public static Gateway launch(final GatewayConfig config, final EmbeddedExchange exchange) {
         return new Gateway(config, exchange.config().engine().partition(),
-            venue -> new EmbeddedLink(venue, exchange, config.messages));
+            venue -> new EmbeddedExchangeLink(venue, exchange, config.messages));
     }
 
-    private void run(final GatewayConfig config, final int partition, final Function<Venue, Link> link) {
+    private void run(final GatewayConfig config, final int partition, final Function<ExchangeView, ExchangeLink> link) {
         try {
             while (!isClosing) {
                 serve(config, partition, link);
@@ -81,7 +81,8 @@ public final class Gateway implements AutoCloseable {
     }
 
     /** Returns when the gateway is closed, or when its state must be rebuilt from an earlier checkpoint. */
-    private void serve(final GatewayConfig config, final int partition, final Function<Venue, Link> link) {
+    private void serve(
+        final GatewayConfig config, final int partition, final Function<ExchangeView, ExchangeLink> link) {
         try (GatewayAgent next = new GatewayAgent(config, partition, ready)) {
             next.start(link, agent == null ? 0 : fixPort(), agent == null ? 0 : jsonPort());
             agent = next;

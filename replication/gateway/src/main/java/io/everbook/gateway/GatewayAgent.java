@@ -4,15 +4,15 @@ import io.everbook.api.EverbookException;
 import io.everbook.files.PrivateDirectories;
 import io.everbook.gateway.checkpoint.CheckpointWriter;
 import io.everbook.gateway.checkpoint.Recovery;
-import io.everbook.gateway.door.Customers;
-import io.everbook.gateway.door.Door;
-import io.everbook.gateway.door.Lobby;
-import io.everbook.gateway.door.Ports;
-import io.everbook.gateway.fix.FixDoor;
-import io.everbook.gateway.json.JsonDoor;
-import io.everbook.gateway.link.Desk;
-import io.everbook.gateway.link.Link;
-import io.everbook.gateway.venue.Venue;
+import io.everbook.gateway.fix.FixAcceptor;
+import io.everbook.gateway.json.JsonServer;
+import io.everbook.gateway.state.ExchangeView;
+import io.everbook.gateway.transport.CustomerAuthenticator;
+import io.everbook.gateway.transport.GatewayContext;
+import io.everbook.gateway.transport.Listeners;
+import io.everbook.gateway.transport.ProtocolServer;
+import io.everbook.gateway.upstream.ExchangeLink;
+import io.everbook.gateway.upstream.RequestCorrelator;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ManualIoEventLoop;
@@ -45,15 +45,15 @@ final class GatewayAgent implements AutoCloseable {
     private final ManualIoEventLoop loop = new ManualIoEventLoop(Thread.currentThread(), NioIoHandler.newFactory());
     private final IdleStrategy idle = new BackoffIdleStrategy(0, 4, 10_000, 20_000);
     private final CompletableFuture<Void> ready;
-    private final List<Door> doors = new ArrayList<>();
+    private final List<ProtocolServer> doors = new ArrayList<>();
     private final GatewayConfig config;
-    private final Venue venue;
+    private final ExchangeView venue;
     private FileChannel lock;
-    private Link link;
+    private ExchangeLink link;
     private CheckpointWriter checkpoints;
-    private Desk desk;
-    private Ports ports;
-    private FixDoor fix;
+    private RequestCorrelator desk;
+    private Listeners ports;
+    private FixAcceptor fix;
     /** Closed while nobody is served: FIX engines try their next address only where they can't connect. */
     private Channel fixServer;
     private int fixPort;
@@ -66,25 +66,29 @@ final class GatewayAgent implements AutoCloseable {
     GatewayAgent(final GatewayConfig config, final int partition, final CompletableFuture<Void> ready) {
         this.config = config;
         this.ready = ready;
-        venue = new Venue(config.symbols, partition);
+        venue = new ExchangeView(config.symbols, partition);
     }
 
     /** An agent that replaces a previous one keeps its ports, which the system may have chosen. */
-    void start(final Function<Venue, Link> links, final int previousFixPort, final int previousJsonPort) {
+    void start(
+        final Function<ExchangeView, ExchangeLink> links, final int previousFixPort, final int previousJsonPort) {
         lockDirectory();
-        ports = new Ports(loop, config.certificate == null ? null : Ports.tls(config.certificate, config.privateKey),
+        ports = new Listeners(
+            loop, config.certificate == null ? null : Listeners.tls(config.certificate, config.privateKey),
             config.maxConnections, config.maxConnectionsOfAddress);
         link = links.apply(venue);
-        desk = new Desk(venue, link);
-        final Lobby lobby = new Lobby(
-            venue, desk, new Customers(venue, config.keys, loop), () -> obstacle, text -> config.messages.accept(text));
+        desk = new RequestCorrelator(venue, link);
+        final GatewayContext lobby = new GatewayContext(
+            venue, desk, new CustomerAuthenticator(venue, config.keys, loop), () -> obstacle,
+            text -> config.messages.accept(text));
         if (config.fix != null) {
-            fix = new FixDoor(lobby, link.remarks(), config.fixSettings(), config.directory, config.spoolMb);
+            fix = new FixAcceptor(lobby, link.remarks(), config.fixSettings(), config.directory, config.spoolMb);
             fixPort = open(config.fix, previousFixPort, fix);
             fixServer.close();
         }
         if (config.json != null) {
-            jsonPort = open(config.json, previousJsonPort, new JsonDoor(lobby, config.weightLimit, config.orderLimit));
+            jsonPort =
+                open(config.json, previousJsonPort, new JsonServer(lobby, config.weightLimit, config.orderLimit));
         }
         venue.add(desk);
         final Recovery recovery = new Recovery(venue, config.directory, config.messages);
@@ -103,13 +107,13 @@ final class GatewayAgent implements AutoCloseable {
         }
     }
 
-    private int open(final InetSocketAddress address, final int previousPort, final Door door) {
+    private int open(final InetSocketAddress address, final int previousPort, final ProtocolServer door) {
         doors.add(door);
         venue.add(door);
         return listen(previousPort == 0 ? address : new InetSocketAddress(address.getAddress(), previousPort), door);
     }
 
-    private int listen(final InetSocketAddress address, final Door door) {
+    private int listen(final InetSocketAddress address, final ProtocolServer door) {
         final ChannelFuture bound = ports.open(address, door);
         while (!bound.isDone()) {
             loop.runNow();
@@ -125,7 +129,7 @@ final class GatewayAgent implements AutoCloseable {
     /** A socket wakes it at once; the link doesn't, so it sleeps for long only while it expects nothing there. */
     void cycle() {
         int work = link.poll();
-        for (final Door door : doors) {
+        for (final ProtocolServer door : doors) {
             work += door.flush();
         }
         final long nowNs = System.nanoTime();

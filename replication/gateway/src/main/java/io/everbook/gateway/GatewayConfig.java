@@ -6,7 +6,7 @@ import io.everbook.api.ParticipantKey;
 import io.everbook.client.ClientConfig;
 import io.everbook.engine.EngineConfig;
 import io.everbook.gateway.fix.FixSettings;
-import io.everbook.gateway.venue.SymbolName;
+import io.everbook.gateway.state.SymbolName;
 import io.everbook.logging.Log;
 import io.everbook.site.access.Proofs;
 

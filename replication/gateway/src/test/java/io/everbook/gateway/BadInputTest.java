@@ -3,10 +3,10 @@ package io.everbook.gateway;
 import io.everbook.api.CancelOrder;
 import io.everbook.api.Remark;
 import io.everbook.embedded.Submitter;
-import io.everbook.gateway.sandbox.DoorRig;
-import io.everbook.gateway.sandbox.FixLine;
-import io.everbook.gateway.sandbox.JsonLine;
-import io.everbook.gateway.sandbox.Line;
+import io.everbook.gateway.sandbox.FixClient;
+import io.everbook.gateway.sandbox.GatewayFixture;
+import io.everbook.gateway.sandbox.JsonClient;
+import io.everbook.gateway.sandbox.SocketClient;
 import io.everbook.testing.Suite;
 import io.everbook.testing.Tools;
 import io.netty.handler.ssl.JdkSslContext;
@@ -31,24 +31,24 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 /**
  * Bad input is refused with a reason, and does not affect other customers.
  */
-class BadInputTest extends DoorRig {
+class BadInputTest extends GatewayFixture {
     @Test
     void shouldRefuseWhatIsNoFix() {
-        final FixLine neighbour = trader(BOB);
-        final String logon = new String(line(ANN, "EVERBOOK").frame("A", FixLine.now(), "98=0|108=30"), ISO_8859_1);
+        final FixClient neighbour = trader(BOB);
+        final String logon = new String(line(ANN, "EVERBOOK").frame("A", FixClient.now(), "98=0|108=30"), ISO_8859_1);
         Map.of("GET / HTTP/1.1\r\n", "must begin with 8=FIX.4.4", "8=FIX.4.4\u00019=-1\u0001", "numeric BodyLength",
             logon.replace("98=0", "98=00"), "BodyLength (9) is wrong", logon.replace("98=0", "98=1"), "CheckSum",
             logon, "tag 553 is missing").forEach((bytes, reason) -> {
-                final FixLine line = line(ANN, "EVERBOOK");
+                final FixClient line = line(ANN, "EVERBOOK");
                 line.write(bytes.getBytes(ISO_8859_1), true);
                 expectEnd(line, reason);
             });
-        expectEnd(line(ANN, "EVERBOOK").send("D", FixLine.order("1", 1, "1")), "the first message must be a Logon");
-        final FixLine ann = trader(ANN);
+        expectEnd(line(ANN, "EVERBOOK").send("D", FixClient.order("1", 1, "1")), "the first message must be a Logon");
+        final FixClient ann = trader(ANN);
         ann.write("nonsense".getBytes(ISO_8859_1), true);
         expect(ann.send("1", "112=next"), "35=0|34=2");
 
-        expect(neighbour.send("D", FixLine.order("1", 1, "1")), "34=2|150=0");
+        expect(neighbour.send("D", FixClient.order("1", 1, "1")), "34=2|150=0");
     }
 
     @Test
@@ -60,7 +60,7 @@ class BadInputTest extends DoorRig {
             .contains(" 413 ", "up to 16384 bytes");
         assertThatThrownBy(() -> socket("/ws/none@trade")).hasMessageContaining(" 400 ");
 
-        final JsonLine api = socket("/ws-api/v3");
+        final JsonClient api = socket("/ws-api/v3");
         for (final String text : List.of("{", "[]", "[".repeat(9_000), "{\"method\":{}}",
             "{\"method\":\"depth\",\"params\":3}", "{\"method\":\"order.place\"}")) {
             api.send(text, true);
@@ -75,16 +75,16 @@ class BadInputTest extends DoorRig {
     @Test
     void shouldNotWaitForWhoSendsByHalvesOrDoesNotRead() {
         restart(doors().jsonLimits(0, 0));
-        final FixLine silent = line(ANN, "EVERBOOK");
+        final FixClient silent = line(ANN, "EVERBOOK");
         silent.write("8=FIX.4.4\u00019=80\u000135=A".getBytes(ISO_8859_1), true);
-        final Line halfHttp = http("POST /api/v3/order HTTP/1.1\r\nContent-Length: 100\r\n\r\nsymbol=");
-        final JsonLine deaf = socket("/ws-api/v3");
+        final SocketClient halfHttp = http("POST /api/v3/order HTTP/1.1\r\nContent-Length: 100\r\n\r\nsymbol=");
+        final JsonClient deaf = socket("/ws-api/v3");
         assertThatThrownBy(() -> {
             for (int i = 0; i < 2_000_000; i++) {
                 deaf.send("{\"id\":1,\"method\":\"exchangeInfo\"}", true);
             }
         }).as("who doesn't read is dropped").isInstanceOf(UncheckedIOException.class);
-        expect(trader(BOB).send("D", FixLine.order("1", 1, "1")), "150=0");
+        expect(trader(BOB).send("D", FixClient.order("1", 1, "1")), "150=0");
 
         expectEnd(silent, "not logged on within 10 s");
         assertThat(halfHttp.readUntil("}")).contains(" 408 ", "wasn't whole within 10 s");
@@ -93,11 +93,11 @@ class BadInputTest extends DoorRig {
     @Test
     void shouldLetOneAddressHaveItsShareOfConnections() {
         restart(doors().maxConnections(10, 2));
-        final FixLine ann = trader(ANN);
+        final FixClient ann = trader(ANN);
         trader(BOB);
 
         assertThatThrownBy(line(ANN, "EVERBOOK")::receive).hasCauseInstanceOf(EOFException.class);
-        expect(ann.send("D", FixLine.order("1", 1, "1")), "150=0");
+        expect(ann.send("D", FixClient.order("1", 1, "1")), "150=0");
     }
 
     @Test
@@ -106,7 +106,7 @@ class BadInputTest extends DoorRig {
         final Random random = new Random(seed);
         final String[] tags = {"35", "11", "41", "54", "55", "58", "103", "530", "37", "9000", "9001", "9003", "9005"};
         final String[] values = {"", "D", "F", "q", "H", "A", "j", "1", "-1", "9".repeat(18), "\u00ff", "=\u0001="};
-        final FixLine copy = line(ANN, "EVERBOOK-DC").logOn(signers.get(ANN), "|141=Y");
+        final FixClient copy = line(ANN, "EVERBOOK-DC").logOn(signers.get(ANN), "|141=Y");
         expect(copy, "35=A");
         final Submitter ann = served.exchange().submitter(ANN);
         for (int i = 0; i < 3_000; i++) {
@@ -135,7 +135,7 @@ class BadInputTest extends DoorRig {
         final SSLContext trusting = ((JdkSslContext) SslContextBuilder.forClient().trustManager(certificate.toFile())
             .build()).context();
 
-        final FixLine ann = closedLater(new FixLine(
+        final FixClient ann = closedLater(new FixClient(
             trusting.getSocketFactory().createSocket("127.0.0.1", served.gateway().fixPort()), ANN, "EVERBOOK"));
         expect(ann.logOn(signers.get(ANN), ""), "35=A");
         assertThat(Tools.run("curl", "-s", "--noproxy", "*", "--cacert", certificate.toString(),
@@ -143,8 +143,8 @@ class BadInputTest extends DoorRig {
         assertThatThrownBy(() -> trader(BOB)).isInstanceOf(UncheckedIOException.class);
     }
 
-    private Line http(final String bytes) {
-        final Line line = closedLater(new Line(Line.connect(served.gateway().jsonPort())) { });
+    private SocketClient http(final String bytes) {
+        final SocketClient line = closedLater(new SocketClient(SocketClient.connect(served.gateway().jsonPort())) { });
         line.write(bytes.getBytes(ISO_8859_1), true);
         return line;
     }

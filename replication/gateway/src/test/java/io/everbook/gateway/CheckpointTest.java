@@ -1,8 +1,8 @@
 package io.everbook.gateway;
 
 import io.everbook.api.EventListener;
-import io.everbook.gateway.sandbox.DoorRig;
-import io.everbook.gateway.sandbox.FixLine;
+import io.everbook.gateway.sandbox.FixClient;
+import io.everbook.gateway.sandbox.GatewayFixture;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-class CheckpointTest extends DoorRig {
+class CheckpointTest extends GatewayFixture {
     private static final String NAME = "x-BOT-0123456789abcdef0123456789";
 
     private String status;
@@ -24,8 +24,8 @@ class CheckpointTest extends DoorRig {
 
     @BeforeEach
     void trade() {
-        final FixLine ann = trader(ANN);
-        accepted = expect(ann.send("D", FixLine.order(NAME, 2, "100").replace("0.001", "0.003") + "|18=6"), "150=0");
+        final FixClient ann = trader(ANN);
+        accepted = expect(ann.send("D", FixClient.order(NAME, 2, "100").replace("0.001", "0.003") + "|18=6"), "150=0");
         order(BOB, "side=BUY&type=MARKET&quantity=0.001");
         expect(ann, "34=3|150=F");
         status = status();
@@ -71,7 +71,7 @@ class CheckpointTest extends DoorRig {
         served.close();
         Files.delete(directory.resolve("gateway/spool"));
         restart(doors());
-        final FixLine ann = resend();
+        final FixClient ann = resend();
 
         expect(ann, "35=4|34=2");
         assertThat(expect(ann, "35=j")).contains("messages 2 to 3 are no longer kept");
@@ -89,8 +89,8 @@ class CheckpointTest extends DoorRig {
         restart(doors());
         order(BOB, "side=BUY&type=MARKET&quantity=0.001");
         for (int day = 0; day < 2; day++) {
-            final FixLine ann =
-                line(ANN, "EVERBOOK").logOn(signers.get(ANN), "|141=Y|9017=" + FixLine.field(accepted, 17));
+            final FixClient ann =
+                line(ANN, "EVERBOOK").logOn(signers.get(ANN), "|141=Y|9017=" + FixClient.field(accepted, 17));
 
             expect(ann, "35=A|34=1");
             expect(ann, "34=2|97=Y|150=F|14=0.00100000");
@@ -105,8 +105,8 @@ class CheckpointTest extends DoorRig {
         return call(ANN, "GET", "order", "symbol=BTCUSDT&origClientOrderId=" + NAME);
     }
 
-    private FixLine resend() {
-        final FixLine ann = line(ANN, "EVERBOOK").next(3).logOn(signers.get(ANN), "");
+    private FixClient resend() {
+        final FixClient ann = line(ANN, "EVERBOOK").next(3).logOn(signers.get(ANN), "");
         expect(ann, "35=A");
         return ann.send("2", "7=2|16=3");
     }

@@ -4,8 +4,8 @@ import io.everbook.api.DefineParticipant;
 import io.everbook.embedded.EmbeddedConfig;
 import io.everbook.embedded.EmbeddedExchange;
 import io.everbook.embedded.Submitter;
-import io.everbook.gateway.sandbox.Line;
-import io.everbook.gateway.sandbox.Practice;
+import io.everbook.gateway.sandbox.SandboxMarket;
+import io.everbook.gateway.sandbox.SocketClient;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -36,7 +36,7 @@ class HostedGatewayTest {
         }).conclude();
         try (EmbeddedExchange exchange = EmbeddedExchange.open(config);
             Gateway gateway = Gateway.launch(
-                Practice.doors(directory.resolve("gateway"), 0, 0).onFatalError(reported::complete), exchange)) {
+                SandboxMarket.doors(directory.resolve("gateway"), 0, 0).onFatalError(reported::complete), exchange)) {
             gateway.awaitReady();
             final Submitter operator = exchange.submitter(1);
 
@@ -46,7 +46,8 @@ class HostedGatewayTest {
             assertThat(reported).succeedsWithin(Duration.ofSeconds(30));
             assertThat(reported.join()).hasStackTraceContaining("injected");
             assertThatThrownBy(gateway::awaitEnd).hasCause(reported.join());
-            assertThatThrownBy(() -> Line.connect(gateway.jsonPort())).hasRootCauseInstanceOf(ConnectException.class);
+            assertThatThrownBy(() -> SocketClient.connect(gateway.jsonPort()))
+                .hasRootCauseInstanceOf(ConnectException.class);
         }
     }
 

@@ -8,11 +8,11 @@ import io.everbook.api.TradingSession;
 import io.everbook.embedded.EmbeddedConfig;
 import io.everbook.embedded.EmbeddedExchange;
 import io.everbook.embedded.SnapshotFile;
-import io.everbook.gateway.sandbox.DoorRig;
-import io.everbook.gateway.sandbox.FixLine;
-import io.everbook.gateway.sandbox.JsonLine;
-import io.everbook.gateway.sandbox.Practice;
-import io.everbook.gateway.venue.Venue;
+import io.everbook.gateway.sandbox.FixClient;
+import io.everbook.gateway.sandbox.GatewayFixture;
+import io.everbook.gateway.sandbox.JsonClient;
+import io.everbook.gateway.sandbox.SandboxMarket;
+import io.everbook.gateway.state.ExchangeView;
 import io.everbook.protocol.Side;
 import org.junit.jupiter.api.Test;
 
@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Orders whose work does not fit into one record. */
-class LargeOrdersTest extends DoorRig {
+class LargeOrdersTest extends GatewayFixture {
     private static final int ICEBERGS = 12;
 
     @Test
@@ -41,7 +41,7 @@ class LargeOrdersTest extends DoorRig {
     @Test
     void shouldShowOnlyWhatRestsOfALimitOrderThatMatchedOverSeveralRecords() {
         icebergs();
-        final JsonLine best = socket("/ws/btcusdt@bookTicker");
+        final JsonClient best = socket("/ws/btcusdt@bookTicker");
 
         assertThat(order(BOB, "side=BUY&type=LIMIT&timeInForce=GTC&price=100&quantity=0.13&newOrderRespType=RESULT"))
             .contains("'status':'PARTIALLY_FILLED'", "'executedQty':'0.12000000'");
@@ -54,7 +54,7 @@ class LargeOrdersTest extends DoorRig {
     void shouldReportEveryFillOverFix() {
         icebergs();
 
-        final FixLine bob = trader(BOB).send("D", FixLine.order("big", 1, "100").replace("38=0.001", "38=0.12"));
+        final FixClient bob = trader(BOB).send("D", FixClient.order("big", 1, "100").replace("38=0.001", "38=0.12"));
 
         expect(bob, "150=0|39=0");
         for (int fill = 1; fill < ICEBERGS * 1_000; fill++) {
@@ -66,26 +66,28 @@ class LargeOrdersTest extends DoorRig {
     @Test
     void shouldNotShowAPausedOrderThatItFindsInASnapshot() {
         final Path files = directory.resolve("paused");
-        final Venue venue = new Venue(Map.of(), 1);
+        final ExchangeView venue = new ExchangeView(Map.of(), 1);
         try (EmbeddedExchange exchange = EmbeddedExchange.open(
-            EmbeddedConfig.builder().directory(files).engine(Practice.engine()).conclude())) {
-            final TradingSession operator = exchange.logon(Practice.OPERATOR, new ExchangeListener() { });
-            Stream.of(Practice.market(), Practice.trader(ANN)).flatMap(List::stream).forEach(operator::submit);
+            EmbeddedConfig.builder().directory(files).engine(SandboxMarket.engine()).conclude())) {
+            final TradingSession operator = exchange.logon(SandboxMarket.OPERATOR, new ExchangeListener() { });
+            Stream.of(SandboxMarket.market(), SandboxMarket.trader(ANN)).flatMap(List::stream)
+                .forEach(operator::submit);
             final TradingSession ann = exchange.logon(ANN, new ExchangeListener() { });
             IntStream.range(0, ICEBERGS).forEach(i -> ann.submit(iceberg(i)));
-            ann.submit(new NewOrder().instrument(1).clientOrderId("big").limit(10_000).quantity(13_000 * Practice.LOT));
-            venue.begin(SnapshotFile.load(exchange.snapshot().join()).restore(Practice.engine()));
+            ann.submit(
+                new NewOrder().instrument(1).clientOrderId("big").limit(10_000).quantity(13_000 * SandboxMarket.LOT));
+            venue.begin(SnapshotFile.load(exchange.snapshot().join()).restore(SandboxMarket.engine()));
         }
 
         venue.settle();
 
-        assertThat(venue.seat(ANN).order("big").executed()).isBetween(Practice.LOT, 11_000 * Practice.LOT);
+        assertThat(venue.seat(ANN).order("big").executed()).isBetween(SandboxMarket.LOT, 11_000 * SandboxMarket.LOT);
         assertThat(venue.market(venue.symbols().of(1)).side(Side.BUY)).isEmpty();
     }
 
     private static Command<?> iceberg(final int number) {
         return new NewSpecialOrder().instrument(1).clientOrderId(1, number).side(Side.SELL).limit(10_000)
-            .quantity(1_000 * Practice.LOT).iceberg(Practice.LOT);
+            .quantity(1_000 * SandboxMarket.LOT).iceberg(SandboxMarket.LOT);
     }
 
     private void icebergs() {

@@ -2,8 +2,8 @@ package io.everbook.gateway;
 
 import io.everbook.api.NewOrder;
 import io.everbook.embedded.Submitter;
-import io.everbook.gateway.sandbox.DoorRig;
-import io.everbook.gateway.sandbox.FixLine;
+import io.everbook.gateway.sandbox.FixClient;
+import io.everbook.gateway.sandbox.GatewayFixture;
 import io.everbook.protocol.Reason;
 import io.everbook.protocol.Side;
 import org.junit.jupiter.api.BeforeEach;
@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** A mass cancel ends more orders than one command of the engine does. */
-class PartialMassCancelTest extends DoorRig {
+class PartialMassCancelTest extends GatewayFixture {
     private static final int LIMIT = 10_000;
 
     @BeforeEach
@@ -33,8 +33,8 @@ class PartialMassCancelTest extends DoorRig {
 
     @Test
     void shouldCancelAllOrdersOverFixBeforeItsReportAndBeforeLaterRequests() {
-        final FixLine ann = trader(ANN);
-        ann.send("q", "11=all|530=7|60=" + FixLine.now()).send("D", FixLine.order("later", 1, "100"));
+        final FixClient ann = trader(ANN);
+        ann.send("q", "11=all|530=7|60=" + FixClient.now()).send("D", FixClient.order("later", 1, "100"));
         for (int i = 0; i < LIMIT + 2; i++) {
             assertThat(ann.receive()).contains("|150=4|");
         }

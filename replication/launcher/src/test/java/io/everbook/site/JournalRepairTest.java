@@ -1,7 +1,7 @@
 package io.everbook.site;
 
 import io.everbook.cli.Everbook;
-import io.everbook.cli.ExitCode;
+import io.everbook.cli.support.ExitCode;
 import io.everbook.journal.JournalConfig;
 import io.everbook.journal.JournalReader;
 import io.everbook.journal.JournalWriter;

@@ -2,7 +2,7 @@ package io.everbook.site;
 
 import io.aeron.cluster.ClusterTool;
 import io.everbook.cli.Everbook;
-import io.everbook.cli.ExitCode;
+import io.everbook.cli.support.ExitCode;
 import io.everbook.testing.Suite;
 import org.agrona.IoUtil;
 import org.junit.jupiter.api.Tag;

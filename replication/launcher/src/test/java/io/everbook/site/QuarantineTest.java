@@ -6,7 +6,7 @@ import io.everbook.api.EventListener;
 import io.everbook.api.NewOrder;
 import io.everbook.api.NewSpecialOrder;
 import io.everbook.cli.Everbook;
-import io.everbook.cli.ExitCode;
+import io.everbook.cli.support.ExitCode;
 import io.everbook.journal.JournalReader;
 import io.everbook.journal.RecordView;
 import io.everbook.protocol.CommandRejectedDecoder;

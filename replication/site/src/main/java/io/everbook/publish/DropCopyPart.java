@@ -32,7 +32,7 @@ final class DropCopyPart implements ReaderPart {
         aeron = AeronClients.connect(config.aeronDirectory(), NAME);
         try {
             requests = new RequestEndpoint(aeron, config.requestChannels(), Streams.DROP_COPY_REQUESTS,
-                ReaderDoor.ofDropCopy(config), config.messages(), Subscription::new);
+                ReaderAuthenticator.ofDropCopy(config), config.messages(), Subscription::new);
         } catch (final Throwable t) {
             CloseHelper.quietClose(aeron);
             throw t;
@@ -49,8 +49,8 @@ final class DropCopyPart implements ReaderPart {
         CloseHelper.quietCloseAll(requests, aeron);
     }
 
-    private final class Subscription implements AskerSession {
-        private final AnswerPublication answers;
+    private final class Subscription implements RequesterSession {
+        private final ResponsePublication answers;
         private final ReportBacklog backlog;
         private final int asker;
         private final JournalReader reader;
@@ -58,7 +58,7 @@ final class DropCopyPart implements ReaderPart {
         private boolean begun;
         private long nextHeartbeatNs;
 
-        private Subscription(final AnswerPublication answers, final int asker) {
+        private Subscription(final ResponsePublication answers, final int asker) {
             this.answers = answers;
             this.asker = asker;
             backlog = new ReportBacklog(answers);

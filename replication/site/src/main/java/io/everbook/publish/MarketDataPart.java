@@ -55,7 +55,7 @@ final class MarketDataPart implements ReaderPart {
             live = open(new LivePublications(aeron, config.liveChannels()));
             publisher = begin(config.partition());
             requests = open(new RequestEndpoint(aeron, config.requestChannels(), Streams.MARKET_DATA_REQUESTS,
-                ReaderDoor.open(), messages, (answers, asker) -> new Answers(answers)));
+                ReaderAuthenticator.open(), messages, (answers, asker) -> new Answers(answers)));
         } catch (final Throwable t) {
             CloseHelper.quietCloseAll(opened);
             throw t;
@@ -156,10 +156,10 @@ final class MarketDataPart implements ReaderPart {
         CloseHelper.quietCloseAll(opened);
     }
 
-    private final class Answers implements AskerSession {
-        private final AnswerPublication to;
+    private final class Answers implements RequesterSession {
+        private final ResponsePublication to;
 
-        private Answers(final AnswerPublication to) {
+        private Answers(final ResponsePublication to) {
             this.to = to;
         }
 

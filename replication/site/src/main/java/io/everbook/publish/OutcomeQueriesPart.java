@@ -14,7 +14,7 @@ import org.agrona.collections.Long2ObjectHashMap;
 final class OutcomeQueriesPart implements ReaderPart {
     static final String NAME = "outcome-queries";
 
-    private final Long2ObjectHashMap<AnswerPublication> ways = new Long2ObjectHashMap<>();
+    private final Long2ObjectHashMap<ResponsePublication> ways = new Long2ObjectHashMap<>();
     private final Aeron aeron;
     private final OutcomeReader reader;
     private final OutcomeDesk desk;
@@ -27,7 +27,7 @@ final class OutcomeQueriesPart implements ReaderPart {
         aeron = AeronClients.connect(config.queryAeronDirectory(), NAME);
         try {
             requests = new RequestEndpoint(aeron, config.queryChannels(), Streams.OUTCOME_QUERIES,
-                ReaderDoor.ofOutcomes(config), config.messages(), Session::new);
+                ReaderAuthenticator.ofOutcomes(config), config.messages(), Session::new);
         } catch (final Throwable t) {
             CloseHelper.quietCloseAll(reader, aeron);
             throw t;
@@ -35,7 +35,7 @@ final class OutcomeQueriesPart implements ReaderPart {
     }
 
     private void answer(final long number, final DirectBuffer buffer, final int offset, final int length) {
-        final AnswerPublication answers = ways.get(number);
+        final ResponsePublication answers = ways.get(number);
         if (answers != null) {
             answers.send(buffer, offset, length);
         }
@@ -51,11 +51,11 @@ final class OutcomeQueriesPart implements ReaderPart {
         CloseHelper.quietCloseAll(requests, reader, aeron);
     }
 
-    private final class Session implements AskerSession {
+    private final class Session implements RequesterSession {
         private final long number = ++lastNumber;
         private final int asker;
 
-        private Session(final AnswerPublication answers, final int asker) {
+        private Session(final ResponsePublication answers, final int asker) {
             this.asker = asker;
             ways.put(number, answers);
         }

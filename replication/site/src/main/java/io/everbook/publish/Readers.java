@@ -154,7 +154,7 @@ public final class Readers implements AutoCloseable {
     }
 
     private void serve(final String name, final Supplier<ReaderPart> part) {
-        run(new RestartingAgent(name, () -> new UnlessSuperseded(config.site(), part), config.messages()));
+        run(new RestartingAgent(name, () -> new SupersessionGuard(config.site(), part), config.messages()));
     }
 
     private void run(final Agent agent) {

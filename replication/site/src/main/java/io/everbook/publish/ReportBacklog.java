@@ -10,10 +10,10 @@ import org.agrona.ExpandableRingBuffer;
  */
 final class ReportBacklog {
     private final ExpandableRingBuffer held = new ExpandableRingBuffer(0, ExpandableRingBuffer.MAX_CAPACITY, false);
-    private final AnswerPublication publication;
+    private final ResponsePublication publication;
     private final ExpandableRingBuffer.MessageConsumer sender;
 
-    ReportBacklog(final AnswerPublication publication) {
+    ReportBacklog(final ResponsePublication publication) {
         this.publication = publication;
         sender = (buffer, offset, length, headOffset) -> publication.send(buffer, offset, length);
     }

@@ -33,10 +33,10 @@ final class RequestEndpoint implements AutoCloseable {
     private final TokenBucket newcomers = new TokenBucket(ASKERS_MAX, NEW_PER_SECOND);
     private final ReturnAddress address = new ReturnAddress();
     private final List<Subscription> subscriptions = new ArrayList<>();
-    private final List<Asker> askers = new ArrayList<>();
+    private final List<Requester> askers = new ArrayList<>();
     private final Aeron aeron;
-    private final ReaderDoor door;
-    private final AskerSession.Factory sessions;
+    private final ReaderAuthenticator door;
+    private final RequesterSession.Factory sessions;
     private final Refusals refusals;
     private long nowNs;
 
@@ -44,9 +44,9 @@ final class RequestEndpoint implements AutoCloseable {
         final Aeron aeron,
         final List<String> channels,
         final int stream,
-        final ReaderDoor door,
+        final ReaderAuthenticator door,
         final Consumer<String> messages,
-        final AskerSession.Factory sessions) {
+        final RequesterSession.Factory sessions) {
         this.aeron = aeron;
         this.door = door;
         refusals = new Refusals("requests", messages);
@@ -69,7 +69,7 @@ final class RequestEndpoint implements AutoCloseable {
     }
 
     private int poll(final int place) {
-        final Asker asker = askers.get(place);
+        final Requester asker = askers.get(place);
         try {
             if (!asker.isOver(nowNs) && door.stands(asker.key(), asker.checkedBy())) {
                 return asker.poll(nowNs);
@@ -89,7 +89,7 @@ final class RequestEndpoint implements AutoCloseable {
         }
         final int addressLength = address.length();
         try {
-            final Asker asker =
+            final Requester asker =
                 find(((Image) header.context()).sourceIdentity(), buffer, offset, addressLength);
             if (asker != null && !door.mayAsk(asker.key(), nowNs)) {
                 refusals.add("participant " + asker.key().participant() + " asks more than its quota");
@@ -101,7 +101,7 @@ final class RequestEndpoint implements AutoCloseable {
         }
     }
 
-    private Asker find(
+    private Requester find(
         final String source, final DirectBuffer buffer, final int offset, final int addressLength) {
         for (int i = 0; i < askers.size(); i++) {
             if (askers.get(i).isAt(buffer, offset, addressLength)) {
@@ -124,16 +124,16 @@ final class RequestEndpoint implements AutoCloseable {
         return false;
     }
 
-    private Asker add(
+    private Requester add(
         final String source, final DirectBuffer buffer, final int offset, final int addressLength) {
         final Keyring keyring = door.keyring();
         final CredentialVerifier.Verdict verdict = door.check(source, address);
         if (verdict.refusal() != null) {
             refusals.add(verdict.refusal(), source);
         }
-        final AnswerPublication answers = new AnswerPublication(aeron, address, source);
+        final ResponsePublication answers = new ResponsePublication(aeron, address, source);
         try {
-            askers.add(new Asker(buffer, offset, addressLength, answers,
+            askers.add(new Requester(buffer, offset, addressLength, answers,
                 sessions.open(answers, door.firm(verdict.key())), verdict.key(), keyring, nowNs));
             return askers.get(askers.size() - 1);
         } catch (final Throwable t) {

@@ -6,7 +6,7 @@ import io.aeron.security.CredentialsSupplier;
 import io.aeron.security.SessionProxy;
 import io.everbook.api.EverbookException;
 import io.everbook.api.internal.Internal;
-import io.everbook.site.generation.Stamp;
+import io.everbook.site.generation.MessageAuthenticator;
 import org.agrona.collections.LongHashSet;
 
 import java.nio.charset.StandardCharsets;
@@ -103,8 +103,8 @@ public final class ClusterSecret {
 
     /** {@return a signer and verifier of whole messages} */
     @Internal
-    public Stamp stamp() {
-        return new Stamp(this::forRequest, this::proves);
+    public MessageAuthenticator stamp() {
+        return new MessageAuthenticator(this::forRequest, this::proves);
     }
 
     /** {@return the credentials with which a site connects to its peers} */

@@ -3,12 +3,12 @@ package io.everbook.site;
 import io.everbook.api.internal.Internal;
 import io.everbook.protocol.MessageHeaderDecoder;
 import io.everbook.protocol.SiteStatusDecoder;
-import io.everbook.site.generation.Obstacle;
+import io.everbook.site.generation.PromotionBlocker;
 import io.everbook.site.protocol.Beacon;
 import io.everbook.site.state.KnownSites;
 import io.everbook.site.state.RoleProbe;
 import io.everbook.site.state.Roster;
-import io.everbook.site.state.SiteFigures;
+import io.everbook.site.state.StatusMetrics;
 import org.agrona.DirectBuffer;
 
 import java.nio.charset.StandardCharsets;
@@ -180,7 +180,8 @@ public record PeerStatus(
         return role != Beacon.STANDBY ? null : new StandbyStatus(
             figures.getOrDefault(STANDBY + "Source", -1L).intValue(), figures.getOrDefault(STANDBY + "LagCommands", 0L),
             figures.getOrDefault(STANDBY + "LagBytes", 0L), figures.getOrDefault(STANDBY + "LagMs", 0L),
-            Obstacle.words(figures.getOrDefault(OBSTACLE, -1L)), provenMs == 0 ? null : Instant.ofEpochMilli(provenMs));
+            PromotionBlocker.words(figures.getOrDefault(OBSTACLE, -1L)),
+            provenMs == 0 ? null : Instant.ofEpochMilli(provenMs));
     }
 
     /** {@return how many instruments are in OUTAGE, how many in each state of a plan, and how many are HELD} */
@@ -214,7 +215,7 @@ public record PeerStatus(
             status.chain(), status.epoch(), status.logPosition(), status.commitPosition(), status.clockNs(),
             status.wallNs(), status.logicVersion(), status.maxLogicVersion(), status.caughtUp() == 1,
             status.fresh() == 1, status.logStart(), text(notReady), text(configuration),
-            SiteFigures.decode(buffer, end, offset + length - end));
+            StatusMetrics.decode(buffer, end, offset + length - end));
     }
 
     private static String text(final byte[] bytes) {

@@ -16,9 +16,9 @@ import io.everbook.site.Site;
 import io.everbook.site.SiteConfig;
 import io.everbook.site.SiteMember;
 import io.everbook.site.StandbySettings;
+import io.everbook.site.generation.DrillMarker;
 import io.everbook.site.generation.Generation;
 import io.everbook.site.generation.Loopback;
-import io.everbook.site.generation.Proven;
 import org.agrona.IoUtil;
 
 import java.io.IOException;
@@ -97,7 +97,7 @@ public final class Drill {
             removeLeftovers();
             copyTo(Files.createDirectory(copy));
             final Proof proof = prove(isolated(copy));
-            Proven.write(config.directory(), proof.time);
+            DrillMarker.write(config.directory(), proof.time);
             return proof;
         } catch (final IOException ex) {
             throw new EverbookException("can't copy " + config.directory() + ": " + ex, ex);

@@ -2,7 +2,7 @@ package io.everbook.standby;
 
 import io.everbook.protocol.StandbyAction;
 import io.everbook.site.generation.AdminRequest;
-import io.everbook.site.generation.Mandate;
+import io.everbook.site.generation.Attribution;
 
 import java.util.List;
 import java.util.function.ToIntFunction;
@@ -12,7 +12,7 @@ import java.util.function.ToIntFunction;
  * plan that re-opens them.
  */
 public final class Promotion {
-    private final Mandate mandate;
+    private final Attribution mandate;
     private List<String> members = List.of();
     private boolean isPlanned;
     private boolean isForced;

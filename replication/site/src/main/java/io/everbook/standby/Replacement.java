@@ -10,7 +10,7 @@ import io.everbook.site.SiteList;
 import io.everbook.site.SiteMember;
 import io.everbook.site.SiteRules;
 import io.everbook.site.generation.AdminRequest;
-import io.everbook.site.generation.Mandate;
+import io.everbook.site.generation.Attribution;
 import io.everbook.site.validation.PlainText;
 
 import java.time.Duration;
@@ -38,8 +38,8 @@ public final class Replacement {
     private Duration wait = Duration.ofMinutes(10);
     private Consumer<String> progress = line -> { };
     private ReplacementStatusPoller sites;
-    private Commentary told;
-    private Mandate mandate;
+    private ReplacementProgress told;
+    private Attribution mandate;
 
     /**
      * Prepares it.
@@ -106,7 +106,7 @@ public final class Replacement {
         try (ReplacementStatusPoller onlooker = new ReplacementStatusPoller(config, host)) {
             sites = onlooker;
             mandate = change.mandate();
-            told = new Commentary(progress, sites);
+            told = new ReplacementProgress(progress, sites);
             final Plan plan = plan(change);
             final SiteSet unlisted = plan.coming().only(site -> !sites.list().sites().contains(site));
             if (unlisted.stream().anyMatch(sites.members()::has)) {
@@ -180,7 +180,7 @@ public final class Replacement {
     }
 
     private PromotionReport ask(final SiteMember site, final AdminRequest order) {
-        try (SiteOrders orders = new SiteOrders(config, host, person)) {
+        try (AdminRequestClient orders = new AdminRequestClient(config, host, person)) {
             return PromotionReport.parse(await(() -> orders.ask(site, order)));
         }
     }
@@ -210,7 +210,7 @@ public final class Replacement {
         final boolean isKnown = before.number() > 0 && sites.listed().equals(wanted) && sites.have(mustHear, before);
         if (!isKnown) {
             final SiteList next = before.next(wanted.all());
-            try (SiteOrders orders = new SiteOrders(config, host, person)) {
+            try (AdminRequestClient orders = new AdminRequestClient(config, host, person)) {
                 mustHear.with(sites.members()).only(sites.members()::has).stream()
                     .filter(site -> sites.of(site).filter(each -> each.figures().containsKey(PeerStatus.PROTOCOL))
                         .isPresent())

@@ -4,7 +4,7 @@ import io.everbook.api.Epoch;
 import io.everbook.api.EverbookException;
 import io.everbook.site.SiteList;
 import io.everbook.site.SiteMember;
-import io.everbook.site.generation.Mandate;
+import io.everbook.site.generation.Attribution;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -18,7 +18,7 @@ import java.util.stream.IntStream;
 public final class SiteChange {
     private static final Pattern SITE = Pattern.compile("([^=,;@\\s]+)(?:=([0-9]{1,2}))?(?:@(\\S+))?");
 
-    private final Mandate mandate;
+    private final Attribution mandate;
     private final List<String> leaving = new ArrayList<>();
     private final List<Matcher> coming = new ArrayList<>();
     private boolean keeps;
@@ -80,7 +80,7 @@ public final class SiteChange {
         return this;
     }
 
-    Mandate mandate() {
+    Attribution mandate() {
         return mandate;
     }
 

@@ -10,7 +10,7 @@ import io.everbook.site.SiteConfig;
 import io.everbook.site.SiteMember;
 import io.everbook.site.SiteStatuses;
 import io.everbook.site.generation.AdminRequest;
-import io.everbook.site.generation.Mandate;
+import io.everbook.site.generation.Attribution;
 import io.everbook.site.validation.PlainText;
 
 import java.util.Comparator;
@@ -128,15 +128,15 @@ public final class Standby {
         return waiting;
     }
 
-    static Mandate mandate(final String reason) {
+    static Attribution mandate(final String reason) {
         if (reason == null || reason.isBlank()) {
             throw new EverbookException("why? Give a reason, which stands in the log");
         }
-        return new Mandate("", reason);
+        return new Attribution("", reason);
     }
 
     private String ask(final SiteMember whom, final AdminRequest order) {
-        try (SiteOrders orders = new SiteOrders(config, host, person)) {
+        try (AdminRequestClient orders = new AdminRequestClient(config, host, person)) {
             final AdminRequest.Answer answer = orders.ask(whom, order);
             if (!answer.isDone()) {
                 throw new EverbookException(PlainText.of(answer.text()));

@@ -11,7 +11,7 @@ import io.everbook.api.RegisteredReader;
 import io.everbook.api.ScheduleInstrumentState;
 import io.everbook.api.Xxh64;
 import io.everbook.embedded.AnyCommand;
-import io.everbook.embedded.Heard;
+import io.everbook.embedded.RecordingListener;
 import io.everbook.engine.Genesis;
 import io.everbook.journal.JournalReader;
 import io.everbook.journal.RegisteredReaders;
@@ -220,7 +220,7 @@ class EveryEventOfSitesTest {
 
         void logOn() {
             if (client == null) {
-                final ClientConfig config = three.config(session, Heard.whole(this::hear))
+                final ClientConfig config = three.config(session, RecordingListener.whole(this::hear))
                     .resumeFromEvent(compared + heard.size() + 1).batching(session != TRADERS[0]);
                 client = three.add(new ExchangeClient(session == Genesis.OPERATOR_SESSION
                     ? config.participant(1).secret(TestCluster.OPERATOR_SECRET) : config));

@@ -1,7 +1,7 @@
 package io.everbook.site;
 
+import io.everbook.site.generation.Attribution;
 import io.everbook.site.generation.Generation;
-import io.everbook.site.generation.Mandate;
 import io.everbook.site.state.SiteDirectory;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -20,7 +20,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
  */
 class GenerationsTest {
     private static final Generation PROMOTED =
-        new Generation(35, 1 << 31 | 8, 100, -7, false, true, new Mandate("alice", "Feuer\nnumber=1 \u00e4"));
+        new Generation(35, 1 << 31 | 8, 100, -7, false, true, new Attribution("alice", "Feuer\nnumber=1 \u00e4"));
 
     @TempDir
     private Path directory;

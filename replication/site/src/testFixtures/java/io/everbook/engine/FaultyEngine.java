@@ -25,7 +25,7 @@ public enum FaultyEngine {
     NO_DEDUPE {
         @Override
         CommandGate gate(final EngineState state, final EventPublisher publisher) {
-            return new PlantedGate(state, publisher) {
+            return new InjectedBugGate(state, publisher) {
                 @Override
                 protected boolean answerRepeat(final IncomingCommand command, final Session session) {
                     return true;
@@ -37,7 +37,7 @@ public enum FaultyEngine {
     GAP_AS_OUTCOME {
         @Override
         CommandGate gate(final EngineState state, final EventPublisher publisher) {
-            return new PlantedGate(state, publisher) {
+            return new InjectedBugGate(state, publisher) {
                 @Override
                 public boolean passesNumber(final IncomingCommand command) {
                     final boolean passes = super.passesNumber(command);
@@ -54,7 +54,7 @@ public enum FaultyEngine {
     REJECT_KEEPS_NUMBER {
         @Override
         CommandGate gate(final EngineState state, final EventPublisher publisher) {
-            return new PlantedGate(state, publisher) {
+            return new InjectedBugGate(state, publisher) {
                 private final Map<Integer, Long> takenBack = new HashMap<>();
 
                 @Override
@@ -76,7 +76,7 @@ public enum FaultyEngine {
     NO_FENCE {
         @Override
         CommandGate gate(final EngineState state, final EventPublisher publisher) {
-            return new PlantedGate(state, publisher) {
+            return new InjectedBugGate(state, publisher) {
                 @Override
                 public boolean passesNumber(final IncomingCommand command) {
                     final Session session = command.session();
@@ -170,7 +170,7 @@ public enum FaultyEngine {
             && command.number() > session.lastCommandNumber();
     }
 
-    private static final class HashOrderGate extends PlantedGate {
+    private static final class HashOrderGate extends InjectedBugGate {
         private final MassCancelDecoder decoder = new MassCancelDecoder();
         private final EngineState state;
         private final EventPublisher publisher;

@@ -18,7 +18,7 @@ public final class UnforcedJournal {
         try {
             final Field forcer = JournalWriter.class.getDeclaredField("forcer");
             forcer.setAccessible(true);
-            forcer.set(writer, new FileForcer(writer.directory()) {
+            forcer.set(writer, new FileSyncer(writer.directory()) {
                 @Override
                 boolean force() {
                     return false;

@@ -9,7 +9,7 @@ import io.aeron.logbuffer.Header;
 import io.everbook.api.MassCancel;
 import io.everbook.embedded.StopPoints;
 import io.everbook.engine.FaultyEngine;
-import io.everbook.engine.PlantedEngine;
+import io.everbook.engine.InjectedBugEngine;
 import io.everbook.journal.SkippingJournal;
 import io.everbook.site.protocol.Safeguard;
 import io.everbook.site.state.SiteParts;
@@ -59,8 +59,8 @@ public final class FaultySites {
             case "NO_GENERATION_CHECK" -> real.without(Safeguard.GENERATION_FENCE);
             case "PROMOTION_BELOW" -> real.without(Safeguard.COPY_BEFORE_PROMOTION);
             case "POISONED" -> real.withEngines(
-                PlantedSites.engines(PlantedEngine.POISONED::create, PlantedEngine.POISONED::restore));
-            default -> real.withEngines(PlantedSites.engines(
+                InjectedBugSites.engines(InjectedBugEngine.POISONED::create, InjectedBugEngine.POISONED::restore));
+            default -> real.withEngines(InjectedBugSites.engines(
                 FaultyEngine.valueOf(mistake)::create, FaultyEngine.valueOf(mistake)::restore));
         };
     }

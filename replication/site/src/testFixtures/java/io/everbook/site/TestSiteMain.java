@@ -4,7 +4,7 @@ import io.everbook.embedded.EngineFactory;
 import io.everbook.embedded.StopPoint;
 import io.everbook.embedded.StopPoints;
 import io.everbook.engine.EngineConfig;
-import io.everbook.engine.PlantedEngine;
+import io.everbook.engine.InjectedBugEngine;
 import io.everbook.journal.JournalConfig;
 import io.everbook.journal.JournalWriter;
 import io.everbook.site.state.SiteParts;
@@ -20,7 +20,7 @@ import java.util.function.Function;
 
 /**
  * Runs a site that is not as it should be: {@code CONFIG [POINT SEQUENCE]} throws at a stop point,
- * {@code CONFIG plant NAME} has a {@link PlantedEngine}, {@code CONFIG clock MS} a clock that is off;
+ * {@code CONFIG plant NAME} has a {@link InjectedBugEngine}, {@code CONFIG clock MS} a clock that is off;
  * {@code CONFIG halt POINT [SEQUENCE]} is gone when it comes to a stop point; {@code CONFIG seed PEER} is seeded first;
  * {@code CONFIG slow SECONDS} takes that long to open its journal;
  * {@code CONFIG risk NAME...} has those policies for later, see {@link MarketHours};
@@ -49,7 +49,7 @@ public final class TestSiteMain {
 
     private static SiteParts wrong(final SiteParts real, final String[] args) {
         return switch (args[1]) {
-            case "plant" -> real.withEngines(planted(PlantedEngine.valueOf(args[2])));
+            case "plant" -> real.withEngines(planted(InjectedBugEngine.valueOf(args[2])));
             case "seed" -> {
                 SiteSeed.prepare(SiteConfig.load(Path.of(args[0])), args[2]);
                 yield real;
@@ -92,8 +92,8 @@ public final class TestSiteMain {
         return () -> SystemEpochNanoClock.INSTANCE.nanoTime() + ns;
     }
 
-    private static Function<EngineConfig, EngineFactory> planted(final PlantedEngine engine) {
-        return PlantedSites.engines(engine::create, engine::restore);
+    private static Function<EngineConfig, EngineFactory> planted(final InjectedBugEngine engine) {
+        return InjectedBugSites.engines(engine::create, engine::restore);
     }
 
     private static StopPoints failing(final String[] args) {

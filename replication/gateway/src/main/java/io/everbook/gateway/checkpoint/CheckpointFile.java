@@ -4,9 +4,9 @@ import com.google.gson.Gson;
 import com.google.gson.GsonBuilder;
 import io.everbook.engine.EngineConfig;
 import io.everbook.engine.MatchingEngine;
-import io.everbook.gateway.venue.StatePart;
-import io.everbook.gateway.venue.Symbol;
-import io.everbook.gateway.venue.Venue;
+import io.everbook.gateway.state.ExchangeView;
+import io.everbook.gateway.state.StatePart;
+import io.everbook.gateway.state.Symbol;
 
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
@@ -61,7 +61,7 @@ record CheckpointFile(Path path, Header header) {
     }
 
     /** Reads the parts that the venue has registered, and the engine unless the configuration is null. */
-    Content read(final Venue venue, final EngineConfig config) throws IOException {
+    Content read(final ExchangeView venue, final EngineConfig config) throws IOException {
         final Map<String, Object> parts = new HashMap<>();
         MatchingEngine engine = null;
         try (ZipInputStream zip = input(path)) {

@@ -1,6 +1,6 @@
 package io.everbook.gateway.checkpoint;
 
-import io.everbook.gateway.venue.Venue;
+import io.everbook.gateway.state.ExchangeView;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -21,7 +21,7 @@ public final class CheckpointWriter implements AutoCloseable {
     /** The pause after a checkpoint, as a multiple of the time that it took. */
     private static final int PAUSE_FACTOR = 10;
 
-    private final Venue venue;
+    private final ExchangeView venue;
     private final Recovery recovery;
     private final CheckpointDirectory directory;
     private final Runnable sync;
@@ -32,7 +32,7 @@ public final class CheckpointWriter implements AutoCloseable {
 
     /** The sync action makes durable the files to which a checkpoint refers. It runs on the writing thread. */
     public CheckpointWriter(
-        final Venue venue, final Recovery recovery, final Path directory, final Runnable sync,
+        final ExchangeView venue, final Recovery recovery, final Path directory, final Runnable sync,
         final Consumer<String> warnings) {
         this.venue = venue;
         this.recovery = recovery;

@@ -4,7 +4,7 @@ import com.google.gson.JsonParseException;
 import io.everbook.api.EverbookException;
 import io.everbook.engine.EngineConfig;
 import io.everbook.engine.MatchingEngine;
-import io.everbook.gateway.venue.Venue;
+import io.everbook.gateway.state.ExchangeView;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -24,14 +24,14 @@ import java.util.function.Consumer;
 public final class Recovery {
     private final Deque<CheckpointFile> candidates = new ArrayDeque<>();
     private final List<Path> rejected = new ArrayList<>();
-    private final Venue venue;
+    private final ExchangeView venue;
     private final Consumer<String> warnings;
     private String settings;
     private boolean hasSalvaged;
     private long resumedSequence;
 
     /** Finds the checkpoints in a gateway's directory. */
-    public Recovery(final Venue venue, final Path directory, final Consumer<String> warnings) {
+    public Recovery(final ExchangeView venue, final Path directory, final Consumer<String> warnings) {
         this.venue = venue;
         this.warnings = warnings;
         try {

@@ -5,7 +5,7 @@ import com.google.gson.TypeAdapter;
 import com.google.gson.stream.JsonReader;
 import com.google.gson.stream.JsonToken;
 import com.google.gson.stream.JsonWriter;
-import io.everbook.gateway.venue.Symbol;
+import io.everbook.gateway.state.Symbol;
 
 import java.io.IOException;
 import java.util.ArrayList;

@@ -1,8 +1,8 @@
 package io.everbook.gateway.fix;
 
-import io.everbook.gateway.venue.Candles;
-import io.everbook.gateway.venue.Decimals;
-import io.everbook.gateway.venue.OrderTerms;
+import io.everbook.gateway.state.Candles;
+import io.everbook.gateway.state.Decimals;
+import io.everbook.gateway.state.OrderTerms;
 
 import java.time.LocalDate;
 import java.time.format.DateTimeFormatter;
@@ -58,8 +58,8 @@ final class Body {
     }
 
     /**
-     * Adds a timestamp with microseconds. {@link Wire} shortens it if the gateway is set to milliseconds, so stored
-     * messages do not depend on that setting. The tag must be one of {@link #TIMESTAMPS}.
+     * Adds a timestamp with microseconds. {@link FixMessageWriter} shortens it if the gateway is set to milliseconds,
+     * so stored messages do not depend on that setting. The tag must be one of {@link #TIMESTAMPS}.
      */
     Body timeNs(final int tag, final long timeNs) {
         final long micros = timeNs / 1_000 % 1_000;

@@ -1,8 +1,8 @@
 package io.everbook.gateway.fix;
 
-import io.everbook.gateway.venue.Market;
-import io.everbook.gateway.venue.Symbol;
-import io.everbook.gateway.venue.Venue;
+import io.everbook.gateway.state.ExchangeView;
+import io.everbook.gateway.state.Market;
+import io.everbook.gateway.state.Symbol;
 import io.everbook.protocol.Side;
 
 import java.util.List;
@@ -16,7 +16,7 @@ final class BookSubscription {
     private static final List<Side> SIDES = List.of(Side.BUY, Side.SELL);
 
     private final Terms terms;
-    private final Venue venue;
+    private final ExchangeView venue;
     private final Market market;
     private boolean awaitsSnapshot = true;
     private long snapshotSequence;
@@ -26,7 +26,7 @@ final class BookSubscription {
     record Terms(String id, String types, int depth, boolean isIncremental) {
     }
 
-    BookSubscription(final Terms terms, final Venue venue, final Symbol symbol) {
+    BookSubscription(final Terms terms, final ExchangeView venue, final Symbol symbol) {
         this.terms = terms;
         this.venue = venue;
         market = venue.market(symbol);

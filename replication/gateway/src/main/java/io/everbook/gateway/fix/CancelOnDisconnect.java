@@ -2,11 +2,11 @@ package io.everbook.gateway.fix;
 
 import io.everbook.api.SetDeadMansSwitch;
 import io.everbook.engine.VenueView;
-import io.everbook.gateway.door.Lobby;
-import io.everbook.gateway.link.Asker;
-import io.everbook.gateway.link.Lease;
-import io.everbook.gateway.venue.Decision;
-import io.everbook.gateway.venue.Memo;
+import io.everbook.gateway.state.Decision;
+import io.everbook.gateway.state.Memo;
+import io.everbook.gateway.transport.GatewayContext;
+import io.everbook.gateway.upstream.Lease;
+import io.everbook.gateway.upstream.RequestCallback;
 import io.everbook.protocol.Reason;
 
 import java.util.concurrent.TimeUnit;
@@ -17,12 +17,12 @@ import java.util.function.BooleanSupplier;
  * the cancelling, so it also happens if the gateway fails. The switch is tied to the gateway's lease; without a lease
  * it is set again four times per grace period. Runs on the gateway's thread.
  */
-final class CancelOnDisconnect implements Asker {
+final class CancelOnDisconnect implements RequestCallback {
     private static final long GRACE_MIN_NS = TimeUnit.SECONDS.toNanos(1);
     private static final int RENEWALS = 4;
 
-    private final Connection connection;
-    private final Lobby lobby;
+    private final FixConnection connection;
+    private final GatewayContext lobby;
     private final Lease lease;
     private final int session;
     private final BooleanSupplier holdsSession;
@@ -32,7 +32,7 @@ final class CancelOnDisconnect implements Asker {
     private int undecided;
 
     CancelOnDisconnect(
-        final Connection connection, final Lobby lobby, final Lease lease, final int session,
+        final FixConnection connection, final GatewayContext lobby, final Lease lease, final int session,
         final BooleanSupplier holdsSession) {
         this.connection = connection;
         this.lobby = lobby;

@@ -4,12 +4,12 @@ import io.everbook.api.AmendOrder;
 import io.everbook.api.AmendSpecialOrder;
 import io.everbook.api.CancelOrder;
 import io.everbook.api.Command;
-import io.everbook.gateway.venue.Instructions;
-import io.everbook.gateway.venue.Memo;
-import io.everbook.gateway.venue.Order;
-import io.everbook.gateway.venue.OrderTerms;
-import io.everbook.gateway.venue.Seat;
-import io.everbook.gateway.venue.Symbols;
+import io.everbook.gateway.state.Instructions;
+import io.everbook.gateway.state.Memo;
+import io.everbook.gateway.state.Order;
+import io.everbook.gateway.state.OrderTerms;
+import io.everbook.gateway.state.SessionOrderCache;
+import io.everbook.gateway.state.Symbols;
 import io.everbook.protocol.PegPrice;
 import io.everbook.protocol.Reason;
 import io.everbook.protocol.TimeInForce;
@@ -30,11 +30,11 @@ import static io.everbook.gateway.fix.RequestRefusal.require;
 final class ChangeRequest extends RequestFields {
     private static final long NONE = OrderTerms.NONE;
 
-    private final Seat seat;
+    private final SessionOrderCache seat;
     private final Order order;
 
     /** The session's earlier commands for the order must have been decided. */
-    ChangeRequest(final Symbols symbols, final Seat seat, final Message message) {
+    ChangeRequest(final Symbols symbols, final SessionOrderCache seat, final Message message) {
         super(symbols, message);
         this.seat = seat;
         order = seat.named(orderId(), text(Tags.ORIG_CL_ORD_ID));

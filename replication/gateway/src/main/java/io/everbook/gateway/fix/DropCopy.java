@@ -1,7 +1,7 @@
 package io.everbook.gateway.fix;
 
-import io.everbook.gateway.door.Lobby;
-import io.everbook.gateway.link.GatewayRemarks;
+import io.everbook.gateway.transport.GatewayContext;
+import io.everbook.gateway.upstream.GatewayRemarks;
 import quickfix.FieldNotFound;
 import quickfix.Message;
 import quickfix.UnsupportedMessageType;
@@ -21,23 +21,23 @@ final class DropCopy implements Service {
     private Service current;
 
     DropCopy(
-        final Connection connection, final Lobby lobby, final GatewayRemarks remarks, final DropCopyOutboxes copies,
-        final int participant, final Message logon) {
-        final Supplier<TemporaryDropCopy> switchToTemporary = () -> {
-            final TemporaryDropCopy temporary = new TemporaryDropCopy(connection, copies, participant);
+        final FixConnection connection, final GatewayContext lobby, final GatewayRemarks remarks,
+        final DropCopyOutboxes copies, final int participant, final Message logon) {
+        final Supplier<TransientDropCopy> switchToTemporary = () -> {
+            final TransientDropCopy temporary = new TransientDropCopy(connection, copies, participant);
             current = temporary;
             return temporary;
         };
         final boolean isTemporary = !remarks.isAvailable()
             || "Y".equals(logon.getOptionalString(TEMPORARY_NUMBERS).orElse(""))
-            || LastingService.resets(logon) && "0".equals(logon.getOptionalString(Tags.AFTER_EXEC_ID).orElse(""))
+            || PersistentService.resets(logon) && "0".equals(logon.getOptionalString(Tags.AFTER_EXEC_ID).orElse(""))
             || ReportReplay.DROP_COPY.refusal(logon, copies.of(participant), lobby.venue()) != null;
         current = isTemporary ? switchToTemporary.get()
-            : new LastingDropCopy(connection, lobby, remarks, copies, participant, switchToTemporary);
+            : new PersistentDropCopy(connection, lobby, remarks, copies, participant, switchToTemporary);
     }
 
     /** Returns the body of a row's copy. An ExecutionReport names its session. */
-    static String bodyOf(final Row row) {
+    static String bodyOf(final StoredMessage row) {
         return row.type() != '8' ? row.body()
             : Parties.withParty(row.body(), row.session(), CLIENT_ID).add(Tags.COPY_MSG_INDICATOR, 'Y').toString();
     }

@@ -2,10 +2,10 @@ package io.everbook.gateway.fix;
 
 import io.everbook.api.JournalRecord;
 import io.everbook.engine.Genesis;
-import io.everbook.gateway.venue.LostRecords;
-import io.everbook.gateway.venue.Memo;
-import io.everbook.gateway.venue.RemarkRecord;
-import io.everbook.gateway.venue.Venue;
+import io.everbook.gateway.state.ExchangeView;
+import io.everbook.gateway.state.LostRecords;
+import io.everbook.gateway.state.Memo;
+import io.everbook.gateway.state.RemarkRecord;
 
 import java.util.HashMap;
 import java.util.Map;
@@ -26,8 +26,8 @@ final class DropCopyOutboxes {
     private static final int RESETS = 9083;
 
     private final Map<Integer, Position> positions = new HashMap<>();
-    private final Venue venue;
-    private final Spool spool;
+    private final ExchangeView venue;
+    private final ResendStore spool;
     private final Outboxes outboxes;
     private long lastExecutionId;
 
@@ -38,7 +38,7 @@ final class DropCopyOutboxes {
     record State(Map<Integer, Position> positions, long lastExecutionId) {
     }
 
-    DropCopyOutboxes(final Venue venue, final Spool spool, final Outboxes outboxes) {
+    DropCopyOutboxes(final ExchangeView venue, final ResendStore spool, final Outboxes outboxes) {
         this.venue = venue;
         this.spool = spool;
         this.outboxes = outboxes;
@@ -54,7 +54,7 @@ final class DropCopyOutboxes {
         lastExecutionId = state.lastExecutionId();
     }
 
-    Spool spool() {
+    ResendStore spool() {
         return spool;
     }
 
@@ -62,7 +62,7 @@ final class DropCopyOutboxes {
     long keptAfter() {
         while (spool.begin() < spool.end()) {
             if (spool.holds(spool.begin())) {
-                final Row oldest = spool.read(spool.begin());
+                final StoredMessage oldest = spool.read(spool.begin());
                 return spool.begin() == 0 ? venue.firstExecutionId() - 1
                     : oldest.executionId() - (oldest.isCopied() ? 1 : 0);
             }
@@ -94,7 +94,7 @@ final class DropCopyOutboxes {
     }
 
     /** Called with each row of a trading session. */
-    void onRow(final Row row) {
+    void onRow(final StoredMessage row) {
         lastExecutionId = row.executionId();
         if (row.isCopied() && !positions.isEmpty()) {
             copy(row, row.participant());
@@ -104,10 +104,11 @@ final class DropCopyOutboxes {
         }
     }
 
-    private void copy(final Row row, final int participant) {
+    private void copy(final StoredMessage row, final int participant) {
         if (positions.containsKey(participant)) {
             final Outbox outbox = of(participant);
-            outbox.add(new Row(outbox.last(), row.executionId(), row.timeMs(), row.participant(), row.session(),
+            outbox.add(
+                new StoredMessage(outbox.last(), row.executionId(), row.timeMs(), row.participant(), row.session(),
                 row.type(), false, DropCopy.bodyOf(row)));
         }
     }
@@ -154,10 +155,11 @@ final class DropCopyOutboxes {
         final String type = memo.get(Memo.MSG_TYPE);
         expectIncoming(outbox, memo);
         if (type != null) {
-            final Reports.Report message = Outboxes.said(type.charAt(0), memo, outbox);
+            final ExecutionReportEncoder.Report message = Outboxes.said(type.charAt(0), memo, outbox);
             final long id = Math.max(lastExecutionId, venue.firstExecutionId() - 1);
             final long timeMs = TimeUnit.NANOSECONDS.toMillis(record.timeNs());
-            outbox.add(new Row(outbox.last(), id, timeMs, 0, 0, message.type(), false, message.body().toString()));
+            outbox.add(
+                new StoredMessage(outbox.last(), id, timeMs, 0, 0, message.type(), false, message.body().toString()));
             outbox.lostBelow(0);
             if (memo.get(ReportReplay.AFTER) != null) {
                 ReportReplay.DROP_COPY.apply(memo, id, timeMs, outbox, venue);

@@ -65,7 +65,7 @@ record InboundMessage(String text, Message fields, FieldException fault, boolean
     }
 
     boolean isFix44() {
-        return text.startsWith(Frames.BEGIN);
+        return text.startsWith(FixFrameDecoder.BEGIN);
     }
 
     /** Whether it is a Logon that restarts the sequence numbers of both sides. */

@@ -1,10 +1,10 @@
 package io.everbook.gateway.fix;
 
 import io.everbook.api.ParticipantKey;
-import io.everbook.gateway.door.Customers;
-import io.everbook.gateway.door.Lobby;
-import io.everbook.gateway.link.GatewayRemarks;
-import io.everbook.gateway.link.Lease;
+import io.everbook.gateway.transport.CustomerAuthenticator;
+import io.everbook.gateway.transport.GatewayContext;
+import io.everbook.gateway.upstream.GatewayRemarks;
+import io.everbook.gateway.upstream.Lease;
 import quickfix.field.EncryptMethod;
 import quickfix.field.HeartBtInt;
 import quickfix.field.NextExpectedMsgSeqNum;
@@ -27,14 +27,15 @@ final class Logons {
     private static final int HEARTBEAT_MAX_S = 3_600;
 
     /** The newest order entry connection of each session. A closed one may still have requests to submit. */
-    private final Map<Integer, Connection> trading = new HashMap<>();
-    private final Lobby lobby;
+    private final Map<Integer, FixConnection> trading = new HashMap<>();
+    private final GatewayContext lobby;
     private final FixSettings settings;
     private final Outboxes outboxes;
     private final GatewayRemarks remarks;
     private final Lease lease;
 
-    Logons(final Lobby lobby, final FixSettings settings, final Outboxes outboxes, final GatewayRemarks remarks) {
+    Logons(
+        final GatewayContext lobby, final FixSettings settings, final Outboxes outboxes, final GatewayRemarks remarks) {
         this.lobby = lobby;
         this.settings = settings;
         this.outboxes = outboxes;
@@ -42,7 +43,7 @@ final class Logons {
         lease = new Lease(remarks);
     }
 
-    void take(final Connection connection, final InboundMessage logon) {
+    void take(final FixConnection connection, final InboundMessage logon) {
         final String compId = settings.compId();
         final String target = logon.get(Tags.TARGET_COMP_ID);
         final String sender = logon.get(Tags.SENDER_COMP_ID);
@@ -93,7 +94,7 @@ final class Logons {
     }
 
     private void authenticate(
-        final Connection connection, final InboundMessage logon, final boolean trades, final int id) {
+        final FixConnection connection, final InboundMessage logon, final boolean trades, final int id) {
         final String name = logon.get(Tags.USERNAME);
         if (name.isEmpty() || logon.get(Tags.PASSWORD).isEmpty() && logon.get(Tags.RAW_DATA).isEmpty()) {
             connection.refuse("tag " + (name.isEmpty() ? Tags.USERNAME : Tags.PASSWORD) + " is missing");
@@ -107,7 +108,7 @@ final class Logons {
                 start(connection, logon, new OrderEntry(connection, lobby, lease, outboxes.of(id), id), key,
                     trading.get(id));
                 if (connection.isOpen()) {
-                    Optional.ofNullable(trading.put(id, connection)).ifPresent(Connection::replace);
+                    Optional.ofNullable(trading.put(id, connection)).ifPresent(FixConnection::replace);
                 }
             } else if (connection.isOpen()) {
                 start(connection, logon,
@@ -119,8 +120,8 @@ final class Logons {
 
     /** The log does not record a client's Heartbeats, so a running connection may expect a higher number. */
     private static void start(
-        final Connection connection, final InboundMessage logon, final Service service, final ParticipantKey key,
-        final Connection running) {
+        final FixConnection connection, final InboundMessage logon, final Service service, final ParticipantKey key,
+        final FixConnection running) {
         final int expected = Math.max(service.nextIncoming(), running == null ? 0 : running.nextIncoming());
         final long next = service.nextOutgoing();
         final int requested = logon.number(NextExpectedMsgSeqNum.FIELD);
@@ -133,16 +134,16 @@ final class Logons {
         }
     }
 
-    private static Customers.Proof proof(final InboundMessage logon) {
+    private static CustomerAuthenticator.Proof proof(final InboundMessage logon) {
         if (logon.get(Tags.RAW_DATA).isEmpty()) {
-            return new Customers.Proof(logon.get(Tags.PASSWORD), null, null);
+            return new CustomerAuthenticator.Proof(logon.get(Tags.PASSWORD), null, null);
         }
         final StringJoiner signed = new StringJoiner(String.valueOf(Body.END));
         for (final int tag : new int[] {
             Tags.MSG_TYPE, Tags.SENDER_COMP_ID, Tags.TARGET_COMP_ID, Tags.MSG_SEQ_NUM, Tags.SENDING_TIME}) {
             signed.add(logon.get(tag));
         }
-        return new Customers.Proof(
-            null, signed.toString().getBytes(ISO_8859_1), Customers.signature(logon.get(Tags.RAW_DATA)));
+        return new CustomerAuthenticator.Proof(
+            null, signed.toString().getBytes(ISO_8859_1), CustomerAuthenticator.signature(logon.get(Tags.RAW_DATA)));
     }
 }

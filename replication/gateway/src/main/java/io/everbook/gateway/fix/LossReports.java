@@ -1,8 +1,8 @@
 package io.everbook.gateway.fix;
 
-import io.everbook.gateway.venue.LostRecords;
-import io.everbook.gateway.venue.Order;
-import io.everbook.gateway.venue.Venue;
+import io.everbook.gateway.state.ExchangeView;
+import io.everbook.gateway.state.LostRecords;
+import io.everbook.gateway.state.Order;
 
 import java.util.ArrayList;
 import java.util.Collections;
@@ -33,11 +33,11 @@ final class LossReports {
     private static final long CORRECTION_IDS = 25_000_000_000_000L;
 
     /** The last messages of a checkpoint that could not be resumed, by outbox and MsgSeqNum. */
-    private final Map<Integer, NavigableMap<Long, Row>> salvaged = new HashMap<>();
-    private final Venue venue;
-    private final Spool spool;
+    private final Map<Integer, NavigableMap<Long, StoredMessage>> salvaged = new HashMap<>();
+    private final ExchangeView venue;
+    private final ResendStore spool;
 
-    LossReports(final Venue venue, final Spool spool) {
+    LossReports(final ExchangeView venue, final ResendStore spool) {
         this.venue = venue;
         this.spool = spool;
     }
@@ -49,7 +49,7 @@ final class LossReports {
             long position = outbox.isNumbered() ? outbox.last() : -1;
             for (long number = outbox.count() - outbox.first();
                 number > 0 && position >= spool.end() - SALVAGED_BYTES && spool.holds(position); number--) {
-                final Row row = spool.read(position);
+                final StoredMessage row = spool.read(position);
                 salvaged.computeIfAbsent(key, same -> new TreeMap<>()).put(number, row);
                 position = row.type() == NEWS ? -1 : row.previous();
             }
@@ -61,7 +61,7 @@ final class LossReports {
         salvaged.clear();
     }
 
-    void report(final LostRecords loss, final Outboxes outboxes, final Reports reports) {
+    void report(final LostRecords loss, final Outboxes outboxes, final ExecutionReportEncoder reports) {
         final long timeMs = TimeUnit.NANOSECONDS.toMillis(loss.timeNs());
         final String news = new Body().add(HEADLINE, "REPORTS_VOID").add(LINES_OF_TEXT, 1)
             .add(Tags.TEXT, "ExecIDs from " + loss.firstVoidId() + " to " + loss.lastVoidId() + " are void").toString();
@@ -70,20 +70,20 @@ final class LossReports {
             outbox.lostBelow(Long.MAX_VALUE);
             final List<String> corrections = corrections(loss, key, outbox);
             outbox.skip(loss.generations() * Outbox.GAP, corrections.size());
-            corrections.forEach(body -> outbox.add(new Row(outbox.last(), loss.lastVoidId() + 1, timeMs, 0, 0,
+            corrections.forEach(body -> outbox.add(new StoredMessage(outbox.last(), loss.lastVoidId() + 1, timeMs, 0, 0,
                 body == null ? '0' : '8', false, Objects.toString(body, ""))));
-            outbox.add(new Row(outbox.last(), loss.lastVoidId() + 1, timeMs, 0, 0, NEWS, false, news));
+            outbox.add(new StoredMessage(outbox.last(), loss.lastVoidId() + 1, timeMs, 0, 0, NEWS, false, news));
             if (!venue.isComplete()) {
                 outbox.forgetNumbers();
             }
         });
         // Drop copies without lasting numbers read the spool directly.
-        spool.append(new Row(-1, loss.lastVoidId() + 1, timeMs, 0, 0, NEWS, true, news));
+        spool.append(new StoredMessage(-1, loss.lastVoidId() + 1, timeMs, 0, 0, NEWS, true, news));
         long id = loss.lastVoidId() + CORRECTION_IDS;
         for (final int session : venue.sessions()) {
             for (final Order order
                 : venue.seat(session).liveOrders().stream().sorted(Comparator.comparingLong(Order::id)).toList()) {
-                outboxes.add(session, ++id, timeMs, new Reports.Report(
+                outboxes.add(session, ++id, timeMs, new ExecutionReportEncoder.Report(
                     '8', true, reports.restatement(order, Long.toString(id), "RESTATED", loss.timeNs())));
             }
         }

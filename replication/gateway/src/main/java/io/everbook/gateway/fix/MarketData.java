@@ -1,11 +1,11 @@
 package io.everbook.gateway.fix;
 
 import io.everbook.engine.VenueView;
-import io.everbook.gateway.venue.Market;
-import io.everbook.gateway.venue.Memo;
-import io.everbook.gateway.venue.Symbol;
-import io.everbook.gateway.venue.Venue;
-import io.everbook.gateway.venue.VenueListener;
+import io.everbook.gateway.state.ExchangeView;
+import io.everbook.gateway.state.ExchangeViewListener;
+import io.everbook.gateway.state.Market;
+import io.everbook.gateway.state.Memo;
+import io.everbook.gateway.state.Symbol;
 import io.everbook.protocol.InstrumentState;
 import io.everbook.protocol.Side;
 import io.everbook.protocol.StateReason;
@@ -25,7 +25,7 @@ import java.util.Set;
  * The market data service of one connection: books by price, trades, states and the security list. Messages are sent at
  * the pace at which the subscriber reads them. Used by the gateway's thread.
  */
-final class MarketData extends PassingService implements VenueListener {
+final class MarketData extends TransientService implements ExchangeViewListener {
     private static final int SUBSCRIPTIONS_PER_SYMBOL = 16;
     private static final int DEPTH_MAX = 5_000;
     private static final int BYTES_PER_CYCLE = 256 * 1_024;
@@ -33,12 +33,12 @@ final class MarketData extends PassingService implements VenueListener {
     private final Map<String, List<BookSubscription>> byRequest = new HashMap<>();
     private final Int2ObjectHashMap<List<BookSubscription>> byInstrument = new Int2ObjectHashMap<>();
     private final MarketDataQueue queue = new MarketDataQueue(this::send);
-    private final Venue venue;
+    private final ExchangeView venue;
     private final TradingStatus status;
     private final OutputMeter meter;
     private int bytesInCycle;
 
-    MarketData(final Connection connection, final Venue venue) {
+    MarketData(final FixConnection connection, final ExchangeView venue) {
         super(connection);
         this.venue = venue;
         status = new TradingStatus(venue, this::enqueue);

@@ -1,7 +1,7 @@
 package io.everbook.gateway.fix;
 
-import io.everbook.gateway.venue.Answer;
-import io.everbook.gateway.venue.Memo;
+import io.everbook.gateway.state.CommandResult;
+import io.everbook.gateway.state.Memo;
 
 import static io.everbook.gateway.fix.OrderTags.LAST_RPT_REQUESTED;
 import static io.everbook.gateway.fix.OrderTags.MASS_STATUS_REQ_ID;
@@ -28,8 +28,8 @@ final class MassReports {
     }
 
     /** Returns null unless the record ends an OrderMassCancelRequest. */
-    static Reports.Report massCancel(
-        final Answer answer, final long cancelled, final RequestRefusal refusal, final long timeNs) {
+    static ExecutionReportEncoder.Report massCancel(
+        final CommandResult answer, final long cancelled, final RequestRefusal refusal, final long timeNs) {
         final Memo memo = answer.memo();
         final long type = memo.number(Tags.MASS_CANCEL_REQUEST_TYPE);
         if (type < 1 || type > 7) {
@@ -48,11 +48,12 @@ final class MassReports {
             final String code = refusal.code() == UNKNOWN_SYMBOL ? "1" : refusal.code() == UNSUPPORTED ? "0" : null;
             body.add(Tags.MASS_CANCEL_REJECT_REASON, code).add(Tags.TEXT, refusal.getMessage());
         }
-        return new Reports.Report('r', false, body);
+        return new ExecutionReportEncoder.Report('r', false, body);
     }
 
     /** Returns null unless the record ends a MassQuote or QuoteCancel that failed or wants an acknowledgement. */
-    static Reports.Report quoteAcknowledgement(final Answer answer, final RequestRefusal refusal) {
+    static ExecutionReportEncoder.Report quoteAcknowledgement(
+        final CommandResult answer, final RequestRefusal refusal) {
         final Memo memo = answer.memo();
         final boolean isWanted = memo.get(QUOTE_RESPONSE_LEVEL) == null
             || memo.number(QUOTE_RESPONSE_LEVEL) == 2 || refusal != null || answer.remaining() > 0;
@@ -71,7 +72,7 @@ final class MassReports {
             // QuoteStatus has the same numbers as QuoteCancelType, and 0 for an accepted quote.
             body.add(QUOTE_STATUS, Math.min(memo.number(QUOTE_CANCEL_TYPE), CANCELED_ALL));
         }
-        return new Reports.Report('b', false, body);
+        return new ExecutionReportEncoder.Report('b', false, body);
     }
 
     /** Completes a status report, if it responds to an OrderMassStatusRequest. */

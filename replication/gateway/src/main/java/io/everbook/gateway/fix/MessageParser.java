@@ -39,14 +39,15 @@ final class MessageParser {
         return new FieldException(SessionRejectReason.OTHER, text, NO_TAG);
     }
 
-    InboundMessage parse(final Frames.Frame frame) {
+    InboundMessage parse(final FixFrameDecoder.Frame frame) {
         final Message fields = new Message();
         final String text = frame.text();
         try {
             return switch (frame.kind()) {
                 case GARBLED -> new InboundMessage("", fields, fault(text), true);
                 case OVERSIZED -> new InboundMessage(text, fields, new FieldException(
-                    SessionRejectReason.VALUE_IS_INCORRECT, "BodyLength (9) is above " + Frames.BODY_MAX, 9), false);
+                    SessionRejectReason.VALUE_IS_INCORRECT, "BodyLength (9) is above " + FixFrameDecoder.BODY_MAX, 9),
+                    false);
                 case MESSAGE -> new InboundMessage(text, fields, read(text, fields), false);
             };
         } catch (final InvalidMessage | RuntimeException ex) {
@@ -64,7 +65,7 @@ final class MessageParser {
 
     /** Fills in the fields and returns the first fault, or null. */
     private FieldException read(final String text, final Message fields) throws InvalidMessage {
-        if (!text.startsWith(Frames.BEGIN)) {
+        if (!text.startsWith(FixFrameDecoder.BEGIN)) {
             return fault("Incorrect BeginString, expecting FIX.4.4");
         }
         try {

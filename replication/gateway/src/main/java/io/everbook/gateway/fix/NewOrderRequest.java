@@ -3,7 +3,7 @@ package io.everbook.gateway.fix;
 import io.everbook.api.Command;
 import io.everbook.api.NewOrder;
 import io.everbook.api.NewSpecialOrder;
-import io.everbook.gateway.venue.Symbols;
+import io.everbook.gateway.state.Symbols;
 import io.everbook.protocol.PegPrice;
 import io.everbook.protocol.TimeInForce;
 import quickfix.Message;

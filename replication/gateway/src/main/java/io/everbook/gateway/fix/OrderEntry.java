@@ -2,11 +2,11 @@ package io.everbook.gateway.fix;
 
 import io.everbook.api.Command;
 import io.everbook.api.Remark;
-import io.everbook.gateway.door.Lobby;
-import io.everbook.gateway.link.Asker;
-import io.everbook.gateway.link.Lease;
-import io.everbook.gateway.venue.Decision;
-import io.everbook.gateway.venue.Memo;
+import io.everbook.gateway.state.Decision;
+import io.everbook.gateway.state.Memo;
+import io.everbook.gateway.transport.GatewayContext;
+import io.everbook.gateway.upstream.Lease;
+import io.everbook.gateway.upstream.RequestCallback;
 import quickfix.FieldNotFound;
 import quickfix.Message;
 import quickfix.UnsupportedMessageType;
@@ -19,7 +19,7 @@ import java.util.function.IntConsumer;
  * A trading session on one connection. A greeting through the log takes the session from whoever had it; from its
  * record on, the log says what the customer still owes, and nothing of an earlier connection can be decided.
  */
-final class OrderEntry extends LastingService implements Asker {
+final class OrderEntry extends PersistentService implements RequestCallback {
     private static final int UNDECIDED_MAX = 512;
 
     private final int session;
@@ -32,7 +32,8 @@ final class OrderEntry extends LastingService implements Asker {
     private int undecided;
 
     OrderEntry(
-        final Connection connection, final Lobby lobby, final Lease lease, final Outbox outbox, final int session) {
+        final FixConnection connection, final GatewayContext lobby, final Lease lease, final Outbox outbox,
+        final int session) {
         super(connection, lobby, outbox);
         this.session = session;
         holdsSession = () -> outbox.holder() == greeting && !connection.isReplaced();
@@ -61,7 +62,7 @@ final class OrderEntry extends LastingService implements Asker {
         final Memo memo = new Memo().add(Outboxes.GREETING, 1)
             .add(Outboxes.LOGON_NUMBER, resets(logon) ? null : number);
         greeting = lobby.desk().submit(session, new Remark(), memo, connection::isOpen,
-            new Asker() {
+            new RequestCallback() {
                 @Override
                 public void onDecided(final Decision decision) {
                     onGreeted(logon, TimeUnit.MILLISECONDS.toNanos(Long.parseLong(grace)), nextIncoming);
@@ -99,7 +100,7 @@ final class OrderEntry extends LastingService implements Asker {
     public void say(final char type, final Message message, final int nextIncoming) {
         final Memo memo = describe(message, numbered(type, nextIncoming)).add(ReportReplay.AFTER, replayAfter);
         replayAfter = null;
-        submit(new Remark(), memo, new Asker() {
+        submit(new Remark(), memo, new RequestCallback() {
             @Override
             public void onDecided(final Decision decision) {
                 if (memo.get(ReportReplay.AFTER) != null) {
@@ -145,7 +146,7 @@ final class OrderEntry extends LastingService implements Asker {
     }
 
     /** A command that marks messages as received must not overtake a request that waits. */
-    private void submit(final Command<?> command, final Memo memo, final Asker asker) {
+    private void submit(final Command<?> command, final Memo memo, final RequestCallback asker) {
         countUndecided();
         queue.inTurn(() -> lobby.desk().submit(session, command, memo, holdsSession, asker));
     }

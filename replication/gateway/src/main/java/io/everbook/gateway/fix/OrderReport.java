@@ -1,10 +1,10 @@
 package io.everbook.gateway.fix;
 
-import io.everbook.gateway.venue.Instructions;
-import io.everbook.gateway.venue.Memo;
-import io.everbook.gateway.venue.Order;
-import io.everbook.gateway.venue.OrderTerms;
-import io.everbook.gateway.venue.Symbol;
+import io.everbook.gateway.state.Instructions;
+import io.everbook.gateway.state.Memo;
+import io.everbook.gateway.state.Order;
+import io.everbook.gateway.state.OrderTerms;
+import io.everbook.gateway.state.Symbol;
 import io.everbook.protocol.EndReason;
 import io.everbook.protocol.OrderType;
 import io.everbook.protocol.PegPrice;

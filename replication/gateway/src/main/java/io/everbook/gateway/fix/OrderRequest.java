@@ -3,12 +3,12 @@ package io.everbook.gateway.fix;
 import io.everbook.api.Command;
 import io.everbook.api.MassCancel;
 import io.everbook.api.Remark;
-import io.everbook.gateway.venue.Answer;
-import io.everbook.gateway.venue.ClientIds;
-import io.everbook.gateway.venue.Memo;
-import io.everbook.gateway.venue.Order;
-import io.everbook.gateway.venue.Seat;
-import io.everbook.gateway.venue.Venue;
+import io.everbook.gateway.state.ClientIds;
+import io.everbook.gateway.state.CommandResult;
+import io.everbook.gateway.state.ExchangeView;
+import io.everbook.gateway.state.Memo;
+import io.everbook.gateway.state.Order;
+import io.everbook.gateway.state.SessionOrderCache;
 import io.everbook.protocol.Reason;
 import io.everbook.protocol.Side;
 import quickfix.FieldException;
@@ -46,8 +46,8 @@ final class OrderRequest implements BooleanSupplier {
     private static final int REMARK_ROOM = 420;
     private static final int ECHO_MAX = 64;
 
-    private final Venue venue;
-    private final Seat seat;
+    private final ExchangeView venue;
+    private final SessionOrderCache seat;
     private final RequestQueue queue;
     private final char type;
     private final Message message;
@@ -61,7 +61,7 @@ final class OrderRequest implements BooleanSupplier {
 
     /** The memo has the message's sequence number and its {@link #memoType}. */
     OrderRequest(
-        final Venue venue, final int session, final RequestQueue queue, final char type, final Message message,
+        final ExchangeView venue, final int session, final RequestQueue queue, final char type, final Message message,
         final Memo memo) throws FieldNotFound, UnsupportedMessageType {
         this.venue = venue;
         this.queue = queue;
@@ -171,7 +171,7 @@ final class OrderRequest implements BooleanSupplier {
         return cancels.isEmpty();
     }
 
-    private void onCancelled(final Answer answer) {
+    private void onCancelled(final CommandResult answer) {
         isCancelling = false;
         if (answer.reason() == Reason.NONE && answer.remaining() == 0) {
             cancels.removeFirst();

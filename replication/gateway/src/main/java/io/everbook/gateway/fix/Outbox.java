@@ -22,7 +22,7 @@ final class Outbox {
     /** The position of the last row of each finished piece, by the index after that row. */
     private final NavigableMap<Long, Long> pieces = new TreeMap<>();
     private final List<Gap> gaps = new ArrayList<>();
-    private final Spool spool;
+    private final ResendStore spool;
     private long count;
     private long last = -1;
     private long first;
@@ -45,13 +45,13 @@ final class Outbox {
 
     /** The connection that serves the session here. */
     interface Reader {
-        void onRow(long index, Row row);
+        void onRow(long index, StoredMessage row);
 
         /** The customer has come by another connection, here or elsewhere. */
         void onSuperseded();
     }
 
-    Outbox(final Spool spool) {
+    Outbox(final ResendStore spool) {
         this.spool = spool;
     }
 
@@ -84,7 +84,7 @@ final class Outbox {
     }
 
     /** Returns null if the row is no longer kept. */
-    Row rowAt(final long position) {
+    StoredMessage rowAt(final long position) {
         return spool.holds(position) ? spool.read(position) : null;
     }
 
@@ -184,7 +184,7 @@ final class Outbox {
         reader = reader == leaving ? null : reader;
     }
 
-    void add(final Row row) {
+    void add(final StoredMessage row) {
         last = spool.append(row);
         if (++count % PIECE == 0) {
             finishPiece();
@@ -208,8 +208,8 @@ final class Outbox {
     }
 
     /** The rows from an index to the end of its piece; the first of them are left out if they are no longer kept. */
-    Deque<Row> piece(final long index) {
-        final Deque<Row> rows = new ArrayDeque<>();
+    Deque<StoredMessage> piece(final long index) {
+        final Deque<StoredMessage> rows = new ArrayDeque<>();
         long position = pieces.getOrDefault(endOfPiece(index), last);
         for (long left = endOfPiece(index) - index; left > 0 && spool.holds(position); left--) {
             rows.addFirst(spool.read(position));

@@ -10,14 +10,14 @@ final class OutboxReader {
     private static final long NOT_BEGUN = -1;
 
     private final Outbox outbox;
-    private final Wire wire;
+    private final FixMessageWriter wire;
     private long next = NOT_BEGUN;
     private long nextAgain;
     private long endAgain;
     private long firstForgotten;
     private long lastForgotten;
 
-    OutboxReader(final Outbox outbox, final Wire wire) {
+    OutboxReader(final Outbox outbox, final FixMessageWriter wire) {
         this.outbox = outbox;
         this.wire = wire;
     }
@@ -42,7 +42,7 @@ final class OutboxReader {
     }
 
     /** Whether it has sent a row that was just made. */
-    boolean takes(final long index, final Row row) {
+    boolean takes(final long index, final StoredMessage row) {
         if (index != next || nextAgain < endAgain || !wire.hasRoom()) {
             return false;
         }
@@ -78,7 +78,7 @@ final class OutboxReader {
             return outbox.afterGap(from);
         }
         final long end = Math.min(limit, outbox.endOfPiece(Math.max(0, from)));
-        final Deque<Row> rows = outbox.piece(Math.max(0, from));
+        final Deque<StoredMessage> rows = outbox.piece(Math.max(0, from));
         long index = Math.min(end, outbox.endOfPiece(Math.max(0, from)) - rows.size());
         if (index > from) {
             firstForgotten = firstForgotten == 0 ? outbox.numberOf(from) : firstForgotten;
@@ -86,7 +86,7 @@ final class OutboxReader {
         }
         long unfilled = from;
         for (; index < end; index++) {
-            final Row row = rows.removeFirst();
+            final StoredMessage row = rows.removeFirst();
             if (!isAgain || !row.isAdmin()) {
                 fill(unfilled, index);
                 send(row, outbox.numberOf(index), isAgain);
@@ -97,7 +97,7 @@ final class OutboxReader {
         return end;
     }
 
-    private void send(final Row row, final long number, final boolean isAgain) {
+    private void send(final StoredMessage row, final long number, final boolean isAgain) {
         if (isAgain) {
             wire.resend(row.type(), number, row.body(), row.timeMs());
         } else {

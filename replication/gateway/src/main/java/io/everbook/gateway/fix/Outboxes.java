@@ -1,12 +1,12 @@
 package io.everbook.gateway.fix;
 
-import io.everbook.gateway.venue.Answer;
-import io.everbook.gateway.venue.Decision;
-import io.everbook.gateway.venue.Execution;
-import io.everbook.gateway.venue.LostRecords;
-import io.everbook.gateway.venue.Memo;
-import io.everbook.gateway.venue.StatePart;
-import io.everbook.gateway.venue.Venue;
+import io.everbook.gateway.state.CommandResult;
+import io.everbook.gateway.state.Decision;
+import io.everbook.gateway.state.ExchangeView;
+import io.everbook.gateway.state.Execution;
+import io.everbook.gateway.state.LostRecords;
+import io.everbook.gateway.state.Memo;
+import io.everbook.gateway.state.StatePart;
 import io.everbook.protocol.RemarkDecoder;
 import org.agrona.collections.Int2ObjectHashMap;
 
@@ -38,19 +38,19 @@ final class Outboxes {
     private static final String SAID_TYPES = "01235Aj";
 
     private final Int2ObjectHashMap<Outbox> outboxes = new Int2ObjectHashMap<>();
-    private final Venue venue;
-    private final Spool spool;
-    private final Reports reports;
+    private final ExchangeView venue;
+    private final ResendStore spool;
+    private final ExecutionReportEncoder reports;
     private final LossReports losses;
     private final DropCopyOutboxes copies;
 
-    record State(Spool.State spool, Map<Integer, Outbox.State> outboxes) {
+    record State(ResendStore.State spool, Map<Integer, Outbox.State> outboxes) {
     }
 
-    Outboxes(final Venue venue, final Spool spool) {
+    Outboxes(final ExchangeView venue, final ResendStore spool) {
         this.venue = venue;
         this.spool = spool;
-        reports = new Reports(venue);
+        reports = new ExecutionReportEncoder(venue);
         losses = new LossReports(venue, spool);
         copies = new DropCopyOutboxes(venue, spool, this);
         venue.checkpointed(new StatePart<>("fix", State.class, this::save, this::restore, losses::salvage));
@@ -91,13 +91,13 @@ final class Outboxes {
     }
 
     void onDecision(final Decision decision) {
-        final Answer answer = decision.answer();
+        final CommandResult answer = decision.answer();
         final long timeMs = TimeUnit.NANOSECONDS.toMillis(decision.timeNs());
         if (answer != null) {
             count(of(answer.session()), answer);
         }
         for (final Execution execution : decision.executions()) {
-            add(execution.order().session(), execution.id(), timeMs, new Reports.Report(
+            add(execution.order().session(), execution.id(), timeMs, new ExecutionReportEncoder.Report(
                 '8', true, reports.execution(execution, execution.isAnswer() ? answer.memo() : null,
                     decision.timeNs())));
         }
@@ -115,7 +115,7 @@ final class Outboxes {
     }
 
     /** A gateway that has begun behind a session's first Logon learns its numbers from the others' memos. */
-    private static void count(final Outbox outbox, final Answer answer) {
+    private static void count(final Outbox outbox, final CommandResult answer) {
         final Memo memo = answer.memo();
         final long nextIncoming = memo.number(NEXT_INCOMING);
         if (nextIncoming == 0) {
@@ -134,7 +134,7 @@ final class Outboxes {
         }
     }
 
-    static Reports.Report said(final char type, final Memo memo, final Outbox outbox) {
+    static ExecutionReportEncoder.Report said(final char type, final Memo memo, final Outbox outbox) {
         if (memo.number(ANEW) != 0) {
             outbox.number(1);
             outbox.lostBelow(0);
@@ -143,13 +143,14 @@ final class Outboxes {
         for (final int tag : SAID) {
             body.add(tag, memo.get(tag));
         }
-        return new Reports.Report(type, false, body);
+        return new ExecutionReportEncoder.Report(type, false, body);
     }
 
-    void add(final int session, final long executionId, final long timeMs, final Reports.Report report) {
+    void add(final int session, final long executionId, final long timeMs, final ExecutionReportEncoder.Report report) {
         if (report != null) {
             final Outbox outbox = of(session);
-            final Row row = new Row(outbox.last(), executionId, timeMs, venue.seat(session).participant(), session,
+            final StoredMessage row =
+                new StoredMessage(outbox.last(), executionId, timeMs, venue.seat(session).participant(), session,
                 report.type(), report.isCopied(), report.body().toString());
             outbox.add(row);
             copies.onRow(row);

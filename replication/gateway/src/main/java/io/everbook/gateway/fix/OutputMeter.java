@@ -1,6 +1,6 @@
 package io.everbook.gateway.fix;
 
-import io.everbook.gateway.door.Ports;
+import io.everbook.gateway.transport.Listeners;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
@@ -54,7 +54,7 @@ final class OutputMeter extends ChannelOutboundHandlerAdapter {
     }
 
     private void count(final long length, final int sign) {
-        if (length > Ports.UNSENT_MAX) {
+        if (length > Listeners.UNSENT_MAX) {
             largeBytes.addAndGet(sign * length);
             largeWrites += sign;
         } else {
@@ -69,7 +69,7 @@ final class OutputMeter extends ChannelOutboundHandlerAdapter {
 
     /** Session messages are not paced, so a client could pile them up by sending requests faster than it reads. */
     boolean isOverrun() {
-        return smallBytes > 4L * Ports.UNSENT_MAX || largeWrites > 4;
+        return smallBytes > 4L * Listeners.UNSENT_MAX || largeWrites > 4;
     }
 
     /** Must be called regularly. */

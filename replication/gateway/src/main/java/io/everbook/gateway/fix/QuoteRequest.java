@@ -2,10 +2,10 @@ package io.everbook.gateway.fix;
 
 import io.everbook.api.Command;
 import io.everbook.api.MassQuote;
-import io.everbook.gateway.venue.Order;
-import io.everbook.gateway.venue.Seat;
-import io.everbook.gateway.venue.Symbol;
-import io.everbook.gateway.venue.Symbols;
+import io.everbook.gateway.state.Order;
+import io.everbook.gateway.state.SessionOrderCache;
+import io.everbook.gateway.state.Symbol;
+import io.everbook.gateway.state.Symbols;
 import quickfix.Message;
 
 import java.util.ArrayList;
@@ -67,7 +67,7 @@ final class QuoteRequest extends RequestFields {
     }
 
     /** Empty quotes for the named instruments, or for all in which the session has an order. */
-    List<Command<?>> cancels(final Seat seat) {
+    List<Command<?>> cancels(final SessionOrderCache seat) {
         final boolean isForAll = "4".equals(text(QUOTE_CANCEL_TYPE));
         final List<RequestFields> entries = groups(NO_QUOTE_ENTRIES);
         require(isForAll || "1".equals(text(QUOTE_CANCEL_TYPE)) && !entries.isEmpty(), UNSUPPORTED,

@@ -1,8 +1,8 @@
 package io.everbook.gateway.fix;
 
-import io.everbook.gateway.venue.LostRecords;
-import io.everbook.gateway.venue.Order;
-import io.everbook.gateway.venue.Venue;
+import io.everbook.gateway.state.ExchangeView;
+import io.everbook.gateway.state.LostRecords;
+import io.everbook.gateway.state.Order;
 
 import java.math.BigDecimal;
 import java.util.HashMap;
@@ -18,16 +18,16 @@ final class ReportCorrections {
     static final String LOST = "LOST";
 
     private final Map<String, String> averagePrices = new HashMap<>();
-    private final Venue venue;
+    private final ExchangeView venue;
     private final LostRecords loss;
 
-    ReportCorrections(final Venue venue, final LostRecords loss) {
+    ReportCorrections(final ExchangeView venue, final LostRecords loss) {
         this.venue = venue;
         this.loss = loss;
     }
 
     /** Takes the void rows, the oldest first. Returns the body of the correction, or null if the row needs none. */
-    String of(final Row row) {
+    String of(final StoredMessage row) {
         final String body = row.body();
         final String execType = row.type() == '8' ? field(body, Tags.EXEC_TYPE) : "";
         if (!"0".equals(execType) && !"F".equals(execType)) {
@@ -44,7 +44,7 @@ final class ReportCorrections {
         return with(body, changes);
     }
 
-    private void cancelTrade(final Row row, final Map<Integer, Object> changes) {
+    private void cancelTrade(final StoredMessage row, final Map<Integer, Object> changes) {
         final String body = row.body();
         final String orderId = field(body, Tags.ORDER_ID);
         final Order kept = venue.seat(row.session()).order(Long.parseLong(orderId));

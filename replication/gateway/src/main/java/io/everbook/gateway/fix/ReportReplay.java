@@ -1,7 +1,7 @@
 package io.everbook.gateway.fix;
 
-import io.everbook.gateway.venue.Memo;
-import io.everbook.gateway.venue.Venue;
+import io.everbook.gateway.state.ExchangeView;
+import io.everbook.gateway.state.Memo;
 import quickfix.Message;
 
 import java.util.ArrayDeque;
@@ -27,9 +27,9 @@ enum ReportReplay {
     private static final String POSS_RESEND = new Body().add(Tags.POSS_RESEND, 'Y').toString();
 
     /** Returns why the Logon's AfterExecID cannot be served, or null if it can or the Logon has none. */
-    String refusal(final Message logon, final Outbox outbox, final Venue venue) {
+    String refusal(final Message logon, final Outbox outbox, final ExchangeView venue) {
         final String after = logon.getOptionalString(Tags.AFTER_EXEC_ID).orElse(null);
-        if (after == null || !LastingService.resets(logon)) {
+        if (after == null || !PersistentService.resets(logon)) {
             return null;
         }
         if (!after.matches("\\d{1,18}")) {
@@ -48,8 +48,8 @@ enum ReportReplay {
     }
 
     /** Returns the ExecID for the memo, or null. A session that has missed a loss gets its reports without asking. */
-    String after(final Message logon, final Outbox outbox, final Venue venue) {
-        if (!LastingService.resets(logon)) {
+    String after(final Message logon, final Outbox outbox, final ExchangeView venue) {
+        if (!PersistentService.resets(logon)) {
             return null;
         }
         if (logon.isSetField(Tags.AFTER_EXEC_ID) || outbox.lostBelow() != Long.MAX_VALUE || !outbox.isNumbered()) {
@@ -60,24 +60,26 @@ enum ReportReplay {
     }
 
     /** Adds the repeated reports. The limit leaves room for messages that arrived since the Logon was checked. */
-    void apply(final Memo logon, final long id, final long timeMs, final Outbox outbox, final Venue venue) {
-        final Deque<Row> reports = reportsAfter(logon.number(AFTER), outbox, venue, 2 * limit(outbox, timeMs));
+    void apply(final Memo logon, final long id, final long timeMs, final Outbox outbox, final ExchangeView venue) {
+        final Deque<StoredMessage> reports =
+            reportsAfter(logon.number(AFTER), outbox, venue, 2 * limit(outbox, timeMs));
         outbox.replayedMs(timeMs);
         if (reports == null) {
             outbox.forgetNumbers();
             outbox.hold(0);
             return;
         }
-        reports.forEach(row -> outbox.add(new Row(outbox.last(), id, timeMs, row.participant(), row.session(),
+        reports.forEach(row -> outbox.add(new StoredMessage(outbox.last(), id, timeMs, row.participant(), row.session(),
             row.type(), false, POSS_RESEND + row.body())));
     }
 
     /** Returns null unless all of them are stored within the limit. */
-    private Deque<Row> reportsAfter(final long after, final Outbox outbox, final Venue venue, final int limit) {
-        final Deque<Row> reports = new ArrayDeque<>();
+    private Deque<StoredMessage> reportsAfter(
+        final long after, final Outbox outbox, final ExchangeView venue, final int limit) {
+        final Deque<StoredMessage> reports = new ArrayDeque<>();
         long position = outbox.last();
         for (int left = limit; position >= 0; left--) {
-            final Row row = outbox.rowAt(position);
+            final StoredMessage row = outbox.rowAt(position);
             if (row == null || left < 0) {
                 return null;
             }

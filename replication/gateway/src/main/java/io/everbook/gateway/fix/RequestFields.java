@@ -1,9 +1,9 @@
 package io.everbook.gateway.fix;
 
-import io.everbook.gateway.venue.ClientIds;
-import io.everbook.gateway.venue.Decimals;
-import io.everbook.gateway.venue.Symbol;
-import io.everbook.gateway.venue.Symbols;
+import io.everbook.gateway.state.ClientIds;
+import io.everbook.gateway.state.Decimals;
+import io.everbook.gateway.state.Symbol;
+import io.everbook.gateway.state.Symbols;
 import io.everbook.protocol.SelfTradePrevention;
 import io.everbook.protocol.Side;
 import io.everbook.protocol.TimeInForce;

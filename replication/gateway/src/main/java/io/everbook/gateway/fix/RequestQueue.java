@@ -1,10 +1,10 @@
 package io.everbook.gateway.fix;
 
 import io.everbook.api.Command;
-import io.everbook.gateway.link.Asker;
-import io.everbook.gateway.link.Desk;
-import io.everbook.gateway.venue.Decision;
-import io.everbook.gateway.venue.Memo;
+import io.everbook.gateway.state.Decision;
+import io.everbook.gateway.state.Memo;
+import io.everbook.gateway.upstream.RequestCallback;
+import io.everbook.gateway.upstream.RequestCorrelator;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -22,15 +22,16 @@ import java.util.function.Consumer;
 final class RequestQueue {
     private final Deque<BooleanSupplier> steps = new ArrayDeque<>();
     private final Map<Object, Integer> undecidedKeys = new HashMap<>();
-    private final Desk desk;
+    private final RequestCorrelator desk;
     private final int session;
     private final BooleanSupplier isWanted;
-    private final Asker owner;
+    private final RequestCallback owner;
     private int undecided;
     private boolean hasFailed;
 
     /** The owner is notified of a command that fails. Nothing is sent after that. */
-    RequestQueue(final Desk desk, final int session, final BooleanSupplier isWanted, final Asker owner) {
+    RequestQueue(
+        final RequestCorrelator desk, final int session, final BooleanSupplier isWanted, final RequestCallback owner) {
         this.desk = desk;
         this.session = session;
         this.isWanted = isWanted;
@@ -71,7 +72,7 @@ final class RequestQueue {
     void submit(final Command<?> command, final Memo memo, final List<?> keys, final Consumer<Decision> then) {
         undecided++;
         keys.forEach(key -> undecidedKeys.merge(key, 1, Integer::sum));
-        desk.submit(session, command, memo, isWanted, new Asker() {
+        desk.submit(session, command, memo, isWanted, new RequestCallback() {
             @Override
             public void onDecided(final Decision decision) {
                 undecided--;

@@ -1,6 +1,6 @@
 package io.everbook.gateway.fix;
 
-import io.everbook.gateway.venue.Memo;
+import io.everbook.gateway.state.Memo;
 
 import java.util.LinkedHashMap;
 import java.util.Map;

@@ -30,7 +30,7 @@ final class SessionLayer {
 
     /** Messages after a sequence gap. Those that find no room come again, because a ResendRequest has no end. */
     private final NavigableMap<Integer, InboundMessage> queued = new TreeMap<>();
-    private final Connection connection;
+    private final FixConnection connection;
     private final Service service;
     private final InboundMessage logon;
     private HeartbeatTimer timer;
@@ -43,7 +43,7 @@ final class SessionLayer {
     private boolean hasRequestedResend;
 
     SessionLayer(
-        final Connection connection, final Service service, final InboundMessage logon, final int expected,
+        final FixConnection connection, final Service service, final InboundMessage logon, final int expected,
         final long nowNs) {
         this.connection = connection;
         this.service = service;

@@ -1,8 +1,8 @@
 package io.everbook.gateway.fix;
 
-import io.everbook.gateway.venue.Memo;
-import io.everbook.gateway.venue.Symbol;
-import io.everbook.gateway.venue.Venue;
+import io.everbook.gateway.state.ExchangeView;
+import io.everbook.gateway.state.Memo;
+import io.everbook.gateway.state.Symbol;
 import io.everbook.protocol.InstrumentState;
 import io.everbook.protocol.StateReason;
 import quickfix.FieldNotFound;
@@ -53,18 +53,18 @@ final class TradingStatus {
     private final Map<String, Integer> instrumentById = new HashMap<>();
     private final Map<Integer, List<String>> idsByInstrument = new HashMap<>();
     private final Map<String, Integer> reportedSessionStatus = new LinkedHashMap<>();
-    private final Venue venue;
+    private final ExchangeView venue;
     private final BiConsumer<Character, Body> output;
     private long checkedSequence;
 
     /** The output receives each message's type and body. */
-    TradingStatus(final Venue venue, final BiConsumer<Character, Body> output) {
+    TradingStatus(final ExchangeView venue, final BiConsumer<Character, Body> output) {
         this.venue = venue;
         this.output = output;
     }
 
     /** For a session whose messages are made from the journal: each status travels in the memo of a Remark. */
-    static TradingStatus journaled(final Venue venue, final Connection connection) {
+    static TradingStatus journaled(final ExchangeView venue, final FixConnection connection) {
         return new TradingStatus(venue, (type, body) -> connection.say(type,
             Stream.of(body.toString().split(String.valueOf(Body.END))).map(field -> field.split("=", 2))
                 .collect(Collectors.toMap(field -> Integer.valueOf(field[0]), field -> field[1]))));

@@ -3,13 +3,13 @@ package io.everbook.gateway.json;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import io.everbook.engine.VenueView;
-import io.everbook.gateway.door.Lobby;
-import io.everbook.gateway.venue.Decimals;
-import io.everbook.gateway.venue.Execution;
-import io.everbook.gateway.venue.Order;
-import io.everbook.gateway.venue.Seat;
-import io.everbook.gateway.venue.Symbol;
-import io.everbook.gateway.venue.Venue;
+import io.everbook.gateway.state.Decimals;
+import io.everbook.gateway.state.ExchangeView;
+import io.everbook.gateway.state.Execution;
+import io.everbook.gateway.state.Order;
+import io.everbook.gateway.state.SessionOrderCache;
+import io.everbook.gateway.state.Symbol;
+import io.everbook.gateway.transport.GatewayContext;
 
 import java.math.BigDecimal;
 import java.util.Collection;
@@ -24,13 +24,14 @@ import java.util.stream.Stream;
  * The queries about a customer's session and account.
  */
 final class AccountApi {
-    private final Lobby lobby;
-    private final Venue venue;
+    private final GatewayContext lobby;
+    private final ExchangeView venue;
     private final OrderChecks checks;
     private final OrderLists lists;
-    private final OrderShapes shapes;
+    private final OrderJsonEncoder shapes;
 
-    AccountApi(final Lobby lobby, final OrderChecks checks, final OrderLists lists, final OrderShapes shapes) {
+    AccountApi(
+        final GatewayContext lobby, final OrderChecks checks, final OrderLists lists, final OrderJsonEncoder shapes) {
         this.lobby = lobby;
         venue = lobby.venue();
         this.checks = checks;
@@ -38,7 +39,7 @@ final class AccountApi {
         this.shapes = shapes;
     }
 
-    void order(final Call call) {
+    void order(final ApiRequest call) {
         final Symbol symbol = call.params.symbol(venue);
         final Target target = new Target(call.params, "orderId", "origClientOrderId");
         lookUp(call, () -> {
@@ -50,14 +51,14 @@ final class AccountApi {
         });
     }
 
-    void list(final Call call) {
+    void list(final ApiRequest call) {
         final Target target = new Target(call.params, "orderListId", "origClientOrderId");
         lookUp(call, () -> shapes.list(Optional.ofNullable(target.in(lists, call.session()))
             .orElseThrow(() -> checks.listNotFound(call.session(), target))));
     }
 
     /** A failed lookup is repeated after a fence, because the order may be in flight here or at another gateway. */
-    private void lookUp(final Call call, final Supplier<JsonElement> result) {
+    private void lookUp(final ApiRequest call, final Supplier<JsonElement> result) {
         call.params.requireAllRead();
         try {
             call.reply(result.get());
@@ -66,18 +67,18 @@ final class AccountApi {
         }
     }
 
-    void openLists(final Call call) {
+    void openLists(final ApiRequest call) {
         reply(call, Json.array(lists.live(call.session()).stream()
             .filter(list -> venue.symbols().of(list.instrument()).isNamed()).map(shapes::list)));
     }
 
-    void voidedReports(final Call call) {
+    void voidedReports(final ApiRequest call) {
         reply(call, Json.array(
-            venue.losses().stream().map(loss -> OrderShapes.loss(new JsonObject(), loss, call.session()))));
+            venue.losses().stream().map(loss -> OrderJsonEncoder.loss(new JsonObject(), loss, call.session()))));
     }
 
     /** The wallet API's view of the balances. Deposits and withdrawals do not go through the gateway. */
-    void coins(final Call call) {
+    void coins(final ApiRequest call) {
         final int account = venue.view().session(call.session()).account();
         reply(call, Json.array(balances(venue, account, venue.symbols().all()).stream().map(each -> Json.object(
             "coin", each.asset(), "name", each.asset(), "free", each.free(), "locked", each.locked(), "freeze", "0",
@@ -85,7 +86,7 @@ final class AccountApi {
             "networkList", Json.array()))));
     }
 
-    void openOrders(final Call call) {
+    void openOrders(final ApiRequest call) {
         final int only = call.params.has("symbol") ? call.params.symbol(venue).id() : 0;
         reply(call, Json.array(seat(call).liveOrders().stream()
             .filter(order -> only == 0 ? order.symbol().isNamed() : order.symbol().id() == only)
@@ -93,7 +94,7 @@ final class AccountApi {
     }
 
     /** Ids of orders don't rise with time, so there is no paging by them. */
-    void allOrders(final Call call) {
+    void allOrders(final ApiRequest call) {
         final int only = call.params.symbol(venue).id();
         final Stream<Order> orders = Stream.concat(seat(call).endedOrders().stream(), seat(call).liveOrders().stream())
             .filter(order -> order.symbol().id() == only).sorted(Comparator.comparingLong(Order::enteredNs));
@@ -101,16 +102,16 @@ final class AccountApi {
             order -> order.enteredNs()).map(shapes::status)));
     }
 
-    void trades(final Call call) {
+    void trades(final ApiRequest call) {
         final int only = call.params.symbol(venue).id();
         final long orderId = call.params.whole("orderId", 0);
         final Stream<Execution> trades = seat(call).trades().stream()
             .filter(trade -> trade.order().symbol().id() == only && (orderId == 0 || trade.order().id() == orderId));
         reply(call, Json.array(MarketApi.page(call.params, "fromId", trades, trade -> trade.fill().tradeId(),
-            trade -> trade.order().changedNs()).map(OrderShapes::trade)));
+            trade -> trade.order().changedNs()).map(OrderJsonEncoder::trade)));
     }
 
-    void balances(final Call call) {
+    void balances(final ApiRequest call) {
         final boolean omitsZero = call.params.flag("omitZeroBalances", false);
         final int account = venue.view().session(call.customer.session()).account();
         reply(call, Json.object("canTrade", true, "canWithdraw", false, "canDeposit", false, "accountType", "SPOT",
@@ -125,7 +126,7 @@ final class AccountApi {
     }
 
     /** Returns the balances in the assets of some instruments. Account 0 means that the session has no account. */
-    static Collection<Balance> balances(final Venue venue, final int account, final Collection<Symbol> symbols) {
+    static Collection<Balance> balances(final ExchangeView venue, final int account, final Collection<Symbol> symbols) {
         final Map<Integer, Balance> balances = new TreeMap<>();
         for (final Symbol symbol : symbols) {
             final VenueView.Listing listing = venue.view().instrument(symbol.id());
@@ -141,17 +142,17 @@ final class AccountApi {
     }
 
     private static Balance balance(
-        final Venue venue, final int account, final int asset, final String name, final Decimals units) {
+        final ExchangeView venue, final int account, final int asset, final String name, final Decimals units) {
         final BigDecimal locked = units.of(venue.engine().reserved(account, asset));
         return new Balance(
             asset, name, units, units.of(venue.engine().balance(account, asset)).subtract(locked), locked);
     }
 
-    private Seat seat(final Call call) {
+    private SessionOrderCache seat(final ApiRequest call) {
         return venue.seat(call.customer.session());
     }
 
-    private static void reply(final Call call, final JsonElement result) {
+    private static void reply(final ApiRequest call, final JsonElement result) {
         call.params.requireAllRead();
         call.reply(result);
     }

@@ -2,8 +2,8 @@ package io.everbook.gateway.json;
 
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
-import io.everbook.gateway.door.Lobby;
-import io.everbook.gateway.venue.Memo;
+import io.everbook.gateway.state.Memo;
+import io.everbook.gateway.transport.GatewayContext;
 import io.everbook.protocol.Contingency;
 
 import java.util.LinkedHashMap;
@@ -20,20 +20,20 @@ final class Api {
     private static final String V3 = " /api/v3/";
 
     private final Map<String, Method> methods = new LinkedHashMap<>();
-    private final Limit<String> weights;
-    private final Limit<Integer> orders;
-    private final Lobby lobby;
+    private final RateLimiter<String> weights;
+    private final RateLimiter<Integer> orders;
+    private final GatewayContext lobby;
     private final Signatures signatures;
 
-    private record Method(int weight, boolean isSigned, int orders, Consumer<Call> handler) {
+    private record Method(int weight, boolean isSigned, int orders, Consumer<ApiRequest> handler) {
     }
 
     Api(
-        final Lobby lobby, final TradingApi trading, final AccountApi account, final UserStreams users,
+        final GatewayContext lobby, final TradingApi trading, final AccountApi account, final UserStreams users,
         final int weightLimit, final int orderLimit) {
         this.lobby = lobby;
-        weights = new Limit<>("REQUEST_WEIGHT", 1, TimeUnit.MINUTES, weightLimit);
-        orders = new Limit<>("ORDERS", 10, TimeUnit.SECONDS, orderLimit);
+        weights = new RateLimiter<>("REQUEST_WEIGHT", 1, TimeUnit.MINUTES, weightLimit);
+        orders = new RateLimiter<>("ORDERS", 10, TimeUnit.SECONDS, orderLimit);
         signatures = new Signatures(lobby.customers());
         addMarkets(new MarketApi(lobby.venue(), Json.array(weights.terms(), orders.terms())));
         addTrading(trading, account);
@@ -93,8 +93,8 @@ final class Api {
             Json.array(call.socket().subscriptions().keySet().stream().map(id -> Json.object("subscriptionId", id))))));
         signed("userDataStream.subscribe.signature", null, 2, 0, call -> users.subscribe(call, call.customer, false));
         methods.put("userDataStream.subscribe", new Method(2, false, 0, call -> {
-            final Call.Customer customer = call.socket().customer();
-            Fault.KEY_REJECTED.unless(customer != null && lobby.customers().holds(customer.key()),
+            final ApiRequest.Customer customer = call.socket().customer();
+            ApiError.KEY_REJECTED.unless(customer != null && lobby.customers().holds(customer.key()),
                 "This method needs session.logon with a valid key.");
             users.subscribe(call, customer, true);
         }));
@@ -111,7 +111,7 @@ final class Api {
     }
 
     private void signed(
-        final String name, final String route, final int weight, final int count, final Consumer<Call> handler) {
+        final String name, final String route, final int weight, final int count, final Consumer<ApiRequest> handler) {
         add(name, route, new Method(weight, true, count, handler));
     }
 
@@ -129,20 +129,20 @@ final class Api {
         return all;
     }
 
-    Limit<String> weightLimit() {
+    RateLimiter<String> weightLimit() {
         return weights;
     }
 
-    Limit<Integer> orderLimit() {
+    RateLimiter<Integer> orderLimit() {
         return orders;
     }
 
     /** Answers it, now or later. */
-    void take(final String name, final Call call) {
+    void take(final String name, final ApiRequest call) {
         final Method method = methods.get(name);
         weigh(call.address, method == null ? 1 : method.weight());
         if (method == null) {
-            throw Fault.UNSUPPORTED.of("There is no " + Memo.printable(name) + ".");
+            throw ApiError.UNSUPPORTED.of("There is no " + Memo.printable(name) + ".");
         }
         requireReady();
         if (!method.isSigned()) {
@@ -151,19 +151,19 @@ final class Api {
         }
         signatures.check(call, () -> {
             requireReady();
-            orders.take(call.session(), method.orders(), Fault.TOO_MANY_ORDERS, "Too many new orders.");
+            orders.take(call.session(), method.orders(), ApiError.TOO_MANY_ORDERS, "Too many new orders.");
             method.handler().accept(call);
         });
     }
 
     void weigh(final String address, final int weight) {
-        weights.take(address, weight, Fault.TOO_MANY_REQUESTS, "Too much request weight used in this minute.");
+        weights.take(address, weight, ApiError.TOO_MANY_REQUESTS, "Too much request weight used in this minute.");
     }
 
     void requireReady() {
         final String obstacle = lobby.obstacle().get();
         if (obstacle != null) {
-            throw Fault.UNAVAILABLE.of("Not taken: " + obstacle + ".");
+            throw ApiError.UNAVAILABLE.of("Not taken: " + obstacle + ".");
         }
     }
 }

@@ -9,10 +9,10 @@ import io.everbook.protocol.Reason;
 final class ApiException extends RuntimeException {
     private static final long serialVersionUID = 1;
 
-    private final Fault fault;
+    private final ApiError fault;
     private final transient JsonObject data;
 
-    ApiException(final Fault fault, final String message, final JsonObject data) {
+    ApiException(final ApiError fault, final String message, final JsonObject data) {
         super(message, null, false, false);
         this.fault = fault;
         this.data = data;
@@ -22,15 +22,15 @@ final class ApiException extends RuntimeException {
      * Translates the engine's reason into Binance's wording, on which client libraries match. Another session's order
      * looks exactly like one that does not exist.
      */
-    static ApiException rejected(final Fault otherwise, final Reason reason, final JsonObject order) {
+    static ApiException rejected(final ApiError otherwise, final Reason reason, final JsonObject order) {
         final JsonObject data =
             Json.object("reason", (reason == Reason.NOT_OWNER ? Reason.UNKNOWN_ORDER : reason).name());
         final ApiException said = switch (reason) {
-            case STALE -> Fault.OUTSIDE_WINDOW.of(Signatures.OUTSIDE);
-            case UNKNOWN_INSTRUMENT -> Fault.UNKNOWN_SYMBOL.of("Invalid symbol.");
-            case BUSY -> Fault.BUSY.of("The market is finishing earlier work. Nothing was done; send it again.");
+            case STALE -> ApiError.OUTSIDE_WINDOW.of(Signatures.OUTSIDE);
+            case UNKNOWN_INSTRUMENT -> ApiError.UNKNOWN_SYMBOL.of("Invalid symbol.");
+            case BUSY -> ApiError.BUSY.of("The market is finishing earlier work. Nothing was done; send it again.");
             case WORK_LIMIT -> otherwise.of("Order would have to be checked against too many orders; split it.");
-            case THROTTLED -> Fault.TOO_MANY_ORDERS.of("Too many new orders.");
+            case THROTTLED -> ApiError.TOO_MANY_ORDERS.of("Too many new orders.");
             case PRICE_OFF_TICK, PRICE_BELOW_MINIMUM, PRICE_ABOVE_MAXIMUM -> filter("PRICE_FILTER");
             case QUANTITY_OFF_LOT, QUANTITY_BELOW_MINIMUM, QUANTITY_ABOVE_MAXIMUM -> filter("LOT_SIZE");
             case NOTIONAL_BELOW_MINIMUM, NOTIONAL_OVERFLOW -> filter("NOTIONAL");
@@ -48,7 +48,7 @@ final class ApiException extends RuntimeException {
     }
 
     private static ApiException filter(final String name) {
-        return Fault.FILTER.of("Filter failure: " + name);
+        return ApiError.FILTER.of("Filter failure: " + name);
     }
 
     /** Returns the same error with one more field in its data. */
@@ -56,7 +56,7 @@ final class ApiException extends RuntimeException {
         return new ApiException(fault, getMessage(), Json.with(data == null ? new JsonObject() : data, name, value));
     }
 
-    Fault fault() {
+    ApiError fault() {
         return fault;
     }
 

@@ -4,11 +4,11 @@ import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import io.everbook.engine.VenueView;
-import io.everbook.gateway.venue.Candles;
-import io.everbook.gateway.venue.Decimals;
-import io.everbook.gateway.venue.Market;
-import io.everbook.gateway.venue.Symbol;
-import io.everbook.gateway.venue.Venue;
+import io.everbook.gateway.state.Candles;
+import io.everbook.gateway.state.Decimals;
+import io.everbook.gateway.state.ExchangeView;
+import io.everbook.gateway.state.Market;
+import io.everbook.gateway.state.Symbol;
 import io.everbook.protocol.InstrumentState;
 import io.everbook.protocol.Side;
 
@@ -37,10 +37,10 @@ final class MarketApi {
     private static final int LEVELS = 100;
     private static final int LEVELS_MAX = 5_000;
 
-    private final Venue venue;
+    private final ExchangeView venue;
     private final JsonArray limits;
 
-    MarketApi(final Venue venue, final JsonArray limits) {
+    MarketApi(final ExchangeView venue, final JsonArray limits) {
         this.venue = venue;
         this.limits = limits;
     }
@@ -57,7 +57,7 @@ final class MarketApi {
         if (params.has("symbols")) {
             final List<Symbol> symbols = Stream.of(params.text("symbols").replaceAll("[\\[\\]\" ]", "").split(","))
                 .distinct().map(venue.symbols()::find).toList();
-            Fault.UNKNOWN_SYMBOL.unless(symbols.stream().allMatch(Objects::nonNull), "Invalid symbol.");
+            ApiError.UNKNOWN_SYMBOL.unless(symbols.stream().allMatch(Objects::nonNull), "Invalid symbol.");
             return symbols;
         }
         return params.has("symbol") ? List.of(params.symbol(venue)) : venue.symbols().all();
@@ -70,12 +70,12 @@ final class MarketApi {
         return Json.object("symbol", symbol.pair(), "status", status(listing.state()), "state", listing.state().name(),
             "baseAsset", symbol.base(), "baseAssetPrecision", quantity.places(), "quoteAsset", symbol.quote(),
             "quotePrecision", symbol.quoteUnits().places(), "quoteAssetPrecision", symbol.quoteUnits().places(),
-            "orderTypes", Json.array(Arrays.stream(OrderForms.TYPES)), "icebergAllowed", true, "ocoAllowed", true,
-            "otoAllowed", true, "quoteOrderQtyMarketAllowed", true, "allowTrailingStop", true,
+            "orderTypes", Json.array(Arrays.stream(OrderRequestParser.TYPES)), "icebergAllowed", true, "ocoAllowed",
+            true, "otoAllowed", true, "quoteOrderQtyMarketAllowed", true, "allowTrailingStop", true,
             "cancelReplaceAllowed", true, "amendAllowed", true, "isSpotTradingAllowed", true,
             "isMarginTradingAllowed", false, "permissions", Json.array(),
             "permissionSets", Json.array(Stream.of(Json.array("SPOT"))), "defaultSelfTradePreventionMode", "NONE",
-            "allowedSelfTradePreventionModes", Json.array(Arrays.stream(OrderForms.PREVENTIONS)),
+            "allowedSelfTradePreventionModes", Json.array(Arrays.stream(OrderRequestParser.PREVENTIONS)),
             "filters", Json.array(
                 Json.object("filterType", "PRICE_FILTER", "minPrice", price.of(Math.max(0, listing.minPrice())),
                     "maxPrice", price.of(listing.maxPrice()), "tickSize", price.of(listing.tickSize())),
@@ -100,7 +100,7 @@ final class MarketApi {
         return book(venue, params.symbol(venue), params.limit(LEVELS, LEVELS_MAX));
     }
 
-    static JsonObject book(final Venue venue, final Symbol symbol, final int levels) {
+    static JsonObject book(final ExchangeView venue, final Symbol symbol, final int levels) {
         final Market market = venue.market(symbol);
         return Json.object("lastUpdateId", market.changedAt(), "bids", levels(symbol, market.side(Side.BUY), levels),
             "asks", levels(symbol, market.side(Side.SELL), levels));
@@ -185,7 +185,7 @@ final class MarketApi {
     }
 
     /** Adds price and quantity of the best bid, then of the best offer, under four names; 0 where there is none. */
-    static JsonObject best(final Venue venue, final Symbol symbol, final JsonObject to, final String... names) {
+    static JsonObject best(final ExchangeView venue, final Symbol symbol, final JsonObject to, final String... names) {
         int next = 0;
         for (final Side side : List.of(Side.BUY, Side.SELL)) {
             final Map.Entry<Long, Market.Level> best = venue.market(symbol).side(side).firstEntry();

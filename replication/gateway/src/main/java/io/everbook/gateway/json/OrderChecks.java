@@ -2,12 +2,12 @@ package io.everbook.gateway.json;
 
 import com.google.gson.JsonObject;
 import io.everbook.api.Remark;
-import io.everbook.gateway.door.Lobby;
-import io.everbook.gateway.link.Desk;
-import io.everbook.gateway.venue.Order;
-import io.everbook.gateway.venue.Seat;
-import io.everbook.gateway.venue.Symbol;
-import io.everbook.gateway.venue.Venue;
+import io.everbook.gateway.state.ExchangeView;
+import io.everbook.gateway.state.Order;
+import io.everbook.gateway.state.SessionOrderCache;
+import io.everbook.gateway.state.Symbol;
+import io.everbook.gateway.transport.GatewayContext;
+import io.everbook.gateway.upstream.RequestCorrelator;
 import io.everbook.protocol.Reason;
 
 import java.util.List;
@@ -16,13 +16,14 @@ import java.util.List;
  * The checks that depend on a session's orders. {@link Submission} decides when they run.
  */
 final class OrderChecks {
-    private final Venue venue;
-    private final Desk desk;
+    private final ExchangeView venue;
+    private final RequestCorrelator desk;
     private final RecentNames names;
     private final OrderLists lists;
-    private final OrderShapes shapes;
+    private final OrderJsonEncoder shapes;
 
-    OrderChecks(final Lobby lobby, final RecentNames names, final OrderLists lists, final OrderShapes shapes) {
+    OrderChecks(
+        final GatewayContext lobby, final RecentNames names, final OrderLists lists, final OrderJsonEncoder shapes) {
         venue = lobby.venue();
         desk = lobby.desk();
         this.names = names;
@@ -31,7 +32,7 @@ final class OrderChecks {
     }
 
     /** Called before a request with a new name is submitted. One event shows how many the session has had before. */
-    void prepare(final Call call) {
+    void prepare(final ApiRequest call) {
         if (names.hasGap() && venue.seat(call.session()).lastEvent() < 0) {
             desk.submit(call.session(), new Remark());
         }
@@ -39,7 +40,7 @@ final class OrderChecks {
 
     /** Returns the order that a request names, or null. An unknown order may be among the commands in flight. */
     Order resolve(final Submission submission, final Target target, final Symbol symbol) {
-        final Seat seat = venue.seat(submission.session());
+        final SessionOrderCache seat = venue.seat(submission.session());
         final Order order = target.id == 0 ? seat.order(target.name) : seat.order(target.id);
         if (order == null || !order.isLive() || target.name != null && !order.terms().hasName(target.name)) {
             submission.awaitAll();
@@ -52,9 +53,9 @@ final class OrderChecks {
     }
 
     /** Refuses names that are in use, and any new order for whose name there is no room. */
-    void requireNew(final Submission submission, final List<String> chosen, final Fault fault) {
+    void requireNew(final Submission submission, final List<String> chosen, final ApiError fault) {
         final int session = submission.session();
-        final Seat seat = venue.seat(session);
+        final SessionOrderCache seat = venue.seat(session);
         for (final String name : chosen) {
             final long key = RecentNames.orderKey(name);
             submission.claim(key);
@@ -67,7 +68,7 @@ final class OrderChecks {
         }
         if (!chosen.isEmpty() && mayHaveUnreadNames(submission)) {
             // With so few events, the engine's own window of ids still holds all the session's orders.
-            requireKnown(seat.lastEvent() < Seat.KEPT);
+            requireKnown(seat.lastEvent() < SessionOrderCache.KEPT);
         }
         names.requireRoom(session);
     }
@@ -79,7 +80,7 @@ final class OrderChecks {
         final OrderLists.OrderList list = lists.find(session, name);
         if (entry != null || list != null && list.isLive()) {
             final Order first = venue.seat(session).order(list == null ? entry.orderId() : list.id());
-            throw ApiException.rejected(Fault.ORDER_REJECTED, Reason.DUPLICATE_CLIENT_ORDER_ID,
+            throw ApiException.rejected(ApiError.ORDER_REJECTED, Reason.DUPLICATE_CLIENT_ORDER_ID,
                 first == null ? null : shapes.status(first)).with("orderList", list != null ? shapes.list(list)
                     : Json.object("orderListId", entry.orderId(), "listClientOrderId", name));
         }
@@ -95,7 +96,7 @@ final class OrderChecks {
     }
 
     private static void requireKnown(final boolean isKnown) {
-        Fault.UNAVAILABLE.unless(isKnown, "Not taken: this gateway has read less than 5 minutes of the journal,"
+        ApiError.UNAVAILABLE.unless(isKnown, "Not taken: this gateway has read less than 5 minutes of the journal,"
             + " and could not recognise a retry. Use another gateway, or wait.");
     }
 
@@ -104,7 +105,7 @@ final class OrderChecks {
         final NameWindow.Entry entry = target.id == 0 ? names.of(session).find(RecentNames.orderKey(target.name))
             : names.of(session).findOrder(target.id);
         return entry == null || entry.instrument() != symbol.id() ? unknown(session, "Order")
-            : Fault.ARCHIVED.of("Order was accepted, but its details are no longer kept.")
+            : ApiError.ARCHIVED.of("Order was accepted, but its details are no longer kept.")
                 .with("order", summary(entry, target.id == 0 ? target.name : null));
     }
 
@@ -112,14 +113,15 @@ final class OrderChecks {
         final NameWindow.Entry entry = target.id == 0 ? names.of(session).find(RecentNames.listKey(target.name))
             : names.of(session).findOrder(target.id);
         return entry == null || venue.seat(session).order(entry.orderId()) != null ? unknown(session, "Order list")
-            : Fault.ARCHIVED.of("The details of this id are no longer kept.")
+            : ApiError.ARCHIVED.of("The details of this id are no longer kept.")
                 .with("orderList", Json.object("orderListId", entry.orderId()));
     }
 
     private ApiException unknown(final int session, final String what) {
         final long sinceNs = names.completeSinceNs(session);
-        return sinceNs == 0 || !venue.seat(session).hasForgotten() ? Fault.NO_SUCH_ORDER.of(what + " does not exist.")
-            : Fault.ARCHIVED.of(what + " was not found. None with this id was accepted after data.completeSince;"
+        return sinceNs == 0 || !venue.seat(session).hasForgotten()
+            ? ApiError.NO_SUCH_ORDER.of(what + " does not exist.")
+            : ApiError.ARCHIVED.of(what + " was not found. None with this id was accepted after data.completeSince;"
                 + " older ones are no longer all kept.").with("completeSince", Json.time(sinceNs));
     }
 

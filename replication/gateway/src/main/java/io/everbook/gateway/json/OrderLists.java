@@ -1,10 +1,10 @@
 package io.everbook.gateway.json;
 
-import io.everbook.gateway.venue.Decision;
-import io.everbook.gateway.venue.Execution;
-import io.everbook.gateway.venue.Order;
-import io.everbook.gateway.venue.Seat;
-import io.everbook.gateway.venue.Venue;
+import io.everbook.gateway.state.Decision;
+import io.everbook.gateway.state.ExchangeView;
+import io.everbook.gateway.state.Execution;
+import io.everbook.gateway.state.Order;
+import io.everbook.gateway.state.SessionOrderCache;
 import io.everbook.protocol.Contingency;
 
 import java.util.Collection;
@@ -21,7 +21,7 @@ import java.util.stream.Stream;
  */
 final class OrderLists {
     private final Map<Integer, SessionLists> sessions = new TreeMap<>();
-    private final Venue venue;
+    private final ExchangeView venue;
     private boolean isCaughtUp;
 
     /** An order of a list. */
@@ -61,14 +61,14 @@ final class OrderLists {
         private final Map<String, Long> ids = new HashMap<>();
     }
 
-    OrderLists(final Venue venue) {
+    OrderLists(final ExchangeView venue) {
         this.venue = venue;
         venue.checkpointed("json.lists", State.class, this::save, state -> state.lists().forEach(this::keep));
     }
 
     /** A list that was entered without a name has that of its first order. */
     static String nameOf(final Order first) {
-        return Objects.requireNonNullElse(first.terms().attribute(OrderForms.LIST_NAME), first.terms().name());
+        return Objects.requireNonNullElse(first.terms().attribute(OrderRequestParser.LIST_NAME), first.terms().name());
     }
 
     private State save() {
@@ -105,7 +105,7 @@ final class OrderLists {
         }
         lists.live.remove(list.id());
         lists.closed.put(list.id(), list);
-        if (lists.closed.size() > Seat.KEPT) {
+        if (lists.closed.size() > SessionOrderCache.KEPT) {
             final OrderList oldest = lists.closed.remove(lists.closed.keySet().iterator().next());
             lists.ids.remove(oldest.name(), oldest.id());
         }

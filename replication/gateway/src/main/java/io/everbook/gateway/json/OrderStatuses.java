@@ -1,13 +1,13 @@
 package io.everbook.gateway.json;
 
 import io.everbook.engine.VenueView;
-import io.everbook.gateway.venue.Decision;
-import io.everbook.gateway.venue.Execution;
-import io.everbook.gateway.venue.Market;
-import io.everbook.gateway.venue.Order;
-import io.everbook.gateway.venue.Seat;
-import io.everbook.gateway.venue.Symbol;
-import io.everbook.gateway.venue.Venue;
+import io.everbook.gateway.state.Decision;
+import io.everbook.gateway.state.ExchangeView;
+import io.everbook.gateway.state.Execution;
+import io.everbook.gateway.state.Market;
+import io.everbook.gateway.state.Order;
+import io.everbook.gateway.state.SessionOrderCache;
+import io.everbook.gateway.state.Symbol;
 import io.everbook.protocol.EndReason;
 import io.everbook.protocol.Side;
 
@@ -22,8 +22,8 @@ import java.util.Map;
  */
 final class OrderStatuses {
     private final Map<Long, Stored> stored = new LinkedHashMap<>();
-    private final Venue venue;
-    private int pruneAt = Seat.KEPT;
+    private final ExchangeView venue;
+    private int pruneAt = SessionOrderCache.KEPT;
 
     /** A final status that the order alone does not show. */
     record Stored(int session, long orderId, OrderStatus status) {
@@ -33,7 +33,7 @@ final class OrderStatuses {
     record State(List<Stored> statuses) {
     }
 
-    OrderStatuses(final Venue venue) {
+    OrderStatuses(final ExchangeView venue) {
         this.venue = venue;
         venue.checkpointed("json.statuses", State.class, () -> new State(List.copyOf(stored.values())),
             state -> state.statuses().forEach(each -> stored.put(each.orderId(), each)));
@@ -61,7 +61,7 @@ final class OrderStatuses {
     void onDecision(final Decision decision) {
         if (stored.size() > pruneAt) {
             stored.values().removeIf(each -> venue.seat(each.session()).order(each.orderId()) == null);
-            pruneAt = Seat.KEPT + 2 * stored.size();
+            pruneAt = SessionOrderCache.KEPT + 2 * stored.size();
         }
         long cancelledList = 0;
         for (final Execution each : decision.executions()) {

@@ -1,10 +1,10 @@
 package io.everbook.gateway.json;
 
-import io.everbook.gateway.venue.ClientIds;
-import io.everbook.gateway.venue.Decimals;
-import io.everbook.gateway.venue.Memo;
-import io.everbook.gateway.venue.Symbol;
-import io.everbook.gateway.venue.Venue;
+import io.everbook.gateway.state.ClientIds;
+import io.everbook.gateway.state.Decimals;
+import io.everbook.gateway.state.ExchangeView;
+import io.everbook.gateway.state.Memo;
+import io.everbook.gateway.state.Symbol;
 
 import java.util.Arrays;
 import java.util.Locale;
@@ -27,7 +27,7 @@ final class Params {
 
     void put(final String name, final String value) {
         if (unread.put(name, value) != null) {
-            throw Fault.MALFORMED.of("Parameter '" + Memo.printable(name) + "' was sent twice.");
+            throw ApiError.MALFORMED.of("Parameter '" + Memo.printable(name) + "' was sent twice.");
         }
     }
 
@@ -53,7 +53,7 @@ final class Params {
 
     String text(final String name) {
         if (!has(name)) {
-            throw Fault.MISSING.of("Mandatory parameter '" + name + "' was not sent, or is empty.");
+            throw ApiError.MISSING.of("Mandatory parameter '" + name + "' was not sent, or is empty.");
         }
         return unread.remove(name);
     }
@@ -117,7 +117,7 @@ final class Params {
         } catch (final NumberFormatException ex) {
             throw malformed(name, ex.getMessage());
         } catch (final IllegalArgumentException ex) {
-            throw Fault.PRECISION.of("Parameter '" + name + "' " + ex.getMessage() + ".");
+            throw ApiError.PRECISION.of("Parameter '" + name + "' " + ex.getMessage() + ".");
         }
     }
 
@@ -130,19 +130,20 @@ final class Params {
         return id == null ? otherwise.get() : id;
     }
 
-    Symbol symbol(final Venue venue) {
+    Symbol symbol(final ExchangeView venue) {
         final Symbol symbol = venue.symbols().find(text("symbol"));
-        Fault.UNKNOWN_SYMBOL.unless(symbol != null, "Invalid symbol.");
+        ApiError.UNKNOWN_SYMBOL.unless(symbol != null, "Invalid symbol.");
         return symbol;
     }
 
     void requireAllRead() {
         if (!unread.isEmpty()) {
-            throw Fault.UNREAD.of("Not all sent parameters were read: " + Memo.printable(unread.keySet().toString()));
+            throw ApiError.UNREAD.of(
+                "Not all sent parameters were read: " + Memo.printable(unread.keySet().toString()));
         }
     }
 
     static ApiException malformed(final String name, final String what) {
-        return Fault.MALFORMED.of("Parameter '" + name + "' " + what + ".");
+        return ApiError.MALFORMED.of("Parameter '" + name + "' " + what + ".");
     }
 }

@@ -1,6 +1,6 @@
 package io.everbook.gateway.json;
 
-import io.everbook.gateway.door.Lobby;
+import io.everbook.gateway.transport.GatewayContext;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.SimpleChannelInboundHandler;
@@ -16,14 +16,14 @@ import java.io.IOException;
 abstract class Peer<T> extends SimpleChannelInboundHandler<T> {
     static final int LENGTH_MAX = 16 * 1_024;
 
-    final JsonDoor door;
+    final JsonServer door;
     final Channel channel;
     final String address;
 
-    Peer(final JsonDoor door, final Channel channel) {
+    Peer(final JsonServer door, final Channel channel) {
         this.door = door;
         this.channel = channel;
-        address = Lobby.address(channel);
+        address = GatewayContext.address(channel);
     }
 
     abstract void tick(long nowNs);

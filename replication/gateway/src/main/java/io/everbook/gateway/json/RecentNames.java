@@ -1,11 +1,11 @@
 package io.everbook.gateway.json;
 
 import io.everbook.api.Xxh64;
-import io.everbook.gateway.venue.Answer;
-import io.everbook.gateway.venue.Decision;
-import io.everbook.gateway.venue.Execution;
-import io.everbook.gateway.venue.Memo;
-import io.everbook.gateway.venue.Order;
+import io.everbook.gateway.state.CommandResult;
+import io.everbook.gateway.state.Decision;
+import io.everbook.gateway.state.Execution;
+import io.everbook.gateway.state.Memo;
+import io.everbook.gateway.state.Order;
 import org.agrona.collections.Int2ObjectHashMap;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -91,7 +91,7 @@ final class RecentNames {
     }
 
     /** FIX and Java clients retry by sequence number, and cannot be refused here, so their ids are not stored. */
-    private void onNamed(final Execution execution, final Answer answer) {
+    private void onNamed(final Execution execution, final CommandResult answer) {
         final Order order = execution.order();
         if (answer == null || answer.session() != order.session() || answer.memo().get(Memo.TICKET) == null
             || answer.memo().get(Memo.MSG_TYPE) != null) {
@@ -134,7 +134,7 @@ final class RecentNames {
 
     void requireRoom(final int session) {
         final int limit = total < (long) FULL_SESSIONS_MAX * sessionMax ? sessionMax : sessionMax / RESERVED_DIVISOR;
-        Fault.TOO_MANY_ORDERS.unless(of(session).size() < limit,
+        ApiError.TOO_MANY_ORDERS.unless(of(session).size() < limit,
             "Too many new orders: no more client order ids can be remembered until older ones are 5 minutes old.");
     }
 }

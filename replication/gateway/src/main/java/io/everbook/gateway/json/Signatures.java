@@ -1,8 +1,8 @@
 package io.everbook.gateway.json;
 
 import io.everbook.api.ParticipantKey;
-import io.everbook.gateway.door.Customers;
-import io.everbook.gateway.door.Refusal;
+import io.everbook.gateway.transport.CustomerAuthenticator;
+import io.everbook.gateway.transport.Refusal;
 
 import java.math.BigDecimal;
 import java.util.concurrent.TimeUnit;
@@ -23,39 +23,40 @@ final class Signatures {
     private static final long AHEAD_MAX_NS = TimeUnit.SECONDS.toNanos(1);
     private static final long RETRY_MS = 1_000;
 
-    private final Customers customers;
+    private final CustomerAuthenticator customers;
 
-    Signatures(final Customers customers) {
+    Signatures(final CustomerAuthenticator customers) {
         this.customers = customers;
     }
 
     /** Continues at once if the WebSocket is logged on, otherwise when the signature has been verified. */
-    void check(final Call call, final Runnable then) {
-        final Call.Customer known = call.socket() == null ? null : call.socket().customer();
+    void check(final ApiRequest call, final Runnable then) {
+        final ApiRequest.Customer known = call.socket() == null ? null : call.socket().customer();
         final String apiKey = call.apiKey();
         // A request that names another key must never act for the session that is logged on.
         final boolean isSigned =
             known == null || call.params.has("signature") || apiKey != null && !apiKey.equals(known.apiKey());
         checkTime(call);
         if (!isSigned) {
-            Fault.KEY_REJECTED.unless(customers.holds(known.key()), "The key is revoked or has expired.");
+            ApiError.KEY_REJECTED.unless(customers.holds(known.key()), "The key is revoked or has expired.");
             call.customer = known;
             then.run();
             return;
         }
         final Matcher named = API_KEY.matcher(String.valueOf(apiKey));
-        Fault.KEY_FORMAT.unless(named.matches(), "API-key format invalid. Expected SESSION.NAME, such as 2.api.");
+        ApiError.KEY_FORMAT.unless(named.matches(), "API-key format invalid. Expected SESSION.NAME, such as 2.api.");
         final int session = Integer.parseInt(named.group(1));
         final ParticipantKey key = customers.trader(session, named.group(2));
-        final byte[] signature = Customers.signature(call.params.text("signature"));
-        final Customers.Proof proof = new Customers.Proof(null, call.signed().getBytes(UTF_8), signature);
+        final byte[] signature = CustomerAuthenticator.signature(call.params.text("signature"));
+        final CustomerAuthenticator.Proof proof =
+            new CustomerAuthenticator.Proof(null, call.signed().getBytes(UTF_8), signature);
         call.holdLaterRequests(true);
         customers.verify(key, call.address, proof, refusal -> {
             call.attempt(() -> {
                 if (refusal != null) {
                     throw error(refusal);
                 }
-                call.customer = new Call.Customer(session, key);
+                call.customer = new ApiRequest.Customer(session, key);
                 then.run();
             });
             call.holdLaterRequests(false);
@@ -64,14 +65,15 @@ final class Signatures {
 
     static ApiException error(final Refusal refusal) {
         return switch (refusal) {
-            case WRONG_KEY -> Fault.KEY_REJECTED.of("Invalid API-key, IP, or permissions for action.");
-            case WRONG_PROOF -> Fault.INVALID_SIGNATURE.of("Signature for this request is not valid.");
-            case OVERLOAD -> Fault.BUSY.retryIn(RETRY_MS, "Server is currently overloaded with other requests.");
-            case THROTTLED -> Fault.TOO_MANY_REQUESTS.retryIn(RETRY_MS, "Too many wrong signatures from this address.");
+            case WRONG_KEY -> ApiError.KEY_REJECTED.of("Invalid API-key, IP, or permissions for action.");
+            case WRONG_PROOF -> ApiError.INVALID_SIGNATURE.of("Signature for this request is not valid.");
+            case OVERLOAD -> ApiError.BUSY.retryIn(RETRY_MS, "Server is currently overloaded with other requests.");
+            case THROTTLED ->
+                ApiError.TOO_MANY_REQUESTS.retryIn(RETRY_MS, "Too many wrong signatures from this address.");
         };
     }
 
-    private static void checkTime(final Call call) {
+    private static void checkTime(final ApiRequest call) {
         final long nowNs = TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis());
         final long sentNs = Params.nanos(call.params.whole("timestamp"));
         final String window = call.params.text("recvWindow", "5000");
@@ -80,7 +82,7 @@ final class Signatures {
         if (windowNs > WINDOW_MAX_NS) {
             throw Params.malformed("recvWindow", "must be 0 to 60000 milliseconds, with up to three decimals");
         }
-        Fault.OUTSIDE_WINDOW.unless(sentNs < nowNs + AHEAD_MAX_NS && nowNs <= sentNs + windowNs, OUTSIDE);
+        ApiError.OUTSIDE_WINDOW.unless(sentNs < nowNs + AHEAD_MAX_NS && nowNs <= sentNs + windowNs, OUTSIDE);
         call.validUntilNs = sentNs + windowNs;
     }
 }

@@ -1,11 +1,11 @@
 package io.everbook.gateway.json;
 
 import com.google.gson.JsonObject;
-import io.everbook.gateway.venue.Market;
-import io.everbook.gateway.venue.Memo;
-import io.everbook.gateway.venue.Symbol;
-import io.everbook.gateway.venue.Venue;
-import io.everbook.gateway.venue.VenueListener;
+import io.everbook.gateway.state.ExchangeView;
+import io.everbook.gateway.state.ExchangeViewListener;
+import io.everbook.gateway.state.Market;
+import io.everbook.gateway.state.Memo;
+import io.everbook.gateway.state.Symbol;
 import io.everbook.protocol.Side;
 import org.agrona.collections.Int2ObjectHashMap;
 
@@ -27,7 +27,7 @@ import java.util.stream.IntStream;
 /**
  * The market data streams and their subscribers.
  */
-final class Streams implements VenueListener {
+final class Streams implements ExchangeViewListener {
     private static final Pattern NAME =
         Pattern.compile("([a-z0-9._-]+)@(trade|bookTicker|depth(5|10|20)?)(@100ms|@1000ms)?");
     private static final int STREAMS_MAX = 1_024;
@@ -35,11 +35,11 @@ final class Streams implements VenueListener {
 
     private final Int2ObjectHashMap<Followed> markets = new Int2ObjectHashMap<>();
     private final Set<Followed> changed = new LinkedHashSet<>();
-    private final Venue venue;
+    private final ExchangeView venue;
 
     /** A market that has subscribers, with the changes that are not published yet. */
     private static final class Followed {
-        private final Map<String, Set<Socket>> byStream = new HashMap<>();
+        private final Map<String, Set<WebSocketConnection>> byStream = new HashMap<>();
         private final Map<Long, Market.Level> bids = new TreeMap<>(Comparator.reverseOrder());
         private final Map<Long, Market.Level> asks = new TreeMap<>();
         private Symbol symbol;
@@ -47,14 +47,14 @@ final class Streams implements VenueListener {
         private JsonObject best;
     }
 
-    Streams(final Venue venue) {
+    Streams(final ExchangeView venue) {
         this.venue = venue;
     }
 
     /** All of them, or none. */
-    void subscribe(final Socket socket, final List<String> names) {
+    void subscribe(final WebSocketConnection socket, final List<String> names) {
         final List<Symbol> symbols = names.stream().map(this::symbolOf).toList();
-        Fault.TOO_LARGE.unless(socket.streams().size() + names.size() <= STREAMS_MAX,
+        ApiError.TOO_LARGE.unless(socket.streams().size() + names.size() <= STREAMS_MAX,
             "A connection follows up to " + STREAMS_MAX + " streams.");
         for (int i = 0; i < names.size(); i++) {
             final Symbol symbol = symbols.get(i);
@@ -74,14 +74,14 @@ final class Streams implements VenueListener {
     private Symbol symbolOf(final String name) {
         final Matcher parts = NAME.matcher(name);
         if (!parts.matches()) {
-            throw Fault.MALFORMED.of("There is no stream " + Memo.printable(name) + ".");
+            throw ApiError.MALFORMED.of("There is no stream " + Memo.printable(name) + ".");
         }
         final Symbol symbol = venue.symbols().find(parts.group(1).toUpperCase(Locale.ROOT));
-        Fault.UNKNOWN_SYMBOL.unless(symbol != null, "Invalid symbol.");
+        ApiError.UNKNOWN_SYMBOL.unless(symbol != null, "Invalid symbol.");
         return symbol;
     }
 
-    void unsubscribe(final Socket socket, final Collection<String> names) {
+    void unsubscribe(final WebSocketConnection socket, final Collection<String> names) {
         for (final String name : List.copyOf(names)) {
             final Integer instrument = socket.streams().remove(name);
             if (instrument != null) {
@@ -160,7 +160,7 @@ final class Streams implements VenueListener {
         }
         final Map<Boolean, String> texts = new HashMap<>();
         for (final String name : names) {
-            for (final Socket socket : followed.byStream.get(name)) {
+            for (final WebSocketConnection socket : followed.byStream.get(name)) {
                 final String text = texts.computeIfAbsent(socket.usesMicros(), micros -> Json.text(event, micros));
                 socket.send(socket.isCombined() ? "{\"stream\":\"" + name + "\",\"data\":" + text + '}' : text);
             }

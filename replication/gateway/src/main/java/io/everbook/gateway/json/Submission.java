@@ -2,10 +2,10 @@ package io.everbook.gateway.json;
 
 import io.everbook.api.Command;
 import io.everbook.api.Remark;
-import io.everbook.gateway.link.Asker;
-import io.everbook.gateway.link.Desk;
-import io.everbook.gateway.venue.Decision;
-import io.everbook.gateway.venue.Memo;
+import io.everbook.gateway.state.Decision;
+import io.everbook.gateway.state.Memo;
+import io.everbook.gateway.upstream.RequestCallback;
+import io.everbook.gateway.upstream.RequestCorrelator;
 
 import java.util.Arrays;
 import java.util.Objects;
@@ -18,17 +18,17 @@ import java.util.function.Consumer;
  * only then has this gateway read all that other gateways sent for the session. Commands in flight are covered by
  * keys. A check claims the ids that it depends on, and waits while a command in flight has claimed one of them.
  */
-final class Submission implements Asker {
+final class Submission implements RequestCallback {
     private static final long[] NO_KEYS = {};
 
-    private final Call call;
+    private final ApiRequest call;
     private final Consumer<Submission> checks;
     private final Consumer<Decision> then;
     private long[] keys = NO_KEYS;
     private boolean awaitsAll;
     private ApiException refusal;
 
-    private Submission(final Call call, final Consumer<Submission> checks, final Consumer<Decision> then) {
+    private Submission(final ApiRequest call, final Consumer<Submission> checks, final Consumer<Decision> then) {
         this.call = call;
         this.checks = checks;
         this.then = then;
@@ -36,15 +36,15 @@ final class Submission implements Asker {
 
     /** Submits a command. The checks may run several times, and throw an ApiException to refuse it. */
     static void send(
-        final Desk desk, final Call call, final Command<?> command, final Memo memo, final Consumer<Submission> checks,
-        final Consumer<Decision> then) {
+        final RequestCorrelator desk, final ApiRequest call, final Command<?> command, final Memo memo,
+        final Consumer<Submission> checks, final Consumer<Decision> then) {
         call.params.requireAllRead();
         desk.submit(call.session(), command.validUntilNs(call.validUntilNs), memo, () -> true,
             new Submission(call, checks, then));
     }
 
     /** Runs a step once all earlier commands of the session, from any gateway, are decided or never will be. */
-    static void afterFence(final Desk desk, final Call call, final Runnable step) {
+    static void afterFence(final RequestCorrelator desk, final ApiRequest call, final Runnable step) {
         send(desk, call, new Remark(), new Memo(), submission -> { }, decision -> step.run());
     }
 
@@ -64,10 +64,10 @@ final class Submission implements Asker {
     }
 
     @Override
-    public Verdict check(final Iterable<Asker> inFlight) {
+    public Verdict check(final Iterable<RequestCallback> inFlight) {
         refusal = runChecks();
         if (awaitsAll || keys.length > 0) {
-            for (final Asker earlier : inFlight) {
+            for (final RequestCallback earlier : inFlight) {
                 if (awaitsAll || !(earlier instanceof Submission other) || other.refusal == null && sharesKey(other)) {
                     return Verdict.WAIT;
                 }
@@ -117,9 +117,9 @@ final class Submission implements Asker {
     @Override
     public void onFailed(final String reason, final boolean isInDoubt) {
         final ApiException error = isInDoubt || call.isPartlyDone
-            ? Fault.IN_DOUBT.of("Execution status unknown: " + reason + ". Send it again within 5 minutes with the"
+            ? ApiError.IN_DOUBT.of("Execution status unknown: " + reason + ". Send it again within 5 minutes with the"
                 + " same client order id, to any gateway: it is carried out once.")
-            : Fault.UNAVAILABLE.of("Not taken: " + reason + ".");
+            : ApiError.UNAVAILABLE.of("Not taken: " + reason + ".");
         call.answer(error.status(), error.json());
     }
 }

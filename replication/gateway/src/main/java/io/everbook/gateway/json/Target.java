@@ -1,9 +1,9 @@
 package io.everbook.gateway.json;
 
-import io.everbook.gateway.venue.Memo;
-import io.everbook.gateway.venue.Order;
-import io.everbook.gateway.venue.Seat;
-import io.everbook.gateway.venue.Symbol;
+import io.everbook.gateway.state.Memo;
+import io.everbook.gateway.state.Order;
+import io.everbook.gateway.state.SessionOrderCache;
+import io.everbook.gateway.state.Symbol;
 
 import java.util.function.Predicate;
 
@@ -18,12 +18,12 @@ final class Target {
         id = params.whole(idParameter, 0);
         name = params.name(nameParameter, () -> null);
         if (id == 0 && name == null) {
-            throw Fault.MISSING.of("Either '" + idParameter + "' or '" + nameParameter + "' must be sent.");
+            throw ApiError.MISSING.of("Either '" + idParameter + "' or '" + nameParameter + "' must be sent.");
         }
     }
 
     /** Returns the order, or null if it is not known. Throws if the request has its id and another name. */
-    Order in(final Seat seat, final Symbol symbol) {
+    Order in(final SessionOrderCache seat, final Symbol symbol) {
         final Order order = id == 0 ? seat.order(name) : seat.order(id);
         if (order == null || order.symbol().id() != symbol.id()) {
             return null;
@@ -45,7 +45,7 @@ final class Target {
     }
 
     private void requireName(final Predicate<String> isCurrent) {
-        Fault.WRONG_CLIENT_ID.unless(!hasBoth() || isCurrent.test(name),
+        ApiError.WRONG_CLIENT_ID.unless(!hasBoth() || isCurrent.test(name),
             "Client order ID is not correct for this order ID.");
     }
 

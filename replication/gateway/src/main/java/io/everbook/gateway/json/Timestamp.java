@@ -22,7 +22,7 @@ final class Timestamp extends Number {
     /** Whether the time unit that a client named is microseconds. Null means the default, milliseconds. */
     static boolean isMicros(final String unit) {
         final boolean isMicros = "MICROSECOND".equalsIgnoreCase(unit);
-        Fault.INVALID_TIME_UNIT.unless(isMicros || unit == null || "MILLISECOND".equalsIgnoreCase(unit),
+        ApiError.INVALID_TIME_UNIT.unless(isMicros || unit == null || "MILLISECOND".equalsIgnoreCase(unit),
             "Invalid value for time unit; expected either MICROSECOND or MILLISECOND.");
         return isMicros;
     }

@@ -8,16 +8,16 @@ import io.everbook.api.CancelOrder;
 import io.everbook.api.CancelReplace;
 import io.everbook.api.Command;
 import io.everbook.api.MassCancel;
-import io.everbook.gateway.door.Lobby;
-import io.everbook.gateway.link.Desk;
-import io.everbook.gateway.venue.Answer;
-import io.everbook.gateway.venue.ClientIds;
-import io.everbook.gateway.venue.Decision;
-import io.everbook.gateway.venue.Execution;
-import io.everbook.gateway.venue.Memo;
-import io.everbook.gateway.venue.Order;
-import io.everbook.gateway.venue.Symbol;
-import io.everbook.gateway.venue.Venue;
+import io.everbook.gateway.state.ClientIds;
+import io.everbook.gateway.state.CommandResult;
+import io.everbook.gateway.state.Decision;
+import io.everbook.gateway.state.ExchangeView;
+import io.everbook.gateway.state.Execution;
+import io.everbook.gateway.state.Memo;
+import io.everbook.gateway.state.Order;
+import io.everbook.gateway.state.Symbol;
+import io.everbook.gateway.transport.GatewayContext;
+import io.everbook.gateway.upstream.RequestCorrelator;
 import io.everbook.protocol.CancelReplaceMode;
 import io.everbook.protocol.Contingency;
 import io.everbook.protocol.EndReason;
@@ -36,13 +36,14 @@ import java.util.stream.Stream;
 final class TradingApi {
     private static final int BUSY_RETRIES_MAX = 1_000;
 
-    private final Desk desk;
-    private final Venue venue;
+    private final RequestCorrelator desk;
+    private final ExchangeView venue;
     private final OrderChecks checks;
     private final OrderLists lists;
-    private final OrderShapes shapes;
+    private final OrderJsonEncoder shapes;
 
-    TradingApi(final Lobby lobby, final OrderChecks checks, final OrderLists lists, final OrderShapes shapes) {
+    TradingApi(
+        final GatewayContext lobby, final OrderChecks checks, final OrderLists lists, final OrderJsonEncoder shapes) {
         desk = lobby.desk();
         venue = lobby.venue();
         this.checks = checks;
@@ -50,24 +51,24 @@ final class TradingApi {
         this.shapes = shapes;
     }
 
-    void place(final Call call) {
+    void place(final ApiRequest call) {
         final Symbol symbol = call.params.symbol(venue);
         final Memo memo = new Memo();
         final String detail = detail(call);
-        final OrderForms form = new OrderForms(call.params, symbol, memo);
+        final OrderRequestParser form = new OrderRequestParser(call.params, symbol, memo);
         submit(call, form.order().instrument(symbol.id()), memo, submission -> checkNew(submission, form),
-            decision -> placed(accepted(decision, Fault.ORDER_REJECTED), detail));
+            decision -> placed(accepted(decision, ApiError.ORDER_REJECTED), detail));
     }
 
     private void submit(
-        final Call call, final Command<?> command, final Memo memo, final Consumer<Submission> check,
+        final ApiRequest call, final Command<?> command, final Memo memo, final Consumer<Submission> check,
         final Function<Decision, JsonElement> result) {
         checks.prepare(call);
         Submission.send(desk, call, command, memo, check, decision -> call.reply(result.apply(decision)));
     }
 
-    private void checkNew(final Submission submission, final OrderForms form) {
-        checks.requireNew(submission, form.chosenNames(), Fault.ORDER_REJECTED);
+    private void checkNew(final Submission submission, final OrderRequestParser form) {
+        checks.requireNew(submission, form.chosenNames(), ApiError.ORDER_REJECTED);
         form.requireNotActivated(venue);
     }
 
@@ -78,9 +79,9 @@ final class TradingApi {
         }
     }
 
-    void test(final Call call) {
+    void test(final ApiRequest call) {
         final Symbol symbol = call.params.symbol(venue);
-        final OrderForms form = new OrderForms(call.params, symbol, new Memo());
+        final OrderRequestParser form = new OrderRequestParser(call.params, symbol, new Memo());
         detail(call);
         form.order();
         call.params.requireAllRead();
@@ -88,7 +89,7 @@ final class TradingApi {
         call.reply(new JsonObject());
     }
 
-    private static String detail(final Call call) {
+    private static String detail(final ApiRequest call) {
         return call.params.word("newOrderRespType", "FULL", "RESULT", "ACK");
     }
 
@@ -96,7 +97,7 @@ final class TradingApi {
         final long id = own(decision, Execution.Kind.ACCEPTED).findFirst().orElseThrow().order().id();
         final Order order = latest(decision, id);
         if ("ACK".equals(detail)) {
-            return OrderShapes.ack(order, decision.timeNs());
+            return OrderJsonEncoder.ack(order, decision.timeNs());
         }
         final JsonObject result = shapes.result(order, decision.timeNs());
         if ("RESULT".equals(detail)) {
@@ -107,27 +108,27 @@ final class TradingApi {
         if (fills.stream().mapToLong(trade -> trade.fill().quantity()).sum() < order.executed()) {
             result.addProperty("fillsTruncated", true);
         }
-        return Json.with(result, "fills", Json.array(fills.stream().map(OrderShapes::fill)));
+        return Json.with(result, "fills", Json.array(fills.stream().map(OrderJsonEncoder::fill)));
     }
 
-    void cancel(final Call call) {
+    void cancel(final ApiRequest call) {
         final Symbol symbol = call.params.symbol(venue);
         final Target target = new Target(call.params, "orderId", "origClientOrderId");
-        final String request = call.params.name("newClientOrderId", OrderForms::newName);
+        final String request = call.params.name("newClientOrderId", OrderRequestParser::newName);
         final CancelOrder cancel = target.id == 0 ? new CancelOrder().clientOrderId(ClientIds.of(target.name))
             : new CancelOrder().orderId(target.id);
         submit(call, cancel.instrument(symbol.id()), target.memo().add(Memo.CL_ORD_ID, request),
             submission -> checkIds(submission, target, symbol),
-            decision -> shapes.cancelled(answering(accepted(decision, Fault.CANCEL_REJECTED)).order(), request,
+            decision -> shapes.cancelled(answering(accepted(decision, ApiError.CANCEL_REJECTED)).order(), request,
                 decision.timeNs()));
     }
 
-    void cancelAll(final Call call) {
+    void cancelAll(final ApiRequest call) {
         cancelAll(call, call.params.symbol(venue).id(), new JsonArray(), BUSY_RETRIES_MAX);
     }
 
     /** One command cancels at most 10,000 orders, so it is repeated until none remains. */
-    private void cancelAll(final Call call, final int instrument, final JsonArray cancelled, final int retries) {
+    private void cancelAll(final ApiRequest call, final int instrument, final JsonArray cancelled, final int retries) {
         Submission.send(desk, call, new MassCancel().instrument(instrument), new Memo(), none -> { }, decision -> {
             final Reason reason = decision.answer().reason();
             if (reason == Reason.BUSY && call.isPartlyDone && retries > 0) {
@@ -135,10 +136,10 @@ final class TradingApi {
                 return;
             }
             if (reason != Reason.NONE && call.isPartlyDone) {
-                throw Fault.IN_DOUBT.of("Stopped by " + reason + " after " + cancelled.size()
+                throw ApiError.IN_DOUBT.of("Stopped by " + reason + " after " + cancelled.size()
                     + " orders were cancelled. Send it again.");
             }
-            own(accepted(decision, Fault.CANCEL_REJECTED), Execution.Kind.ENDED)
+            own(accepted(decision, ApiError.CANCEL_REJECTED), Execution.Kind.ENDED)
                 .filter(each -> each.order().symbol().id() == instrument)
                 .forEach(each -> cancelled.add(shapes.cancelled(each.order(), each.before(), decision.timeNs())));
             if (decision.answer().remaining() > 0) {
@@ -152,7 +153,7 @@ final class TradingApi {
         });
     }
 
-    void amend(final Call call) {
+    void amend(final ApiRequest call) {
         final Symbol symbol = call.params.symbol(venue);
         final Target target = new Target(call.params, "orderId", "origClientOrderId");
         final String name = call.params.name("newClientOrderId", () -> null);
@@ -163,22 +164,22 @@ final class TradingApi {
             final Order order = checks.resolve(submission, target, symbol);
             if (order == null || !order.isLive()) {
                 throw ApiException.rejected(
-                    Fault.AMEND_REJECTED, Reason.UNKNOWN_ORDER, order == null ? null : shapes.status(order));
+                    ApiError.AMEND_REJECTED, Reason.UNKNOWN_ORDER, order == null ? null : shapes.status(order));
             }
-            Fault.AMEND_REJECTED.unless(quantity <= order.terms().quantity(),
+            ApiError.AMEND_REJECTED.unless(quantity <= order.terms().quantity(),
                 "Order amend (quantity increase) is not supported.");
-            Fault.AMEND_REJECTED.unless(quantity < order.terms().quantity(),
+            ApiError.AMEND_REJECTED.unless(quantity < order.terms().quantity(),
                 "The requested action would change no state; rejecting");
             amend.newClientOrderId(0, 0);
             if (name != null && !order.terms().hasName(name)) {
-                checks.requireNew(submission, List.of(name), Fault.AMEND_REJECTED);
+                checks.requireNew(submission, List.of(name), ApiError.AMEND_REJECTED);
                 amend.newClientOrderId(ClientIds.of(name));
             }
         }, this::amended);
     }
 
     private JsonObject amended(final Decision decision) {
-        final Execution amended = answering(accepted(decision, Fault.AMEND_REJECTED));
+        final Execution amended = answering(accepted(decision, ApiError.AMEND_REJECTED));
         final JsonObject order = shapes.result(amended.order(), decision.timeNs());
         final JsonObject result = Json.object("transactTime", Json.time(decision.timeNs()), "executionId", amended.id(),
             "amendedOrder", Json.with(order, "origClientOrderId", amended.before(), "qty", order.get("origQty"),
@@ -189,14 +190,14 @@ final class TradingApi {
     }
 
     /** Unlike at Binance, the old order stays if the new one is rejected. */
-    void replace(final Call call) {
+    void replace(final ApiRequest call) {
         final Symbol symbol = call.params.symbol(venue);
         final Target target = new Target(call.params, "cancelOrderId", "cancelOrigClientOrderId");
-        final String request = call.params.name("cancelNewClientOrderId", OrderForms::newName);
+        final String request = call.params.name("cancelNewClientOrderId", OrderRequestParser::newName);
         final String mode = call.params.requiredWord("cancelReplaceMode", "STOP_ON_FAILURE", "ALLOW_FAILURE");
         final String detail = detail(call);
-        final Memo memo = target.memo().add(OrderForms.CANCEL_NAME, request);
-        final OrderForms form = new OrderForms(call.params, symbol, memo);
+        final Memo memo = target.memo().add(OrderRequestParser.CANCEL_NAME, request);
+        final OrderRequestParser form = new OrderRequestParser(call.params, symbol, memo);
         final CancelReplace replace = (target.id == 0 ? new CancelReplace().origClientOrderId(ClientIds.of(target.name))
             : new CancelReplace().origOrderId(target.id)).mode(CancelReplaceMode.valueOf(mode))
             .with(form.special()).instrument(symbol.id());
@@ -216,18 +217,18 @@ final class TradingApi {
             case CANCEL_REJECTED, WRONG_CLIENT_ID -> both("FAILURE", cause.json(), "NOT_ATTEMPTED", null);
             default -> both("NOT_ATTEMPTED", null, "FAILURE", cause.json());
         };
-        return parts == null ? cause : new ApiException(Fault.REPLACE_FAILED, "Order cancel-replace failed.", parts);
+        return parts == null ? cause : new ApiException(ApiError.REPLACE_FAILED, "Order cancel-replace failed.", parts);
     }
 
     private JsonObject replaced(final Decision decision, final String request, final String detail) {
-        final Answer answer = decision.answer();
+        final CommandResult answer = decision.answer();
         if (answer.reason() != Reason.NONE) {
             final boolean isOfCancel = answer.reason() == Reason.UNKNOWN_ORDER || answer.reason() == Reason.NOT_OWNER;
-            throw replaceFailed(rejection(answer, isOfCancel ? Fault.CANCEL_REJECTED : Fault.ORDER_REJECTED));
+            throw replaceFailed(rejection(answer, isOfCancel ? ApiError.CANCEL_REJECTED : ApiError.ORDER_REJECTED));
         }
         if (answer.cancelFailure() != Reason.NONE) {
-            throw new ApiException(Fault.REPLACE_PARTLY_FAILED, "Order cancel-replace partially failed.",
-                both("FAILURE", ApiException.rejected(Fault.CANCEL_REJECTED, answer.cancelFailure(), null).json(),
+            throw new ApiException(ApiError.REPLACE_PARTLY_FAILED, "Order cancel-replace partially failed.",
+                both("FAILURE", ApiException.rejected(ApiError.CANCEL_REJECTED, answer.cancelFailure(), null).json(),
                     "SUCCESS", placed(decision, detail)));
         }
         final Order old = own(decision, Execution.Kind.ENDED).map(Execution::order)
@@ -242,12 +243,12 @@ final class TradingApi {
             "newOrderResponse", order);
     }
 
-    void list(final Call call, final Contingency kind) {
+    void list(final ApiRequest call, final Contingency kind) {
         final Symbol symbol = call.params.symbol(venue);
         final boolean isNamed = call.params.has("listClientOrderId");
-        final String name = call.params.name("listClientOrderId", OrderForms::newName);
-        final Memo memo = new Memo().add(OrderForms.LIST_NAME, name);
-        final OrderForms form = new OrderForms(call.params, symbol, memo);
+        final String name = call.params.name("listClientOrderId", OrderRequestParser::newName);
+        final Memo memo = new Memo().add(OrderRequestParser.LIST_NAME, name);
+        final OrderRequestParser form = new OrderRequestParser(call.params, symbol, memo);
         detail(call);
         submit(call, form.list(kind).instrument(symbol.id()), memo, submission -> {
             if (isNamed) {
@@ -255,7 +256,7 @@ final class TradingApi {
             }
             checkNew(submission, form);
         }, decision -> {
-            final List<Order> legs = own(accepted(decision, Fault.ORDER_REJECTED), Execution.Kind.ACCEPTED)
+            final List<Order> legs = own(accepted(decision, ApiError.ORDER_REJECTED), Execution.Kind.ACCEPTED)
                 .map(leg -> latest(decision, leg.order().id())).toList();
             return listed(new OrderLists.OrderList(legs.get(0)), legs, leg -> shapes.result(leg, decision.timeNs()));
         });
@@ -270,24 +271,24 @@ final class TradingApi {
         return Json.with(shapes.list(list), "orderReports", Json.array(legs.stream().map(report)));
     }
 
-    void cancelList(final Call call) {
+    void cancelList(final ApiRequest call) {
         new ListCancel(call).send();
     }
 
     /** Cancels a list's first live order, which ends the others. If that order fills first, the next is cancelled. */
     private final class ListCancel {
-        private final Call call;
+        private final ApiRequest call;
         private final Symbol symbol;
         private final Target target;
         private final String request;
         private OrderLists.OrderList list;
         private long legId;
 
-        private ListCancel(final Call call) {
+        private ListCancel(final ApiRequest call) {
             this.call = call;
             symbol = call.params.symbol(venue);
             target = new Target(call.params, "orderListId", "listClientOrderId");
-            request = call.params.name("newClientOrderId", OrderForms::newName);
+            request = call.params.name("newClientOrderId", OrderRequestParser::newName);
         }
 
         private void send() {
@@ -300,7 +301,7 @@ final class TradingApi {
             list = target.in(lists, call.session());
             if (list == null || !list.isLive() || list.instrument() != symbol.id()) {
                 submission.awaitAll();
-                throw Fault.CANCEL_REJECTED.of("Unknown order list sent.");
+                throw ApiError.CANCEL_REJECTED.of("Unknown order list sent.");
             }
             legId = list.legs().stream().filter(OrderLists.Leg::isLive)
                 .min(Comparator.comparing(leg -> leg.id() != list.id())).orElseThrow().id();
@@ -314,13 +315,13 @@ final class TradingApi {
                 send();
                 return;
             }
-            final List<Order> legs = own(accepted(decision, Fault.CANCEL_REJECTED), Execution.Kind.ENDED)
+            final List<Order> legs = own(accepted(decision, ApiError.CANCEL_REJECTED), Execution.Kind.ENDED)
                 .map(Execution::order).filter(order -> order.terms().listId() == list.id()).toList();
             call.reply(listed(now, legs, leg -> shapes.cancelled(leg, request, decision.timeNs())));
         }
     }
 
-    private Decision accepted(final Decision decision, final Fault otherwise) {
+    private Decision accepted(final Decision decision, final ApiError otherwise) {
         if (decision.answer().reason() != Reason.NONE) {
             throw rejection(decision.answer(), otherwise);
         }
@@ -328,7 +329,7 @@ final class TradingApi {
     }
 
     /** Includes the order that the request repeats or comes too late for, so that a retry needs no query. */
-    private ApiException rejection(final Answer answer, final Fault otherwise) {
+    private ApiException rejection(final CommandResult answer, final ApiError otherwise) {
         final boolean concernsIt =
             answer.reason() == Reason.DUPLICATE_CLIENT_ORDER_ID || answer.reason() == Reason.UNKNOWN_ORDER;
         return ApiException.rejected(otherwise, answer.reason(),

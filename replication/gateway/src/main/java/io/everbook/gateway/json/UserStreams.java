@@ -3,12 +3,12 @@ package io.everbook.gateway.json;
 import com.google.gson.JsonObject;
 import io.everbook.api.EventCursor;
 import io.everbook.api.JournalRecord;
-import io.everbook.gateway.venue.Decision;
-import io.everbook.gateway.venue.Execution;
-import io.everbook.gateway.venue.LostRecords;
-import io.everbook.gateway.venue.Order;
-import io.everbook.gateway.venue.Symbol;
-import io.everbook.gateway.venue.Venue;
+import io.everbook.gateway.state.Decision;
+import io.everbook.gateway.state.ExchangeView;
+import io.everbook.gateway.state.Execution;
+import io.everbook.gateway.state.LostRecords;
+import io.everbook.gateway.state.Order;
+import io.everbook.gateway.state.Symbol;
 import io.everbook.protocol.AdjustBalanceDecoder;
 import io.everbook.protocol.BalanceAdjustedDecoder;
 import io.everbook.protocol.MessageHeaderDecoder;
@@ -37,28 +37,28 @@ final class UserStreams {
     private final Map<Subscription, Integer> accounts = new HashMap<>();
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final EventCursor events = new EventCursor();
-    private final Venue venue;
-    private final OrderShapes shapes;
+    private final ExchangeView venue;
+    private final OrderJsonEncoder shapes;
     private long lossReportSequence;
 
     /** One session's stream on one connection, authorised by the connection's logon or by a signature. */
-    record Subscription(Socket socket, long id, Call.Customer customer, boolean isByLogon) {
+    record Subscription(WebSocketConnection socket, long id, ApiRequest.Customer customer, boolean isByLogon) {
         void send(final JsonObject event) {
             socket.send(Json.text(Json.object("subscriptionId", id, "event", event), socket.usesMicros()));
         }
     }
 
-    UserStreams(final Venue venue, final OrderShapes shapes) {
+    UserStreams(final ExchangeView venue, final OrderJsonEncoder shapes) {
         this.venue = venue;
         this.shapes = shapes;
     }
 
-    void subscribe(final Call call, final Call.Customer customer, final boolean isByLogon) {
-        final Socket socket = call.socket();
-        Fault.SUBSCRIPTION_ACTIVE.unless(
+    void subscribe(final ApiRequest call, final ApiRequest.Customer customer, final boolean isByLogon) {
+        final WebSocketConnection socket = call.socket();
+        ApiError.SUBSCRIPTION_ACTIVE.unless(
             socket.subscriptions().values().stream().noneMatch(each -> each.customer().session() == customer.session()),
             "User Data Stream subscription already active.");
-        Fault.TOO_MANY_SUBSCRIPTIONS.unless(socket.subscriptions().size() < SUBSCRIPTIONS_MAX,
+        ApiError.TOO_MANY_SUBSCRIPTIONS.unless(socket.subscriptions().size() < SUBSCRIPTIONS_MAX,
             "Too many subscriptions. A connection may have up to " + SUBSCRIPTIONS_MAX + " at a time.");
         if (!socket.channel.isOpen()) {
             return;
@@ -70,15 +70,15 @@ final class UserStreams {
         venue.losses().forEach(loss -> sendLoss(subscription, loss));
     }
 
-    void unsubscribe(final Call call) {
+    void unsubscribe(final ApiRequest call) {
         final long id = call.params.whole("subscriptionId", -1);
-        Fault.SUBSCRIPTION_INACTIVE.unless(id < 0 || call.socket().subscriptions().containsKey(id),
+        ApiError.SUBSCRIPTION_INACTIVE.unless(id < 0 || call.socket().subscriptions().containsKey(id),
             "User Data Stream subscription not active.");
         call.reply(new JsonObject());
         end(call.socket(), each -> id < 0 || each.id() == id);
     }
 
-    void end(final Socket socket, final Predicate<Subscription> selected) {
+    void end(final WebSocketConnection socket, final Predicate<Subscription> selected) {
         for (final Subscription each : socket.subscriptions().values().stream().filter(selected).toList()) {
             socket.subscriptions().remove(each.id());
             unindex(each);
@@ -177,7 +177,7 @@ final class UserStreams {
     }
 
     private static void sendLoss(final Subscription subscription, final LostRecords loss) {
-        subscription.send(OrderShapes.loss(
+        subscription.send(OrderJsonEncoder.loss(
             Json.object("e", "reportsVoided", "E", Json.time(loss.timeNs())), loss, subscription.customer().session()));
     }
 

@@ -1,9 +1,9 @@
 package io.everbook.gateway.checkpoint;
 
-import io.everbook.gateway.door.Lobby;
-import io.everbook.gateway.fix.FixDoor;
-import io.everbook.gateway.json.JsonDoor;
-import io.everbook.gateway.venue.Venue;
+import io.everbook.gateway.fix.FixAcceptor;
+import io.everbook.gateway.json.JsonServer;
+import io.everbook.gateway.state.ExchangeView;
+import io.everbook.gateway.transport.GatewayContext;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -32,10 +32,10 @@ class CheckpointFormatTest {
 
     @Test
     void shouldKeepEveryStoredKey(@TempDir final Path directory) throws IOException {
-        final Venue venue = new Venue(Map.of(), 1);
-        final Lobby lobby = new Lobby(venue, null, null, () -> null, text -> { });
-        new FixDoor(lobby, null, null, directory, 1).close();
-        new JsonDoor(lobby, 0, 0);
+        final ExchangeView venue = new ExchangeView(Map.of(), 1);
+        final GatewayContext lobby = new GatewayContext(venue, null, null, () -> null, text -> { });
+        new FixAcceptor(lobby, null, null, directory, 1).close();
+        new JsonServer(lobby, 0, 0);
         venue.parts().forEach(part -> describe(part.name(), part.type()));
         final Path actual = Files.write(Path.of("target", "checkpoint-keys.txt"), lines);
 

@@ -4,10 +4,10 @@ import io.everbook.api.ChangeLogicVersion;
 import io.everbook.embedded.EmbeddedConfig;
 import io.everbook.embedded.EmbeddedExchange;
 import io.everbook.engine.EngineConfig;
-import io.everbook.gateway.sandbox.DoorRig;
-import io.everbook.gateway.sandbox.FixLine;
-import io.everbook.gateway.sandbox.Practice;
-import io.everbook.gateway.sandbox.Served;
+import io.everbook.gateway.sandbox.FixClient;
+import io.everbook.gateway.sandbox.GatewayFixture;
+import io.everbook.gateway.sandbox.SandboxExchange;
+import io.everbook.gateway.sandbox.SandboxMarket;
 import org.junit.jupiter.api.Test;
 
 import java.nio.file.Path;
@@ -18,13 +18,13 @@ import java.util.stream.IntStream;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-class CancelOnDisconnectTest extends DoorRig {
+class CancelOnDisconnectTest extends GatewayFixture {
     @Test
     void shouldRenewAllIdleSessionsTogetherAndCancelOnlyForTheOneThatLeft() {
         IntStream.range(10, 20).forEach(id -> signers.put(id, served.addTrader(id)));
-        final FixLine copy = dropCopy();
-        final List<FixLine> idle = IntStream.range(10, 20).mapToObj(id -> withOrder(id, 2_000)).toList();
-        final FixLine leaving = withOrder(ANN, 2_500);
+        final FixClient copy = dropCopy();
+        final List<FixClient> idle = IntStream.range(10, 20).mapToObj(id -> withOrder(id, 2_000)).toList();
+        final FixClient leaving = withOrder(ANN, 2_500);
         expect(copy, "150=0");
         final long before = sequence();
 
@@ -37,13 +37,13 @@ class CancelOnDisconnectTest extends DoorRig {
 
     @Test
     void shouldCancelWhenTheGatewayHangsAndProtectTheNextOrderToo() {
-        final FixLine ann = withOrder(ANN, 1_000);
+        final FixClient ann = withOrder(ANN, 1_000);
         served.exchange().call(exchange ->
             new CompletableFuture<>().completeOnTimeout(0, 1_300, TimeUnit.MILLISECONDS).join()).join();
         expect(ann, "150=4|58=DEAD_MANS_SWITCH");
 
-        final FixLine copy = dropCopy();
-        expect(ann.send("D", FixLine.order("next", 1, "100")), "150=0");
+        final FixClient copy = dropCopy();
+        expect(ann.send("D", FixClient.order("next", 1, "100")), "150=0");
         ann.close();
         expect(copy, "11=next|150=0");
         expect(copy, "11=next|150=4");
@@ -52,18 +52,19 @@ class CancelOnDisconnectTest extends DoorRig {
     @Test
     void shouldRenewEachSwitchBeforeLogicVersion7() {
         final Path older = directory.resolve("older");
-        final EngineConfig engine = Practice.engine().beginningWith(6);
+        final EngineConfig engine = SandboxMarket.engine().beginningWith(6);
         try (EmbeddedExchange exchange =
             EmbeddedExchange.open(EmbeddedConfig.builder().directory(older).engine(engine).conclude())) {
-            Practice.market().stream().filter(command -> !(command instanceof ChangeLogicVersion))
-                .forEach(command -> exchange.submitter(Practice.OPERATOR).submit(command).join());
+            SandboxMarket.market().stream().filter(command -> !(command instanceof ChangeLogicVersion))
+                .forEach(command -> exchange.submitter(SandboxMarket.OPERATOR).submit(command).join());
         }
         served.close();
-        served = new Served(older, engine, Practice.doors(older.resolve("gateway"), 0, 0), DoorRig::warn);
+        served = new SandboxExchange(
+            older, engine, SandboxMarket.doors(older.resolve("gateway"), 0, 0), GatewayFixture::warn);
         IntStream.of(ANN, BOB).forEach(id -> signers.put(id, served.addTrader(id)));
         expectEnd(line(ANN, "EVERBOOK-DC").logOn(signers.get(ANN), ""), "set ResetSeqNumFlag");
-        final FixLine copy = dropCopy();
-        final FixLine bob = withOrder(BOB, 1_500);
+        final FixClient copy = dropCopy();
+        final FixClient bob = withOrder(BOB, 1_500);
 
         withOrder(ANN, 1_500).close();
 
@@ -72,16 +73,16 @@ class CancelOnDisconnectTest extends DoorRig {
         expect(bob.send("1", "112=ping"), "35=0|34=3");
     }
 
-    private FixLine dropCopy() {
-        final FixLine copy = line(ANN, "EVERBOOK-DC").logOn(signers.get(ANN), "|141=Y");
+    private FixClient dropCopy() {
+        final FixClient copy = line(ANN, "EVERBOOK-DC").logOn(signers.get(ANN), "|141=Y");
         expect(copy, "35=A");
         return copy;
     }
 
-    private FixLine withOrder(final int trader, final int graceMs) {
-        final FixLine line = line(trader, "EVERBOOK").logOn(signers.get(trader), "|9013=" + graceMs);
+    private FixClient withOrder(final int trader, final int graceMs) {
+        final FixClient line = line(trader, "EVERBOOK").logOn(signers.get(trader), "|9013=" + graceMs);
         expect(line, "35=A");
-        expect(line.send("D", FixLine.order("resting", 1, "100")), "150=0");
+        expect(line.send("D", FixClient.order("resting", 1, "100")), "150=0");
         return line;
     }
 

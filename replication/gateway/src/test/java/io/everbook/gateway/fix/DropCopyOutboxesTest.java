@@ -11,9 +11,9 @@ import io.everbook.embedded.EmbeddedExchange;
 import io.everbook.embedded.EngineStart;
 import io.everbook.embedded.GatewayAccess;
 import io.everbook.engine.EngineConfig;
-import io.everbook.gateway.venue.Decision;
-import io.everbook.gateway.venue.Venue;
-import io.everbook.gateway.venue.VenueListener;
+import io.everbook.gateway.state.Decision;
+import io.everbook.gateway.state.ExchangeView;
+import io.everbook.gateway.state.ExchangeViewListener;
 import io.everbook.journal.JournalReader;
 import io.everbook.protocol.GatewayRemarkEncoder;
 import io.everbook.protocol.MemoEncoder;
@@ -86,11 +86,11 @@ class DropCopyOutboxesTest {
     }
 
     private long nextNumber(final long firstSequence) {
-        final Venue venue = new Venue(Map.of(), 1);
-        try (Spool spool = new Spool(directory, 1);
+        final ExchangeView venue = new ExchangeView(Map.of(), 1);
+        try (ResendStore spool = new ResendStore(directory, 1);
             JournalReader journal = JournalReader.open(directory.resolve("journal"))) {
             final Outboxes outboxes = new Outboxes(venue, spool);
-            venue.add(new VenueListener() {
+            venue.add(new ExchangeViewListener() {
                 @Override
                 public void onRecord(final JournalRecord record) {
                     outboxes.copies().onRecord(record);

@@ -3,9 +3,9 @@ package io.everbook.gateway.fix;
 import io.everbook.api.ChangeInstrumentState;
 import io.everbook.api.NewOrder;
 import io.everbook.embedded.Submitter;
-import io.everbook.gateway.sandbox.DoorRig;
-import io.everbook.gateway.sandbox.FixLine;
-import io.everbook.gateway.sandbox.Practice;
+import io.everbook.gateway.sandbox.FixClient;
+import io.everbook.gateway.sandbox.GatewayFixture;
+import io.everbook.gateway.sandbox.SandboxMarket;
 import io.everbook.protocol.InstrumentState;
 import io.everbook.protocol.Reason;
 import io.everbook.protocol.Side;
@@ -20,14 +20,14 @@ import java.util.stream.Stream;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-class FixMarketDataTest extends DoorRig {
+class FixMarketDataTest extends GatewayFixture {
     private static final String BOOK = "|263=1|264=0|265=1|267=2|269=0|269=1|146=1|55=BTC/USDT";
     private static final String TRADES = "|263=1|264=0|265=1|267=1|269=2|146=1|55=BTC/USDT";
     private static final int DEEP = 50_000;
 
     @Test
     void shouldKeepSeveralSubscriptionsToOneSymbolAndRejectARepeatedId() {
-        final FixLine line = subscriber();
+        final FixClient line = subscriber();
         subscribe(line, "book" + BOOK);
         subscribe(line, "trades" + TRADES);
         expect(line.send("V", "262=book" + TRADES), "35=Y|262=book|281=1");
@@ -55,12 +55,12 @@ class FixMarketDataTest extends DoorRig {
         requestStatuses(trader(ANN));
         restart(doors());
 
-        final FixLine again = line(ANN, "EVERBOOK").next(11).logOn(signers.get(ANN), "");
+        final FixClient again = line(ANN, "EVERBOOK").next(11).logOn(signers.get(ANN), "");
         expect(again, "35=A|34=13");
         expect(again.send("2", "7=3|16=3"), "35=f|34=3|43=Y|324=once|326=17");
     }
 
-    private void requestStatuses(final FixLine line) {
+    private void requestStatuses(final FixClient line) {
         expect(line.send("e", "324=u|55=NONE|263=0"), "35=f|324=u|55=NONE|326=20");
         expect(line.send("e", "324=once|55=ETH/USDT|263=0"), "35=f|324=once|326=17|325=N");
         expect(line.send("e", "324=s|55=BTC/USDT|263=1"), "35=f|324=s|326=17");
@@ -82,7 +82,7 @@ class FixMarketDataTest extends DoorRig {
     @Test
     void shouldDeliverDeepBooksAndTheirChangesAtTheSubscribersPace() {
         final Submitter ann = served.exchange().submitter(ANN);
-        final FixLine line = subscriber();
+        final FixClient line = subscriber();
         final Map<String, Set<String>> books = new HashMap<>();
         IntStream.range(0, 4).forEach(i -> subscribe(line, "early" + i + BOOK));
         bid(ann, 1, DEEP);
@@ -109,7 +109,7 @@ class FixMarketDataTest extends DoorRig {
     private void bid(final Submitter trader, final int fromPrice, final int toPrice) {
         for (int price = fromPrice; price <= toPrice; price++) {
             final var outcome = trader.submit(new NewOrder().instrument(1).clientOrderId(0, price).side(Side.BUY)
-                .limit(price).quantity(100 * Practice.LOT));
+                .limit(price).quantity(100 * SandboxMarket.LOT));
             if (price % 2_000 == 0 || price == toPrice) {
                 assertThat(outcome.join().reason()).isEqualTo(Reason.NONE);
             }
@@ -117,7 +117,7 @@ class FixMarketDataTest extends DoorRig {
     }
 
     private static String apply(final String message, final Map<String, Set<String>> books) {
-        final String id = FixLine.field(message, 262);
+        final String id = FixClient.field(message, 262);
         if (message.contains("|35=W|")) {
             books.remove(id);
         }
@@ -131,13 +131,13 @@ class FixMarketDataTest extends DoorRig {
         served.administer(new ChangeInstrumentState().instrument(instrument).state(state));
     }
 
-    private FixLine subscriber() {
-        final FixLine line = line("ANY", "EVERBOOK-MD").send("A", "98=0|108=300|141=Y");
+    private FixClient subscriber() {
+        final FixClient line = line("ANY", "EVERBOOK-MD").send("A", "98=0|108=300|141=Y");
         expect(line, "35=A");
         return line;
     }
 
-    private static void subscribe(final FixLine line, final String request) {
+    private static void subscribe(final FixClient line, final String request) {
         expect(line.send("V", "262=" + request), "35=W");
         expect(line, "35=f");
     }

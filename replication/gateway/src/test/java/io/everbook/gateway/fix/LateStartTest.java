@@ -12,10 +12,10 @@ import io.everbook.embedded.EmbeddedConfig;
 import io.everbook.embedded.EmbeddedExchange;
 import io.everbook.embedded.EngineStart;
 import io.everbook.engine.EngineConfig;
-import io.everbook.gateway.venue.Decision;
-import io.everbook.gateway.venue.Memo;
-import io.everbook.gateway.venue.Venue;
-import io.everbook.gateway.venue.VenueListener;
+import io.everbook.gateway.state.Decision;
+import io.everbook.gateway.state.ExchangeView;
+import io.everbook.gateway.state.ExchangeViewListener;
+import io.everbook.gateway.state.Memo;
 import io.everbook.journal.JournalReader;
 import io.everbook.protocol.Side;
 import org.junit.jupiter.api.Test;
@@ -72,11 +72,11 @@ class LateStartTest {
     }
 
     private String read(final long first, final long last) {
-        final Venue venue = new Venue(Map.of(), 1);
+        final ExchangeView venue = new ExchangeView(Map.of(), 1);
         try (JournalReader journal = JournalReader.open(directory.resolve("journal"));
-            Spool spool = new Spool(directory, 1)) {
+            ResendStore spool = new ResendStore(directory, 1)) {
             final Outboxes outboxes = new Outboxes(venue, spool);
-            venue.add(new VenueListener() {
+            venue.add(new ExchangeViewListener() {
                 @Override
                 public void onDecision(final Decision decision) {
                     outboxes.onDecision(decision);

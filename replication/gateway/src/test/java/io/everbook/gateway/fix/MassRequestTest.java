@@ -5,9 +5,9 @@ import io.everbook.api.EventListener;
 import io.everbook.api.MassCancel;
 import io.everbook.api.Memos;
 import io.everbook.api.NewOrder;
-import io.everbook.gateway.sandbox.DoorRig;
-import io.everbook.gateway.sandbox.FixLine;
-import io.everbook.gateway.venue.Memo;
+import io.everbook.gateway.sandbox.FixClient;
+import io.everbook.gateway.sandbox.GatewayFixture;
+import io.everbook.gateway.state.Memo;
 import io.everbook.journal.JournalReader;
 import io.everbook.protocol.Side;
 import org.junit.jupiter.api.Test;
@@ -21,12 +21,12 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Requests that take several commands. */
-class MassRequestTest extends DoorRig {
+class MassRequestTest extends GatewayFixture {
     @Test
     void shouldMarkNoMessageAsReceivedUntilTheMassCancelIsDone() {
-        final FixLine ann = trader(ANN);
+        final FixClient ann = trader(ANN);
 
-        ann.write(ann.frame("q", FixLine.now(), "11=all|530=7|60=" + FixLine.now()), false);
+        ann.write(ann.frame("q", FixClient.now(), "11=all|530=7|60=" + FixClient.now()), false);
         ann.send("1", "112=later");
 
         expect(ann, "35=r|531=7|533=0");
@@ -36,14 +36,14 @@ class MassRequestTest extends DoorRig {
 
     @Test
     void shouldFinishAMassCancelThatAnotherGatewayBegan() {
-        final FixLine first = trader(ANN);
-        expect(first.send("D", FixLine.order("buy", 1, "50")), "150=0");
-        expect(first.send("D", FixLine.order("sell", 2, "60")), "150=0");
+        final FixClient first = trader(ANN);
+        expect(first.send("D", FixClient.order("buy", 1, "50")), "150=0");
+        expect(first.send("D", FixClient.order("sell", 2, "60")), "150=0");
         submit(ANN, Stream.of(new MassCancel().side(Side.BUY).memo(new Memo().add(Memo.PART_OF, "5 all").bytes())));
         expect(first, "11=buy|150=4");
         restart(doors());
 
-        final FixLine again = line(ANN, "EVERBOOK").next(5).logOn(signers.get(ANN), "");
+        final FixClient again = line(ANN, "EVERBOOK").next(5).logOn(signers.get(ANN), "");
         expect(again, "35=A");
         expect(again, "35=2|7=4");
         again.next(4).send("q", "43=Y|122=20200101-00:00:00|11=all|530=7|60=20200101-00:00:00");
@@ -58,7 +58,7 @@ class MassRequestTest extends DoorRig {
         submit(ANN, IntStream.rangeClosed(1, count)
             .mapToObj(i -> new NewOrder().instrument(1).clientOrderId("o" + i).limit(10_000).quantity(100_000)));
 
-        final FixLine ann = trader(ANN).send("AF", "584=all|585=7");
+        final FixClient ann = trader(ANN).send("AF", "584=all|585=7");
 
         IntStream.rangeClosed(1, count)
             .forEach(i -> expect(ann, "11=o" + i + "|911=600|912=" + (i < count ? 'N' : 'Y')));

@@ -2,8 +2,8 @@ package io.everbook.gateway.fix;
 
 import io.everbook.embedded.Submitter;
 import io.everbook.gateway.GatewayConfig;
-import io.everbook.gateway.sandbox.Practice;
-import io.everbook.gateway.sandbox.Served;
+import io.everbook.gateway.sandbox.SandboxExchange;
+import io.everbook.gateway.sandbox.SandboxMarket;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicTest;
@@ -26,15 +26,15 @@ class OrderConformanceTest {
     private static final int FIRST_CASE = 3;
     private static final int CASES_MAX = 150;
 
-    private static Served served;
+    private static SandboxExchange served;
     private static Submitter counterparty;
     private static int nextId = FIRST_CASE;
 
     @BeforeAll
     static void open(@TempDir final Path directory) {
-        final GatewayConfig config = Practice.doors(directory.resolve("gateway"), 0, 0);
+        final GatewayConfig config = SandboxMarket.doors(directory.resolve("gateway"), 0, 0);
         IntStream.range(FIRST_CASE, CASES_MAX).forEach(id -> config.symbol(id, OrderScript.symbol(id)));
-        served = new Served(directory, config, System.err::println);
+        served = new SandboxExchange(directory, config, System.err::println);
         served.addTrader(OrderScript.COUNTERPARTY);
         counterparty = served.exchange().submitter(OrderScript.COUNTERPARTY);
     }

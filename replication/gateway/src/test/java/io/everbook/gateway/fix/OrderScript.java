@@ -11,13 +11,13 @@ import io.everbook.api.MassCancel;
 import io.everbook.api.NewOrder;
 import io.everbook.api.Remark;
 import io.everbook.embedded.Submitter;
-import io.everbook.gateway.sandbox.DoorRig;
-import io.everbook.gateway.sandbox.FixLine;
-import io.everbook.gateway.sandbox.Line;
-import io.everbook.gateway.sandbox.Practice;
-import io.everbook.gateway.sandbox.Served;
+import io.everbook.gateway.sandbox.FixClient;
+import io.everbook.gateway.sandbox.GatewayFixture;
+import io.everbook.gateway.sandbox.SandboxExchange;
+import io.everbook.gateway.sandbox.SandboxMarket;
 import io.everbook.gateway.sandbox.Signer;
-import io.everbook.gateway.venue.Seat;
+import io.everbook.gateway.sandbox.SocketClient;
+import io.everbook.gateway.state.SessionOrderCache;
 import io.everbook.protocol.InstrumentState;
 import io.everbook.protocol.Side;
 import io.everbook.protocol.TimeInForce;
@@ -48,15 +48,15 @@ final class OrderScript implements AutoCloseable {
     private static final Pattern VARIABLE = Pattern.compile("\\$\\w+");
 
     private final Map<String, String> values = new HashMap<>();
-    private final Served served;
+    private final SandboxExchange served;
     private final Submitter counterparty;
     private final int id;
     private final Signer signer;
-    private final FixLine line;
-    private FixLine copy;
+    private final FixClient line;
+    private FixClient copy;
     private int orders;
 
-    OrderScript(final Served served, final Submitter counterparty, final int id) {
+    OrderScript(final SandboxExchange served, final Submitter counterparty, final int id) {
         this.served = served;
         this.counterparty = counterparty;
         this.id = id;
@@ -64,10 +64,10 @@ final class OrderScript implements AutoCloseable {
             .quantityRange(1, 10_000));
         served.administer(new ChangeInstrumentTerms().instrument(id).decimals(0, 0, 8, 6));
         served.administer(new ChangeInstrumentRules().instrument(id).assets(1, 3));
-        Practice.trader(id).stream().map(each -> each instanceof AdjustBalance funds ? funds.deposit(FUNDS) : each)
+        SandboxMarket.trader(id).stream().map(each -> each instanceof AdjustBalance funds ? funds.deposit(FUNDS) : each)
             .forEach(served::administer);
         final NewKey key = NewKey.pair();
-        served.administer(Practice.key(id, Practice.KEY, key));
+        served.administer(SandboxMarket.key(id, SandboxMarket.KEY, key));
         signer = new Signer(key);
         line = logOn("EVERBOOK");
         values.putAll(Map.of("$id", Integer.toString(id), "$symbol", symbol(id), "$long", "n".repeat(34)));
@@ -77,9 +77,9 @@ final class OrderScript implements AutoCloseable {
         return "S" + id + "/USDT";
     }
 
-    private FixLine logOn(final String target) {
-        final FixLine opened = new FixLine(Line.connect(served.gateway().fixPort()), id, target);
-        DoorRig.expect(opened.logOn(signer, "|141=Y"), "35=A");
+    private FixClient logOn(final String target) {
+        final FixClient opened = new FixClient(SocketClient.connect(served.gateway().fixPort()), id, target);
+        GatewayFixture.expect(opened.logOn(signer, "|141=Y"), "35=A");
         return opened;
     }
 
@@ -127,18 +127,19 @@ final class OrderScript implements AutoCloseable {
     }
 
     private void closeAsManyOrdersAsAreKept() {
-        IntStream.range(0, Seat.KEPT).forEach(i -> send("D", "38=1|59=3|11=" + i));
+        IntStream.range(0, SessionOrderCache.KEPT).forEach(i -> send("D", "38=1|59=3|11=" + i));
         line.write(new byte[0], true);
-        IntStream.range(0, 2 * Seat.KEPT).forEach(i -> line.receive());
+        IntStream.range(0, 2 * SessionOrderCache.KEPT).forEach(i -> line.receive());
     }
 
     private void enter(final NewOrder order) {
-        Practice.require(order, counterparty.submit(order.instrument(id).clientOrderId(id, ++orders)).join().reason());
+        SandboxMarket.require(
+            order, counterparty.submit(order.instrument(id).clientOrderId(id, ++orders)).join().reason());
     }
 
     private void send(final String type, final String fields) {
         final String order = "55=" + symbol(id) + "|54=1";
-        final String time = "|60=" + FixLine.now();
+        final String time = "|60=" + FixClient.now();
         final String defaults = switch (type) {
             case "D", "G" -> order + time + (fields.contains("|40=") ? "" : "|40=2|44=100");
             case "F" -> order + time;
@@ -148,20 +149,20 @@ final class OrderScript implements AutoCloseable {
         };
         final Stream<String> missing = Stream.of(defaults.split("\\|"))
             .filter(field -> !('|' + fields).contains('|' + field.substring(0, field.indexOf('=') + 1)));
-        line.write(line.frame(type, FixLine.now(), Stream.concat(Stream.of(fields.split("\\|")), missing)
+        line.write(line.frame(type, FixClient.now(), Stream.concat(Stream.of(fields.split("\\|")), missing)
             .filter(field -> !field.endsWith("=")).collect(Collectors.joining("|"))), false);
     }
 
-    private void expect(final FixLine from, final String fields) {
+    private void expect(final FixClient from, final String fields) {
         line.write(new byte[0], true);
-        final String message = DoorRig.expect(from, "56=" + id);
+        final String message = GatewayFixture.expect(from, "56=" + id);
         for (final String field : fields.split("\\|")) {
             final String[] parts = field.split("=", 2);
             if (parts[1].isEmpty()) {
                 assertThat(message).doesNotContain('|' + field);
             } else if (parts[1].startsWith("$")) {
                 assertThat(message).contains('|' + parts[0] + '=');
-                values.put(parts[1], FixLine.field(message, Integer.parseInt(parts[0])));
+                values.put(parts[1], FixClient.field(message, Integer.parseInt(parts[0])));
             } else {
                 assertThat(message).contains('|' + field + '|');
             }

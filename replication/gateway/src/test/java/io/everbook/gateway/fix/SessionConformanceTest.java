@@ -1,8 +1,8 @@
 package io.everbook.gateway.fix;
 
 import io.everbook.api.AdjustBalance;
-import io.everbook.gateway.sandbox.DoorRig;
-import io.everbook.gateway.sandbox.Practice;
+import io.everbook.gateway.sandbox.GatewayFixture;
+import io.everbook.gateway.sandbox.SandboxMarket;
 import io.everbook.site.access.NewKey;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
@@ -21,7 +21,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 /**
  * Runs the FIX 4.4 session test cases. They share one exchange and run concurrently, each as its own trader.
  */
-class SessionConformanceTest extends DoorRig {
+class SessionConformanceTest extends GatewayFixture {
     private static final int USDT = 3;
     private static final Map<String, List<String>> TARGETS =
         Map.of("orders", List.of("EVERBOOK"), "all", List.of("EVERBOOK", "EVERBOOK-DC", "EVERBOOK-MD"));
@@ -34,10 +34,10 @@ class SessionConformanceTest extends DoorRig {
             final String[] title = lines.get(0).split(" ", 2);
             for (final String target : TARGETS.get(title[0])) {
                 final NewKey password = NewKey.secret();
-                Practice.trader(++trader).stream().filter(command -> !(command instanceof AdjustBalance))
+                SandboxMarket.trader(++trader).stream().filter(command -> !(command instanceof AdjustBalance))
                     .forEach(served::administer);
                 served.administer(new AdjustBalance().account(trader).asset(USDT).deposit(1_000_000_000));
-                served.administer(Practice.key(trader, Practice.PASSWORD, password));
+                served.administer(SandboxMarket.key(trader, SandboxMarket.PASSWORD, password));
                 final SessionScript script = new SessionScript(served, trader, password.own(), target);
                 cases.put(target + ' ' + title[1], () -> script.run(lines.subList(1, lines.size())));
             }

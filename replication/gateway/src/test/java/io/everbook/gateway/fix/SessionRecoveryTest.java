@@ -1,9 +1,9 @@
 package io.everbook.gateway.fix;
 
 import io.everbook.api.Remark;
-import io.everbook.gateway.sandbox.DoorRig;
-import io.everbook.gateway.sandbox.FixLine;
-import io.everbook.gateway.venue.Memo;
+import io.everbook.gateway.sandbox.FixClient;
+import io.everbook.gateway.sandbox.GatewayFixture;
+import io.everbook.gateway.state.Memo;
 import org.junit.jupiter.api.Test;
 
 import java.time.Instant;
@@ -14,30 +14,30 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 /**
  * A FIX session across gateways: shutdown, other settings, and take-over.
  */
-class SessionRecoveryTest extends DoorRig {
+class SessionRecoveryTest extends GatewayFixture {
     /** Session test case 14l: a gateway that cannot serve closes its connections. */
     @Test
     void shouldShutDownWithoutALogoutAndContinueWithOtherSettings() {
-        final FixLine first = trader(ANN);
-        final String accepted = expect(first.send("D", FixLine.order("a", 1, "1")), "150=0");
+        final FixClient first = trader(ANN);
+        final String accepted = expect(first.send("D", FixClient.order("a", 1, "1")), "150=0");
         assertThat(accepted).containsPattern("\\|52=[^|]+\\.\\d{3}\\|").containsPattern("\\|60=[^|]+\\.\\d{3}\\|");
         served.gateway().close();
         expectClosed(first);
 
         restart(doors().fixSession("ACME", ANN).fixDropCopy("ACME-RISK", ANN).fixMicroseconds(true)
             .fixMaxResendAgeSeconds(7_200));
-        final FixLine named = line("ACME", "EVERBOOK").next(3).logOn(signers.get(ANN), "");
+        final FixClient named = line("ACME", "EVERBOOK").next(3).logOn(signers.get(ANN), "");
         expect(named, "35=A|34=3|56=ACME");
         final String resent = expect(named.send("2", "7=2|16=2"), "11=a|56=ACME");
         for (final int tag : new int[] {52, 60, 122}) {
-            assertThat(FixLine.field(resent, tag)).matches(".*\\.\\d{6}");
+            assertThat(FixClient.field(resent, tag)).matches(".*\\.\\d{6}");
         }
-        assertThat(FixLine.field(resent, 60)).startsWith(FixLine.field(accepted, 60));
+        assertThat(FixClient.field(resent, 60)).startsWith(FixClient.field(accepted, 60));
 
-        final FixLine copy = line("ACME-RISK", "EVERBOOK-DC").logOn(signers.get(ANN), "|141=Y");
+        final FixClient copy = line("ACME-RISK", "EVERBOOK-DC").logOn(signers.get(ANN), "|141=Y");
         expect(copy, "35=A");
-        final String anHourAgo = FixLine.time(Instant.now().minusSeconds(3_600));
-        expect(named.send("D", "43=Y|122=" + anHourAgo + '|' + FixLine.order("b", 1, "1")), "150=0");
+        final String anHourAgo = FixClient.time(Instant.now().minusSeconds(3_600));
+        expect(named.send("D", "43=Y|122=" + anHourAgo + '|' + FixClient.order("b", 1, "1")), "150=0");
         expect(copy, "11=b|56=ACME-RISK");
         expectEnd(line("ACME-RISK", "EVERBOOK").logOn(signers.get(ANN), ""), "SenderCompID (49) is unknown");
         expectEnd(line("ACME", "EVERBOOK").logOn(signers.get(BOB), ""), "wrong proof");
@@ -46,7 +46,7 @@ class SessionRecoveryTest extends DoorRig {
 
     @Test
     void shouldYieldToALogonAtAnotherGatewayUnlessItsNumberIsTooLow() {
-        final FixLine ann = trader(ANN);
+        final FixClient ann = trader(ANN);
         logOnElsewhere(1);
         expect(ann.send("1", "112=a"), "35=0|34=2");
         logOnElsewhere(3);

@@ -2,11 +2,11 @@ package io.everbook.gateway.fix;
 
 import io.everbook.api.LogOutParticipant;
 import io.everbook.api.MassCancel;
-import io.everbook.gateway.sandbox.DoorRig;
-import io.everbook.gateway.sandbox.FixLine;
-import io.everbook.gateway.sandbox.Line;
-import io.everbook.gateway.sandbox.Practice;
-import io.everbook.gateway.sandbox.Served;
+import io.everbook.gateway.sandbox.FixClient;
+import io.everbook.gateway.sandbox.GatewayFixture;
+import io.everbook.gateway.sandbox.SandboxExchange;
+import io.everbook.gateway.sandbox.SandboxMarket;
+import io.everbook.gateway.sandbox.SocketClient;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -39,15 +39,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 final class SessionScript {
     private static final Pattern TIME = Pattern.compile("NOW([+-]\\d+)?");
 
-    private final List<FixLine> lines = new ArrayList<>();
-    private final Map<FixLine, Integer> lastNumbers = new HashMap<>();
-    private final Served served;
+    private final List<FixClient> lines = new ArrayList<>();
+    private final Map<FixClient, Integer> lastNumbers = new HashMap<>();
+    private final SandboxExchange served;
     private final int trader;
     private final String password;
     private final String target;
-    private FixLine line;
+    private FixClient line;
 
-    SessionScript(final Served served, final int trader, final String password, final String target) {
+    SessionScript(final SandboxExchange served, final int trader, final String password, final String target) {
         this.served = served;
         this.trader = trader;
         this.password = password;
@@ -64,7 +64,7 @@ final class SessionScript {
                 steps("> 35=1|112=end", "< 35=0|112=end");
             }
         } finally {
-            lines.forEach(Line::close);
+            lines.forEach(SocketClient::close);
         }
     }
 
@@ -81,17 +81,17 @@ final class SessionScript {
     private void step(final String verb, final String text) {
         switch (verb) {
             case "connect" -> {
-                line = new FixLine(Line.connect(served.gateway().fixPort()), trader, target);
+                line = new FixClient(SocketClient.connect(served.gateway().fixPort()), trader, target);
                 lines.add(line);
             }
             case "use" -> line = lines.get(Integer.parseInt(text) - 1);
             case ">" -> send(text, Map.of());
             case "logon" ->
-                send("35=A|" + text, Map.of("98", "0", "108", "300", "553", Practice.PASSWORD, "554", password));
+                send("35=A|" + text, Map.of("98", "0", "108", "300", "553", SandboxMarket.PASSWORD, "554", password));
             case "framed" -> write(frame(text, Map.of()));
             case "bytes" -> write(text);
-            case "<" -> DoorRig.expect(line, text);
-            case "closed" -> DoorRig.expectClosed(line);
+            case "<" -> GatewayFixture.expect(line, text);
+            case "closed" -> GatewayFixture.expectClosed(line);
             case "operator-logout" -> {
                 synchronized (served) {
                     served.administer(new LogOutParticipant().participant(trader));
@@ -120,13 +120,13 @@ final class SessionScript {
         return TIME.matcher(text.replace("DUP", "43=Y|122=NOW-5")
             .replace("ORDER", "55=BTC/USDT|54=1|60=NOW|38=1|40=2|44=1").replace("LONG", "x".repeat(9_000))
             .replace("SENDER", Integer.toString(trader)).replace("TARGET", target)).replaceAll(time ->
-                FixLine.time(Instant.now().plusSeconds(time.group(1) == null ? 0 : Long.parseLong(time.group(1)))));
+                FixClient.time(Instant.now().plusSeconds(time.group(1) == null ? 0 : Long.parseLong(time.group(1)))));
     }
 
     private void send(final String fields, final Map<String, String> defaultBody) {
         final Map<String, String> header = new LinkedHashMap<>(Map.of("35", ""));
         header.putAll(Map.of("34", Integer.toString(lastNumbers.getOrDefault(line, 0) + 1),
-            "49", Integer.toString(trader), "56", target, "52", FixLine.now()));
+            "49", Integer.toString(trader), "56", target, "52", FixClient.now()));
         final Map<String, String> body = new HashMap<>(defaultBody);
         final Map<String, String> framing = new HashMap<>();
         final StringBuilder others = new StringBuilder();

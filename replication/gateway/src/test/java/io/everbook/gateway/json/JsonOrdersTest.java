@@ -1,6 +1,6 @@
 package io.everbook.gateway.json;
 
-import io.everbook.gateway.sandbox.JsonLine;
+import io.everbook.gateway.sandbox.JsonClient;
 import org.junit.jupiter.api.Test;
 
 import java.util.Collections;
@@ -11,7 +11,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class JsonOrdersTest extends JsonRig {
     @Test
     void shouldRecogniseRetriesAfterAMassCancelHasFlushedTheEnginesIds() {
-        final JsonLine ann = loggedOn(ANN);
+        final JsonClient ann = loggedOn(ANN);
         order(BOB, "side=SELL&type=LIMIT&price=105&quantity=9");
         for (int i = 0; i < 11; i++) {
             pipeline(ann, Collections.nCopies(100, "order.place " + BTC + BID).toArray(String[]::new));
@@ -35,7 +35,7 @@ class JsonOrdersTest extends JsonRig {
 
     @Test
     void shouldRefuseIdsOfTwoOrdersAndHideOtherCustomersOrders() {
-        final JsonLine ann = loggedOn(ANN);
+        final JsonClient ann = loggedOn(ANN);
         final String id = orderId(order(ANN, BID + "&newClientOrderId=one"));
         order(ANN, BID + "&newClientOrderId=two");
         final String both = BTC + "orderId=" + id + "&origClientOrderId=";
@@ -45,7 +45,7 @@ class JsonOrdersTest extends JsonRig {
             "order.cancelReplace " + replace + id + "&cancelOrigClientOrderId=two"))
             .allMatch(each -> each.contains("'code':-2039"));
 
-        final JsonLine bob = loggedOn(BOB);
+        final JsonClient bob = loggedOn(BOB);
         for (final String request : List.of("order.cancel " + BTC + "orderId=", "order.cancelReplace " + replace,
             "order.cancel " + BTC + "origClientOrderId=two&orderId=", "order.status " + BTC + "orderId=",
             "order.amend.keepPriority " + BTC + "newQty=1&orderId=")) {
@@ -93,7 +93,7 @@ class JsonOrdersTest extends JsonRig {
             + "&pendingAboveStopPrice=110&pendingBelowType=LIMIT_MAKER&pendingBelowPrice=90"))
             .containsSubsequence("'NEW'", "'PENDING_NEW'", "'PENDING_NEW'");
         restart(doors());
-        final JsonLine ann = loggedOn(ANN);
+        final JsonClient ann = loggedOn(ANN);
         assertThat(ask(ann, "openOrderLists.status")).contains("'EXECUTING','listClientOrderId':'all'");
         assertThat(call(BOB, "GET", "orderList", "origClientOrderId=all")).contains("-2013");
 

@@ -6,11 +6,11 @@ import io.everbook.api.TradingSession;
 import io.everbook.embedded.EmbeddedConfig;
 import io.everbook.embedded.EmbeddedExchange;
 import io.everbook.embedded.Retention;
-import io.everbook.gateway.sandbox.Practice;
-import io.everbook.gateway.sandbox.Served;
+import io.everbook.gateway.sandbox.SandboxExchange;
+import io.everbook.gateway.sandbox.SandboxMarket;
 import io.everbook.gateway.sandbox.Signer;
-import io.everbook.gateway.venue.ClientIds;
-import io.everbook.gateway.venue.Memo;
+import io.everbook.gateway.state.ClientIds;
+import io.everbook.gateway.state.Memo;
 import io.everbook.protocol.TimeInForce;
 import io.everbook.site.access.NewKey;
 import org.junit.jupiter.api.Test;
@@ -33,18 +33,18 @@ class JsonRetentionTest extends JsonRig {
         served.close();
         directory = old;
         tradeThreeDaysAgo();
-        served = new Served(directory, doors(), System.err::println);
+        served = new SandboxExchange(directory, doors(), System.err::println);
         for (final int id : List.of(ANN, BOB)) {
             final NewKey key = NewKey.pair();
-            served.administer(Practice.key(id, Practice.KEY, key));
+            served.administer(SandboxMarket.key(id, SandboxMarket.KEY, key));
             signers.put(id, new Signer(key));
         }
         served.close();
         try (EmbeddedExchange exchange = EmbeddedExchange.open(EmbeddedConfig.builder().directory(directory)
-            .engine(Practice.engine()).retention(new Retention(TimeUnit.HOURS.toNanos(1), 1, true)).conclude())) {
+            .engine(SandboxMarket.engine()).retention(new Retention(TimeUnit.HOURS.toNanos(1), 1, true)).conclude())) {
             exchange.snapshot().join();
         }
-        served = new Served(directory, doors(), System.err::println);
+        served = new SandboxExchange(directory, doors(), System.err::println);
         assertThat(call(ANN, "GET", "openOrders", "symbol=BTCUSDT"))
             .contains(NAME, "LIMIT_MAKER").doesNotContain("'time':0");
 
@@ -58,9 +58,11 @@ class JsonRetentionTest extends JsonRig {
     private void tradeThreeDaysAgo() {
         final long timeNs = TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis()) - TimeUnit.DAYS.toNanos(3);
         try (EmbeddedExchange exchange = EmbeddedExchange.open(
-            EmbeddedConfig.builder().directory(directory).engine(Practice.engine()).clock(() -> timeNs).conclude())) {
-            Stream.of(Practice.market(), Practice.trader(ANN), Practice.trader(BOB)).flatMap(List::stream)
-                .forEach(exchange.logon(Practice.OPERATOR, new ExchangeListener() { })::submit);
+            EmbeddedConfig.builder().directory(directory).engine(SandboxMarket.engine()).clock(() -> timeNs)
+                .conclude())) {
+            Stream.of(SandboxMarket.market(), SandboxMarket.trader(ANN), SandboxMarket.trader(BOB))
+                .flatMap(List::stream)
+                .forEach(exchange.logon(SandboxMarket.OPERATOR, new ExchangeListener() { })::submit);
             exchange.logon(ANN, new ExchangeListener() { }).submit(bid(NAME).postOnly(true));
             final TradingSession bob = exchange.logon(BOB, new ExchangeListener() { });
             IntStream.range(0, 1_100).forEach(i -> bob.submit(bid("n" + i).timeInForce(TimeInForce.IOC)));
@@ -68,7 +70,7 @@ class JsonRetentionTest extends JsonRig {
     }
 
     private static NewOrder bid(final String name) {
-        return new NewOrder().instrument(1).clientOrderId(ClientIds.of(name)).limit(100).quantity(Practice.LOT)
+        return new NewOrder().instrument(1).clientOrderId(ClientIds.of(name)).limit(100).quantity(SandboxMarket.LOT)
             .memo(new Memo().add(Memo.CL_ORD_ID, name).add(Memo.TICKET, 1).bytes());
     }
 }

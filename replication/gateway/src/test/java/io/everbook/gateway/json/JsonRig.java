@@ -1,8 +1,8 @@
 package io.everbook.gateway.json;
 
 import io.everbook.gateway.GatewayConfig;
-import io.everbook.gateway.sandbox.DoorRig;
-import io.everbook.gateway.sandbox.JsonLine;
+import io.everbook.gateway.sandbox.GatewayFixture;
+import io.everbook.gateway.sandbox.JsonClient;
 
 import java.util.List;
 import java.util.stream.Stream;
@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 /**
  * Adds pipelined WebSocket requests to the rig. A request is written as its method, a space and its parameters.
  */
-abstract class JsonRig extends DoorRig {
+abstract class JsonRig extends GatewayFixture {
     static final String BTC = "symbol=BTCUSDT&";
     static final String BID = "side=BUY&type=LIMIT&price=100&quantity=2";
     static final String OCO = BTC + "side=SELL&quantity=1&aboveType=LIMIT_MAKER&abovePrice=110&belowType=STOP_LOSS"
@@ -21,23 +21,23 @@ abstract class JsonRig extends DoorRig {
         return super.doors().jsonLimits(0, 0);
     }
 
-    JsonLine loggedOn(final int session) {
-        return closedLater(JsonLine.loggedOn(served.gateway().jsonPort(), session, signers.get(session)));
+    JsonClient loggedOn(final int session) {
+        return closedLater(JsonClient.loggedOn(served.gateway().jsonPort(), session, signers.get(session)));
     }
 
     /** Sends the requests in one write, and returns as many messages. */
-    static List<String> pipeline(final JsonLine line, final String... requests) {
+    static List<String> pipeline(final JsonClient line, final String... requests) {
         for (final String request : requests) {
             final String[] parts = request.split(" ");
             final String time = "recvWindow=60000&timestamp=" + System.currentTimeMillis();
-            line.send(JsonLine.request("1", parts[0],
+            line.send(JsonClient.request("1", parts[0],
                 parts.length == 1 ? time : parts[1].contains("timestamp") ? parts[1] : parts[1] + '&' + time), false);
         }
         line.write(new byte[0], true);
         return Stream.of(requests).map(request -> next(line)).toList();
     }
 
-    static String ask(final JsonLine line, final String request) {
+    static String ask(final JsonClient line, final String request) {
         return pipeline(line, request).get(0);
     }
 

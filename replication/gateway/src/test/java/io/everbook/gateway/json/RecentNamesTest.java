@@ -8,13 +8,13 @@ import io.everbook.api.TradingSession;
 import io.everbook.embedded.EmbeddedConfig;
 import io.everbook.embedded.EmbeddedExchange;
 import io.everbook.engine.MatchingEngine;
-import io.everbook.gateway.door.Lobby;
-import io.everbook.gateway.sandbox.Practice;
-import io.everbook.gateway.venue.Decision;
-import io.everbook.gateway.venue.LostRecords;
-import io.everbook.gateway.venue.Memo;
-import io.everbook.gateway.venue.Venue;
-import io.everbook.gateway.venue.VenueListener;
+import io.everbook.gateway.sandbox.SandboxMarket;
+import io.everbook.gateway.state.Decision;
+import io.everbook.gateway.state.ExchangeView;
+import io.everbook.gateway.state.ExchangeViewListener;
+import io.everbook.gateway.state.LostRecords;
+import io.everbook.gateway.state.Memo;
+import io.everbook.gateway.transport.GatewayContext;
 import io.everbook.journal.JournalReader;
 import io.everbook.journal.RecordView;
 import io.everbook.protocol.TimeInForce;
@@ -34,15 +34,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /** Follows the journal of an exchange whose clock the test sets. */
-class RecentNamesTest implements VenueListener {
+class RecentNamesTest implements ExchangeViewListener {
     private static final int ANN = 2;
     private static final int LIMIT = 1_100;
 
-    private final Venue venue = new Venue(Map.of(), 1);
+    private final ExchangeView venue = new ExchangeView(Map.of(), 1);
     private final OrderStatuses statuses = new OrderStatuses(venue);
     private final RecentNames names = new RecentNames(statuses, LIMIT);
     private final OrderChecks checks = new OrderChecks(
-        new Lobby(venue, null, null, null, null), names, new OrderLists(venue), new OrderShapes(venue, statuses));
+        new GatewayContext(venue, null, null, null, null), names, new OrderLists(venue),
+        new OrderJsonEncoder(venue, statuses));
     private long nowNs = TimeUnit.DAYS.toNanos(20_000);
     private long unreadRecords;
     private EmbeddedExchange exchange;
@@ -52,17 +53,17 @@ class RecentNamesTest implements VenueListener {
     @BeforeEach
     void enterAsManyOrdersAsFit(@TempDir final Path directory) {
         exchange = EmbeddedExchange.open(
-            EmbeddedConfig.builder().directory(directory).engine(Practice.engine()).clock(() -> nowNs).conclude());
-        final TradingSession operator = exchange.logon(Practice.OPERATOR, new ExchangeListener() { });
-        Stream.concat(Practice.market().stream(), Practice.trader(ANN).stream()).forEach(operator::submit);
+            EmbeddedConfig.builder().directory(directory).engine(SandboxMarket.engine()).clock(() -> nowNs).conclude());
+        final TradingSession operator = exchange.logon(SandboxMarket.OPERATOR, new ExchangeListener() { });
+        Stream.concat(SandboxMarket.market().stream(), SandboxMarket.trader(ANN).stream()).forEach(operator::submit);
         ann = exchange.logon(ANN, new ExchangeListener() { });
         for (int i = 0; i < LIMIT; i++) {
-            ann.submit(new NewOrder().instrument(1).clientOrderId("n" + i).limit(100).quantity(Practice.LOT)
+            ann.submit(new NewOrder().instrument(1).clientOrderId("n" + i).limit(100).quantity(SandboxMarket.LOT)
                 .timeInForce(TimeInForce.IOC).memo(new Memo().add(Memo.TICKET, 1).bytes()));
         }
         journal = JournalReader.open(directory.resolve("journal"));
         journal.seek(1);
-        venue.begin(new MatchingEngine(Practice.engine()));
+        venue.begin(new MatchingEngine(SandboxMarket.engine()));
         venue.add(this);
     }
 
@@ -100,8 +101,8 @@ class RecentNamesTest implements VenueListener {
         advance(0);
         final LostRecords loss = new LostRecords(32, 1, 2, 3, 4, List.of(), List.of(venue.seat(ANN).order("n1000")));
 
-        assertThat(OrderShapes.loss(new JsonObject(), loss, ANN).toString()).contains("n1000");
-        assertThat(OrderShapes.loss(new JsonObject(), loss, ANN + 1).toString()).doesNotContain("n1000");
+        assertThat(OrderJsonEncoder.loss(new JsonObject(), loss, ANN).toString()).contains("n1000");
+        assertThat(OrderJsonEncoder.loss(new JsonObject(), loss, ANN + 1).toString()).doesNotContain("n1000");
     }
 
     private String status(final String name) {

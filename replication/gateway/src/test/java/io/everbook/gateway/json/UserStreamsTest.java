@@ -3,7 +3,7 @@ package io.everbook.gateway.json;
 import io.everbook.api.AdjustBalance;
 import io.everbook.api.ChangeSession;
 import io.everbook.api.DefineSession;
-import io.everbook.gateway.sandbox.JsonLine;
+import io.everbook.gateway.sandbox.JsonClient;
 import org.junit.jupiter.api.Test;
 
 import java.util.List;
@@ -14,7 +14,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class UserStreamsTest extends JsonRig {
     @Test
     void shouldReportCancelsListsAndEveryChangeOfTheAccount() {
-        final JsonLine ann = loggedOn(ANN);
+        final JsonClient ann = loggedOn(ANN);
         order(ANN, BID + "&newClientOrderId=mine");
         ask(ann, "userDataStream.subscribe");
         call(ANN, "DELETE", "order", BTC + "origClientOrderId=mine&newClientOrderId=why");
@@ -42,7 +42,7 @@ class UserStreamsTest extends JsonRig {
 
     @Test
     void shouldKeepSubscriptionsApartAndEndThemAsAsked() {
-        final JsonLine line = socket("/ws-api/v3");
+        final JsonClient line = socket("/ws-api/v3");
         assertThat(pipeline(line, "session.logon " + signed(ANN), "userDataStream.subscribe",
             "userDataStream.subscribe.signature " + signed(BOB), "userDataStream.subscribe").toString())
             .containsSubsequence("'subscriptionId':0", "'subscriptionId':1", "-2035");
@@ -68,7 +68,7 @@ class UserStreamsTest extends JsonRig {
     }
 
     /** Returns the events that come before the response to a ping. */
-    private static List<String> events(final JsonLine line) {
+    private static List<String> events(final JsonClient line) {
         line.send("{\"id\":1,\"method\":\"ping\"}", true);
         return Stream.generate(() -> next(line)).takeWhile(each -> each.contains("'event'")).toList();
     }

@@ -1,9 +1,9 @@
 package io.everbook.gateway.random;
 
 import io.everbook.engine.VenueView;
-import io.everbook.gateway.sandbox.FixLine;
-import io.everbook.gateway.sandbox.Line;
-import io.everbook.gateway.sandbox.Practice;
+import io.everbook.gateway.sandbox.FixClient;
+import io.everbook.gateway.sandbox.SandboxMarket;
+import io.everbook.gateway.sandbox.SocketClient;
 import io.everbook.protocol.Side;
 
 import java.util.HashMap;
@@ -16,13 +16,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 /** Builds the books from FIX market data, and compares them with the orders that the engine displays. */
 final class BookWatcher implements AutoCloseable {
     private final Map<Level, Long> quantities = new HashMap<>();
-    private final FixLine line;
+    private final FixClient line;
 
     private record Level(String symbol, boolean isBid, long price) {
     }
 
     BookWatcher(final int port) {
-        line = new FixLine(Line.connect(port), "WATCHER", "EVERBOOK-MD").send("A", "98=0|108=300|141=Y")
+        line = new FixClient(SocketClient.connect(port), "WATCHER", "EVERBOOK-MD").send("A", "98=0|108=300|141=Y")
             .send("V", "262=all|263=1|264=0|265=1|267=2|269=0|269=1|146=2|55=BTC/USDT|55=ETH/USDT");
     }
 
@@ -34,7 +34,8 @@ final class BookWatcher implements AutoCloseable {
         }
         assertThat(quantities).as("the books in market data").isEqualTo(now.live().values().stream()
             .map(Oracle.Live::order).filter(order -> order.shown() > 0).collect(Collectors.toMap(
-                order -> new Level(Practice.SYMBOLS.get(order.instrument()), order.side() == Side.BUY, order.price()),
+                order ->
+                    new Level(SandboxMarket.SYMBOLS.get(order.instrument()), order.side() == Side.BUY, order.price()),
                 VenueView.LiveOrder::shown, Long::sum)));
     }
 

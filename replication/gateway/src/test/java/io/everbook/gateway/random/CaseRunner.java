@@ -5,12 +5,12 @@ import io.everbook.api.BustTrade;
 import io.everbook.api.ChangeInstrumentState;
 import io.everbook.api.DefineAccount;
 import io.everbook.api.JournalReader;
-import io.everbook.gateway.sandbox.DoorRig;
-import io.everbook.gateway.sandbox.FixLine;
-import io.everbook.gateway.sandbox.Line;
-import io.everbook.gateway.sandbox.Practice;
-import io.everbook.gateway.sandbox.Served;
+import io.everbook.gateway.sandbox.FixClient;
+import io.everbook.gateway.sandbox.GatewayFixture;
+import io.everbook.gateway.sandbox.SandboxExchange;
+import io.everbook.gateway.sandbox.SandboxMarket;
 import io.everbook.gateway.sandbox.Signer;
+import io.everbook.gateway.sandbox.SocketClient;
 import io.everbook.journal.Journals;
 import io.everbook.protocol.InstrumentState;
 import org.agrona.CloseHelper;
@@ -25,7 +25,7 @@ import java.util.function.Consumer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Runs one case on a new exchange. Requests are pipelined until a {@code sync} step, where everything is checked. */
-final class CaseRunner extends DoorRig {
+final class CaseRunner extends GatewayFixture {
     static final List<Integer> FIX_SESSIONS = List.of(2, 3);
     static final List<Integer> JSON_SESSIONS = List.of(4, 5);
     /** Added to a session's number, it gives the participant's other account. */
@@ -33,7 +33,7 @@ final class CaseRunner extends DoorRig {
 
     private final Oracle oracle = new Oracle();
     private final Map<Integer, Trader> traders = new TreeMap<>();
-    private final Map<Integer, Line> connections = new TreeMap<>();
+    private final Map<Integer, SocketClient> connections = new TreeMap<>();
     private JournalReader journal;
     private BookWatcher books;
     private long checkedSequence;
@@ -47,7 +47,7 @@ final class CaseRunner extends DoorRig {
     }
 
     /** Reads a message and validates it with the FIX 4.4 dictionary. */
-    static String receive(final FixLine line) {
+    static String receive(final FixClient line) {
         return expect(line, "49=EVERBOOK");
     }
 
@@ -59,14 +59,14 @@ final class CaseRunner extends DoorRig {
     Throwable run(final List<Step> steps) {
         try {
             start();
-            int sender = Practice.OPERATOR;
+            int sender = SandboxMarket.OPERATOR;
             for (final Step step : steps) {
                 stepsRun++;
-                if (step.session() != sender && sender != Practice.OPERATOR) {
+                if (step.session() != sender && sender != SandboxMarket.OPERATOR) {
                     connections.get(sender).write(new byte[0], true);
                 }
                 sender = step.session();
-                if (sender == Practice.OPERATOR) {
+                if (sender == SandboxMarket.OPERATOR) {
                     operate(step.type(), step.fields());
                 } else {
                     traders.get(sender).send(step.withOrderIds(traders.get(sender).idsByName));
@@ -82,7 +82,7 @@ final class CaseRunner extends DoorRig {
     }
 
     private void start() {
-        served = new Served(directory, doors().jsonLimits(0, 0), System.err::println);
+        served = new SandboxExchange(directory, doors().jsonLimits(0, 0), System.err::println);
         traders.keySet().forEach(id -> signers.computeIfAbsent(id, this::addTrader));
         journal = Journals.open(directory.resolve("journal"));
         traders.forEach((id, trader) -> connections.put(id, trader.connect(served.gateway(), signers.get(id))));

@@ -1,9 +1,9 @@
 package io.everbook.gateway.random;
 
 import io.everbook.gateway.Gateway;
-import io.everbook.gateway.sandbox.FixLine;
-import io.everbook.gateway.sandbox.Line;
+import io.everbook.gateway.sandbox.FixClient;
 import io.everbook.gateway.sandbox.Signer;
+import io.everbook.gateway.sandbox.SocketClient;
 import io.everbook.protocol.EndReason;
 
 import java.util.ArrayDeque;
@@ -30,7 +30,7 @@ final class FixTrader extends Trader {
     /** The orders that cancels and replaces concerned, by their ClOrdIDs. The engine does not keep all of these. */
     private final Map<String, Set<Long>> aliases = new HashMap<>();
     private final Set<Long> massStatusIds = new HashSet<>();
-    private FixLine line;
+    private FixClient line;
     private int sent;
     private int checked;
     private long sequence;
@@ -41,8 +41,9 @@ final class FixTrader extends Trader {
     }
 
     @Override
-    Line connect(final Gateway gateway, final Signer signer) {
-        line = new FixLine(Line.connect(gateway.fixPort()), session, "EVERBOOK").next(++sent).logOn(signer, "");
+    SocketClient connect(final Gateway gateway, final Signer signer) {
+        line =
+            new FixClient(SocketClient.connect(gateway.fixPort()), session, "EVERBOOK").next(++sent).logOn(signer, "");
         receive().expect(35, 'A');
         checkResend();
         return line;
@@ -71,12 +72,13 @@ final class FixTrader extends Trader {
     @Override
     void send(final Step request) {
         requests.addLast(request);
-        write(request.type(), request.text() + (request.type().matches("[DFGq]") ? "|60=" + FixLine.now() : ""), false);
+        write(
+            request.type(), request.text() + (request.type().matches("[DFGq]") ? "|60=" + FixClient.now() : ""), false);
     }
 
     private void write(final String type, final String fields, final boolean flushes) {
         sent++;
-        line.write(line.frame(type, FixLine.now(), fields), flushes);
+        line.write(line.frame(type, FixClient.now(), fields), flushes);
     }
 
     private Fields receive() {

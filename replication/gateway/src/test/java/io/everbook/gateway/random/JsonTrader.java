@@ -5,9 +5,9 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import io.everbook.gateway.Gateway;
-import io.everbook.gateway.sandbox.JsonLine;
-import io.everbook.gateway.sandbox.Line;
+import io.everbook.gateway.sandbox.JsonClient;
 import io.everbook.gateway.sandbox.Signer;
+import io.everbook.gateway.sandbox.SocketClient;
 import io.everbook.protocol.EndReason;
 import io.everbook.protocol.OrderType;
 
@@ -39,7 +39,7 @@ final class JsonTrader extends Trader {
     private final List<Fields> reports = new ArrayList<>();
     private final Map<Long, Fields> entries = new HashMap<>();
     private final Map<String, Set<Long>> lists = new HashMap<>();
-    private JsonLine line;
+    private JsonClient line;
     private long lastId;
     private long roundSequence;
     private long changeSequence;
@@ -49,8 +49,8 @@ final class JsonTrader extends Trader {
     }
 
     @Override
-    Line connect(final Gateway gateway, final Signer signer) {
-        line = JsonLine.loggedOn(gateway.jsonPort(), session, signer);
+    SocketClient connect(final Gateway gateway, final Signer signer) {
+        line = JsonClient.loggedOn(gateway.jsonPort(), session, signer);
         line.send("{\"id\":0,\"method\":\"userDataStream.subscribe\"}", true);
         assertThat(line.receive()).contains("\"status\":200");
         return line;
@@ -60,7 +60,7 @@ final class JsonTrader extends Trader {
     void send(final Step request) {
         final String id = Long.toString(++lastId);
         requests.put(id, request);
-        line.send(JsonLine.request(id, request.type(),
+        line.send(JsonClient.request(id, request.type(),
             request.text().replace('|', '&') + "&recvWindow=60000&timestamp=" + System.currentTimeMillis()), false);
     }
 

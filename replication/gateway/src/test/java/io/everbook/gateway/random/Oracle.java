@@ -9,7 +9,7 @@ import io.everbook.api.JournalRecord;
 import io.everbook.engine.EventBuffer;
 import io.everbook.engine.MatchingEngine;
 import io.everbook.engine.VenueView;
-import io.everbook.gateway.sandbox.Practice;
+import io.everbook.gateway.sandbox.SandboxMarket;
 import io.everbook.protocol.EndReason;
 import io.everbook.protocol.EventHeaderDecoder;
 import io.everbook.protocol.MassQuoteDecoder;
@@ -42,7 +42,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * no memo.
  */
 final class Oracle implements EventListener {
-    private final MatchingEngine engine = new MatchingEngine(Practice.engine());
+    private final MatchingEngine engine = new MatchingEngine(SandboxMarket.engine());
     private final EventBuffer replayed = new EventBuffer();
     private final Map<Long, OrderState> orders = new HashMap<>();
     private final Map<Integer, Deque<Fact>> unreported = new HashMap<>();

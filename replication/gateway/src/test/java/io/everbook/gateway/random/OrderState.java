@@ -1,7 +1,7 @@
 package io.everbook.gateway.random;
 
 import io.everbook.api.ClientOrderId;
-import io.everbook.gateway.sandbox.Practice;
+import io.everbook.gateway.sandbox.SandboxMarket;
 import io.everbook.protocol.EndReason;
 import io.everbook.protocol.OrderType;
 import io.everbook.protocol.Side;
@@ -56,7 +56,7 @@ final class OrderState {
     }
 
     String symbol() {
-        return Practice.SYMBOLS.get(entry.instrument());
+        return SandboxMarket.SYMBOLS.get(entry.instrument());
     }
 
     boolean isNamed(final String name) {

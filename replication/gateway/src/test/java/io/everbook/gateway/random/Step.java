@@ -1,6 +1,6 @@
 package io.everbook.gateway.random;
 
-import io.everbook.gateway.sandbox.Practice;
+import io.everbook.gateway.sandbox.SandboxMarket;
 
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -16,7 +16,7 @@ record Step(int session, String type, String text) {
     private static final long UNKNOWN_ID = 999_999;
 
     static Step operator(final String action, final String text) {
-        return new Step(Practice.OPERATOR, action, text);
+        return new Step(SandboxMarket.OPERATOR, action, text);
     }
 
     Fields fields() {

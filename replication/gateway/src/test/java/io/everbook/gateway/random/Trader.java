@@ -1,8 +1,8 @@
 package io.everbook.gateway.random;
 
 import io.everbook.gateway.Gateway;
-import io.everbook.gateway.sandbox.Line;
 import io.everbook.gateway.sandbox.Signer;
+import io.everbook.gateway.sandbox.SocketClient;
 
 import java.util.HashMap;
 import java.util.Map;
@@ -25,7 +25,7 @@ abstract class Trader {
     }
 
     /** Logs on, and returns the connection. */
-    abstract Line connect(Gateway gateway, Signer signer);
+    abstract SocketClient connect(Gateway gateway, Signer signer);
 
     /** Writes a request without flushing it. */
     abstract void send(Step request);

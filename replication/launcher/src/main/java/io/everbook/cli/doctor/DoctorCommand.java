@@ -1,10 +1,10 @@
 package io.everbook.cli.doctor;
 
 import io.everbook.api.MissingPolicyException;
-import io.everbook.cli.ExitCode;
-import io.everbook.cli.OptionRange;
-import io.everbook.cli.Report;
-import io.everbook.cli.Table;
+import io.everbook.cli.support.ExitCode;
+import io.everbook.cli.support.OptionRange;
+import io.everbook.cli.support.Report;
+import io.everbook.cli.support.Table;
 import io.everbook.site.ReaderKind;
 import io.everbook.site.SiteConfig;
 import picocli.CommandLine.Command;

@@ -1,6 +1,6 @@
 package io.everbook.cli.doctor;
 
-import io.everbook.cli.JavaRuntime;
+import io.everbook.cli.support.JavaRuntime;
 import io.everbook.site.SiteRules;
 
 import java.io.IOException;

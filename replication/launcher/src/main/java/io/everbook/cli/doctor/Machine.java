@@ -1,7 +1,7 @@
 package io.everbook.cli.doctor;
 
 import io.everbook.api.JvmFlags;
-import io.everbook.cli.JavaRuntime;
+import io.everbook.cli.support.JavaRuntime;
 import org.agrona.concurrent.SystemEpochNanoClock;
 
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package io.everbook.cli.feed;
 
-import io.everbook.cli.Report;
+import io.everbook.cli.support.Report;
 import io.everbook.feed.FeedBook;
 import io.everbook.feed.FollowedInstrument;
 import io.everbook.feed.MarketDataListener;

@@ -2,9 +2,9 @@ package io.everbook.cli.feed;
 
 import io.aeron.driver.MediaDriver;
 import io.everbook.api.EverbookException;
-import io.everbook.cli.ExitCode;
-import io.everbook.cli.OwnCredentials;
-import io.everbook.cli.Report;
+import io.everbook.cli.support.ExitCode;
+import io.everbook.cli.support.OwnCredentials;
+import io.everbook.cli.support.Report;
 import io.everbook.engine.Genesis;
 import io.everbook.feed.DropCopyListener;
 import io.everbook.feed.ReceiverState;

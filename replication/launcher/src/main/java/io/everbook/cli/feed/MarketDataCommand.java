@@ -1,13 +1,13 @@
 package io.everbook.cli.feed;
 
 import io.aeron.driver.MediaDriver;
-import io.everbook.cli.ExitCode;
-import io.everbook.cli.Report;
+import io.everbook.cli.support.ExitCode;
+import io.everbook.cli.support.Report;
 import io.everbook.feed.ReceiverCounts;
 import io.everbook.feed.ReceiverState;
 import io.everbook.feed.ReceiverTimes;
-import io.everbook.publish.MarketDataSubscriber;
 import io.everbook.protocol.FeedChannel;
+import io.everbook.publish.MarketDataSubscriber;
 import org.agrona.concurrent.IdleStrategy;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

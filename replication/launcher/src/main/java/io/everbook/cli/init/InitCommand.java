@@ -1,9 +1,9 @@
 package io.everbook.cli.init;
 
 import io.everbook.api.EverbookException;
-import io.everbook.cli.ExitCode;
-import io.everbook.cli.Report;
-import io.everbook.cli.SystemCommand;
+import io.everbook.cli.support.ExitCode;
+import io.everbook.cli.support.Report;
+import io.everbook.cli.support.SystemCommand;
 import io.everbook.site.SiteConfig;
 import io.everbook.site.SiteMember;
 import io.everbook.site.access.NewKey;
@@ -79,16 +79,16 @@ public final class InitCommand implements Callable<Integer> {
         require(like != null || members != null && !members.isBlank(),
             "which sites? Name the --members, or another site's configuration by --like");
         try {
-            init(Places.ofThisUser());
+            init(DefaultDirectories.ofThisUser());
             return ExitCode.DONE;
         } catch (final IOException ex) {
             throw new EverbookException("can't make the files of " + site + ": " + ex, ex);
         }
     }
 
-    private void init(final Places places) throws IOException {
+    private void init(final DefaultDirectories places) throws IOException {
         final Path file = absolute(to, places.configurations()).resolve(site + ".properties");
-        final Draft draft = draft(places);
+        final ConfigDraft draft = draft(places);
         final NewKey key = like == null ? addSecrets(draft) : null;
         final SiteConfig config = draft.check();
         requireFirstOrAlike(config);
@@ -100,19 +100,19 @@ public final class InitCommand implements Callable<Integer> {
         report.end();
     }
 
-    private Draft draft(final Places places) {
-        final Draft draft = new Draft(site);
+    private ConfigDraft draft(final DefaultDirectories places) {
+        final ConfigDraft draft = new ConfigDraft(site);
         if (like != null) {
             draft.takeFrom(like);
         }
-        draft.set(Draft.MEMBERS, members);
-        draft.set(Draft.STANDBYS, standbys);
+        draft.set(ConfigDraft.MEMBERS, members);
+        draft.set(ConfigDraft.STANDBYS, standbys);
         draft.set("readers", readers);
         draft.place(absolute(data, places.data().resolve(site)), places.driver(site));
         return draft;
     }
 
-    private static NewKey addSecrets(final Draft draft) {
+    private static NewKey addSecrets(final ConfigDraft draft) {
         final byte[] secret = new byte[SECRET_LENGTH];
         new SecureRandom().nextBytes(secret);
         final NewKey key = NewKey.pair();
@@ -142,7 +142,7 @@ public final class InitCommand implements Callable<Integer> {
 
     /** The operator's key stays with who made it: the site has no use for it. */
     private static void write(
-        final Path file, final Draft draft, final SiteConfig config, final NewKey key, final UserPrincipal owner)
+        final Path file, final ConfigDraft draft, final SiteConfig config, final NewKey key, final UserPrincipal owner)
         throws IOException {
         final Path directory = config.directory();
         requireNew(file);
@@ -202,7 +202,7 @@ public final class InitCommand implements Callable<Integer> {
     private void tellNext(final Path file, final UserPrincipal owner) {
         final String as = owner != null && SystemCommand.isRoot() ? "runuser -u " + owner.getName() + " -- " : "";
         final boolean isService = !as.isEmpty() && owner.getName().equals(SERVICE_USER)
-            && file.getParent().equals(Places.SYSTEM.configurations()) && data == null;
+            && file.getParent().equals(DefaultDirectories.SYSTEM.configurations()) && data == null;
         final String config = " --config " + word(file.toString());
         final List<String> next = List.of(as + "everbook doctor" + config + " --wait 60",
             isService ? "systemctl enable --now everbook-site@" + site : as + "everbook site" + config,

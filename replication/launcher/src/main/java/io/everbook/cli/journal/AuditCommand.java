@@ -1,8 +1,8 @@
 package io.everbook.cli.journal;
 
 import io.everbook.api.EverbookException;
-import io.everbook.cli.ExitCode;
-import io.everbook.cli.Report;
+import io.everbook.cli.support.ExitCode;
+import io.everbook.cli.support.Report;
 import io.everbook.journal.JournalReader;
 import io.everbook.journal.RecordView;
 import io.everbook.site.Quarantine;

@@ -1,6 +1,6 @@
 package io.everbook.cli.journal;
 
-import io.everbook.cli.Json;
+import io.everbook.cli.support.Json;
 
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,16 +1,17 @@
 package io.everbook.cli.journal;
 
-import io.everbook.cli.ExitCode;
-import io.everbook.cli.Report;
+import io.everbook.cli.support.ExitCode;
+import io.everbook.cli.support.Report;
 import io.everbook.journal.JournalArchive;
-import java.nio.file.Path;
-import java.util.concurrent.Callable;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+
+import java.nio.file.Path;
+import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 
 /**
  * {@code everbook journal archive}: keeps the full files of a journal elsewhere, once or for as long as it runs.

@@ -1,17 +1,18 @@
 package io.everbook.cli.journal;
 
-import io.everbook.cli.ExitCode;
-import io.everbook.cli.Progress;
-import io.everbook.cli.Report;
-import io.everbook.journal.WholeCopy;
+import io.everbook.cli.support.ExitCode;
+import io.everbook.cli.support.Progress;
+import io.everbook.cli.support.Report;
 import io.everbook.journal.JournalReader;
-import java.nio.file.Path;
-import java.util.List;
-import java.util.concurrent.Callable;
+import io.everbook.journal.WholeCopy;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.Callable;
 
 /**
  * {@code everbook journal copy}: a small copy of a journal, whole at one sequence even while its site runs, and, where

@@ -1,20 +1,21 @@
 package io.everbook.cli.journal;
 
-import io.everbook.cli.ExitCode;
-import io.everbook.cli.Report;
+import io.everbook.cli.support.ExitCode;
+import io.everbook.cli.support.Report;
 import io.everbook.journal.JournalCompare;
 import io.everbook.journal.JournalException;
 import io.everbook.journal.JournalReader;
 import io.everbook.journal.RecordView;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 
 /**
  * {@code everbook journal diff}: the first record in which journals differ, field by field.
@@ -79,7 +80,8 @@ public final class JournalDiffCommand implements Callable<Integer> {
             final Map<String, List<String>> fields = first.differences(record);
             report.line("  differs from the first in %d fields:", fields.size());
             fields.forEach((field, values) -> report.line("    %s: %s, here %s", field, values.get(0), values.get(1)));
-            report.field("differences", Verified.describe(fields, directories.get(0).toString(), directory.toString()));
+            report.field("differences",
+                VerificationResult.describe(fields, directories.get(0).toString(), directory.toString()));
         }
     }
 

@@ -1,22 +1,23 @@
 package io.everbook.cli.journal;
 
-import io.everbook.cli.ExitCode;
-import io.everbook.cli.Report;
-import io.everbook.cli.Table;
+import io.everbook.cli.support.ExitCode;
+import io.everbook.cli.support.Report;
+import io.everbook.cli.support.Table;
 import io.everbook.journal.JournalReader;
 import io.everbook.journal.RecordView;
-import java.io.PrintWriter;
-import java.nio.file.Path;
-import java.util.List;
-import java.util.Set;
-import java.util.concurrent.Callable;
-import java.util.function.Function;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
+
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.function.Function;
 
 /**
  * {@code everbook journal dump}: records with all their fields, up to the one that was newest when it began.

@@ -1,9 +1,9 @@
 package io.everbook.cli.journal;
 
 import io.everbook.api.EverbookException;
-import io.everbook.cli.ExitCode;
-import io.everbook.cli.Progress;
-import io.everbook.cli.Report;
+import io.everbook.cli.support.ExitCode;
+import io.everbook.cli.support.Progress;
+import io.everbook.cli.support.Report;
 import io.everbook.embedded.DivergenceException;
 import io.everbook.embedded.EngineStart;
 import io.everbook.embedded.JournalReplay;
@@ -80,12 +80,12 @@ public final class JournalReplayCommand implements Callable<Integer> {
         if (until == null || last == 0) {
             return last;
         }
-        return Moment.isMeant(until) ? reader.seekTime(after(until)) - 1 : Math.min(last, sequence());
+        return TimeArgument.isMeant(until) ? reader.seekTime(after(until)) - 1 : Math.min(last, sequence());
     }
 
     private static long after(final String time) {
         try {
-            return Math.addExact(Moment.parse(time).timeNs(), 1);
+            return Math.addExact(TimeArgument.parse(time).timeNs(), 1);
         } catch (final TypeConversionException e) {
             throw new EverbookException("--until: " + e.getMessage(), e);
         }

@@ -1,14 +1,15 @@
 package io.everbook.cli.journal;
 
-import io.everbook.cli.ExitCode;
-import io.everbook.cli.Report;
+import io.everbook.cli.support.ExitCode;
+import io.everbook.cli.support.Report;
 import io.everbook.journal.JournalArchive;
-import java.nio.file.Path;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+
+import java.nio.file.Path;
+import java.util.concurrent.Callable;
 
 /**
  * {@code everbook journal restore}: a journal made of an archive, each record held to the checksum of the one before.

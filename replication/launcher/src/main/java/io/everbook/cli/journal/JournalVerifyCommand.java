@@ -1,9 +1,9 @@
 package io.everbook.cli.journal;
 
 import io.everbook.api.EverbookException;
-import io.everbook.cli.ExitCode;
-import io.everbook.cli.Progress;
-import io.everbook.cli.Report;
+import io.everbook.cli.support.ExitCode;
+import io.everbook.cli.support.Progress;
+import io.everbook.cli.support.Report;
 import io.everbook.embedded.EngineStart;
 import io.everbook.embedded.JournalFault;
 import io.everbook.embedded.JournalVerification;
@@ -56,7 +56,7 @@ public final class JournalVerifyCommand implements Callable<Integer> {
     public Integer call() {
         schema = Schema.load();
         final EngineStart start = settings.start(directory);
-        final Verified found = verify(start);
+        final VerificationResult found = verify(start);
         start.passedOver().forEach(snapshot -> report.line("Passed over: %s", snapshot));
         report.field("valid", found == null);
         if (found == null) {
@@ -68,14 +68,14 @@ public final class JournalVerifyCommand implements Callable<Integer> {
         return found == null ? ExitCode.DONE : ExitCode.CHECK_FAILED;
     }
 
-    private Verified verify(final EngineStart start) {
+    private VerificationResult verify(final EngineStart start) {
         try (ReadableJournal journal = ReadableJournal.of(directory)) {
-            final Verified walked = walk(start, journal.directory());
+            final VerificationResult walked = walk(start, journal.directory());
             return chain == null ? walked : compare(walked, journal.directory());
         }
     }
 
-    private Verified walk(final EngineStart start, final Path journal) {
+    private VerificationResult walk(final EngineStart start, final Path journal) {
         try (JournalVerification verification = new JournalVerification(journal, start);
             Progress progress = report.progress("verify", Math.max(1, verification.lastSequence()))) {
             if (verification.firstSequence() == 0) {
@@ -88,7 +88,7 @@ public final class JournalVerifyCommand implements Callable<Integer> {
                 settings.requireKnown(fault.sequence());
             }
             tell(verification, System.nanoTime() - startNs);
-            return fault == null ? null : Verified.of(fault, differences(verification));
+            return fault == null ? null : VerificationResult.of(fault, differences(verification));
         }
     }
 
@@ -100,11 +100,11 @@ public final class JournalVerifyCommand implements Callable<Integer> {
         return recorded.computed(schema, verification.computed()).differences(recorded);
     }
 
-    private Verified compare(final Verified walked, final Path journal) {
+    private VerificationResult compare(final VerificationResult walked, final Path journal) {
         final OtherSite other = new OtherSite(schema, journal, chain);
-        final Verified named = walked == null ? null : other.name(walked);
+        final VerificationResult named = walked == null ? null : other.name(walked);
         try {
-            return Verified.first(named, other.difference());
+            return VerificationResult.first(named, other.difference());
         } catch (final JournalException e) {
             if (walked == null) {
                 throw e;
@@ -126,7 +126,7 @@ public final class JournalVerifyCommand implements Callable<Integer> {
         }
     }
 
-    private void tell(final Verified found) {
+    private void tell(final VerificationResult found) {
         final JournalFault fault = found.fault();
         report.field("fault", found.toJson());
         report.line("At fault: sequence %d, %s, offset %d", fault.sequence(), fault.file(), fault.offset());

@@ -5,6 +5,7 @@ import io.everbook.journal.JournalChains;
 import io.everbook.journal.JournalException;
 import io.everbook.journal.JournalReader;
 import io.everbook.journal.RecordView;
+
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -29,17 +30,17 @@ final class OtherSite {
      * @return the first record that the other site holds differently; null if there is none.
      * @throws JournalException if one of them cannot be read as far as that takes.
      */
-    Verified difference() {
+    VerificationResult difference() {
         try (JournalReader ours = JournalReader.open(journal); JournalReader theirs = JournalReader.open(other)) {
             final long sequence = JournalChains.firstDifference(ours, theirs);
             return sequence == 0 ? null : describe(ours.withoutChecksums(), sequence);
         }
     }
 
-    private Verified describe(final JournalReader ours, final long sequence) {
+    private VerificationResult describe(final JournalReader ours, final long sequence) {
         ours.seek(sequence);
         ours.next(new RecordView());
-        return Verified.of(JournalFault.of(ours.fault("the journal in " + other + " holds another record")),
+        return VerificationResult.of(JournalFault.of(ours.fault("the journal in " + other + " holds another record")),
             differences(sequence));
     }
 
@@ -49,9 +50,9 @@ final class OtherSite {
      * @param found the fault.
      * @return the same fault.
      */
-    Verified name(final Verified found) {
+    VerificationResult name(final VerificationResult found) {
         final Map<String, List<String>> differences = differences(found.fault().sequence());
-        return differences.isEmpty() ? found : Verified.of(found.fault(), differences);
+        return differences.isEmpty() ? found : VerificationResult.of(found.fault(), differences);
     }
 
     /** Their value of each field, and ours. */

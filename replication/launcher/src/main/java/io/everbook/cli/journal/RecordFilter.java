@@ -1,8 +1,9 @@
 package io.everbook.cli.journal;
 
 import io.everbook.journal.JournalReader;
-import java.util.Set;
 import picocli.CommandLine.Option;
+
+import java.util.Set;
 
 /**
  * Which records of a journal are meant: a mixin of commands that show records. A record is meant if it fulfils all that
@@ -19,13 +20,13 @@ final class RecordFilter {
     @Option(names = "--to", paramLabel = "SEQ", description = "The last sequence.")
     private long to = Long.MAX_VALUE;
 
-    @Option(names = "--from-time", paramLabel = "TIME", converter = Moment.Converter.class,
+    @Option(names = "--from-time", paramLabel = "TIME", converter = TimeArgument.Converter.class,
         description = "The first engine time, as in 2026-03-01T09:30:00.5Z or 1772357400500000000ns.")
-    private Moment fromTime;
+    private TimeArgument fromTime;
 
-    @Option(names = "--to-time", paramLabel = "TIME", converter = Moment.Converter.class,
+    @Option(names = "--to-time", paramLabel = "TIME", converter = TimeArgument.Converter.class,
         description = "The last engine time.")
-    private Moment toTime;
+    private TimeArgument toTime;
 
     @Option(names = "--session", paramLabel = "ID", description = "Whose command or event it is, or is about.")
     private Integer session;

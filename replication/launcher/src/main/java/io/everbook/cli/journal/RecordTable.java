@@ -1,6 +1,6 @@
 package io.everbook.cli.journal;
 
-import io.everbook.cli.Table;
+import io.everbook.cli.support.Table;
 
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;

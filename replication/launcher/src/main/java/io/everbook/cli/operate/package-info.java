@@ -1,4 +1,4 @@
 /**
- * The commands of an operator: status of the sites, moves of the leadership, repair of a site that doesn't run.
+ * Keeps a key generator under the name that existing programs use.
  */
 package io.everbook.cli.operate;

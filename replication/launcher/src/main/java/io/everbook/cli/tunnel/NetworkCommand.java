@@ -1,8 +1,11 @@
 package io.everbook.cli.tunnel;
 
-import io.everbook.cli.ExitCode;
-import io.everbook.cli.Report;
+import io.everbook.cli.support.ExitCode;
+import io.everbook.cli.support.Report;
 import io.everbook.site.SiteConfig;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -11,9 +14,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Callable;
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
 
 /**
  * {@code everbook network}: writes what WireGuard and nftables need on every machine, so that the sites talk through

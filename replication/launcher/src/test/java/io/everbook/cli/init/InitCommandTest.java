@@ -3,7 +3,7 @@ package io.everbook.cli.init;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import io.everbook.cli.Everbook;
-import io.everbook.cli.SystemCommand;
+import io.everbook.cli.support.SystemCommand;
 import io.everbook.client.Credentials;
 import io.everbook.site.SiteConfig;
 import io.everbook.site.SiteMember;
@@ -139,10 +139,11 @@ class InitCommandTest {
 
     @Test
     void shouldKeepAnOrdinaryUsersFilesAtHome() {
-        assertThat(Places.of(Map.of("HOME", "/home/ann", "XDG_DATA_HOME", ""), "ann")).isEqualTo(new Places(
+        assertThat(DefaultDirectories.of(Map.of("HOME", "/home/ann", "XDG_DATA_HOME", ""), "ann"))
+            .isEqualTo(new DefaultDirectories(
             Path.of("/home/ann/.config/everbook"), Path.of("/home/ann/.local/share/everbook"), "everbook-ann-"));
-        assertThat(Places.of(Map.of("XDG_CONFIG_HOME", "/c", "XDG_DATA_HOME", "/d"), "ann"))
-            .isEqualTo(new Places(Path.of("/c/everbook"), Path.of("/d/everbook"), "everbook-ann-"));
+        assertThat(DefaultDirectories.of(Map.of("XDG_CONFIG_HOME", "/c", "XDG_DATA_HOME", "/d"), "ann"))
+            .isEqualTo(new DefaultDirectories(Path.of("/c/everbook"), Path.of("/d/everbook"), "everbook-ann-"));
     }
 
     private Path first() {

@@ -1,13 +1,14 @@
 package io.everbook.cli.journal;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import com.google.gson.JsonObject;
-import io.everbook.cli.ExitCode;
+import io.everbook.cli.support.ExitCode;
 import io.everbook.protocol.Side;
-import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+
+import java.nio.file.Path;
+
+import static org.assertj.core.api.Assertions.assertThat;
 
 class JournalDiffTest {
     @TempDir

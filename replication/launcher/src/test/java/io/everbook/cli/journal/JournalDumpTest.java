@@ -1,6 +1,6 @@
 package io.everbook.cli.journal;
 
-import io.everbook.cli.ExitCode;
+import io.everbook.cli.support.ExitCode;
 import io.everbook.protocol.MassCancelEncoder;
 import io.everbook.protocol.MessageHeaderEncoder;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -105,8 +105,8 @@ class JournalDumpTest {
         final Instant instant = Instant.parse("2026-03-01T09:30:00.123456789Z");
         final long timeNs = TimeUnit.SECONDS.toNanos(instant.getEpochSecond()) + instant.getNano();
 
-        assertThat(Moment.parse(instant.toString()).timeNs()).isEqualTo(timeNs);
-        assertThat(Moment.parse(timeNs + "ns").timeNs()).isEqualTo(timeNs);
+        assertThat(TimeArgument.parse(instant.toString()).timeNs()).isEqualTo(timeNs);
+        assertThat(TimeArgument.parse(timeNs + "ns").timeNs()).isEqualTo(timeNs);
     }
 
     private Path everyMessage() {

@@ -13,7 +13,7 @@ import io.everbook.api.NewOrder;
 import io.everbook.api.PolicyProvider;
 import io.everbook.api.PolicyProviders;
 import io.everbook.api.SetFees;
-import io.everbook.cli.ExitCode;
+import io.everbook.cli.support.ExitCode;
 import io.everbook.client.ClientConfig;
 import io.everbook.embedded.EmbeddedConfig;
 import io.everbook.embedded.EmbeddedExchange;

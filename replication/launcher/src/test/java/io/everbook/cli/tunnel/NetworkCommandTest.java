@@ -3,7 +3,7 @@ package io.everbook.cli.tunnel;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import io.everbook.cli.Everbook;
-import io.everbook.cli.SystemCommand;
+import io.everbook.cli.support.SystemCommand;
 import io.everbook.testing.Suite;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;

@@ -1,7 +1,7 @@
 package io.everbook.cli.tunnel;
 
 import io.everbook.api.EverbookException;
-import io.everbook.cli.SystemCommand;
+import io.everbook.cli.support.SystemCommand;
 import io.everbook.testing.Suite;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

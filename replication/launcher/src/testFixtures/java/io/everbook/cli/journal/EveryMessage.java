@@ -75,9 +75,9 @@ import io.everbook.protocol.TermStartedEncoder;
 import io.everbook.protocol.TestRequestEncoder;
 import io.everbook.protocol.TimeAdvancedEncoder;
 import io.everbook.protocol.TimeInForce;
-import io.everbook.site.generation.Decree;
+import io.everbook.site.generation.Attribution;
+import io.everbook.site.generation.ControlCommand;
 import io.everbook.site.generation.Generation;
-import io.everbook.site.generation.Mandate;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -285,8 +285,8 @@ final class EveryMessage implements AutoCloseable {
     }
 
     private void appendOutage() {
-        final Mandate mandate = new Mandate("alice", "fire");
-        appendWithoutAnswer(new Decree(1, DecreeKind.NAME_HEIR, 3, 0, 0, mandate, false).command(1, 0, 1));
+        final Attribution mandate = new Attribution("alice", "fire");
+        appendWithoutAnswer(new ControlCommand(1, DecreeKind.NAME_HEIR, 3, 0, 0, mandate, false).command(1, 0, 1));
         appendWithoutAnswer(new Generation(35, 8, 0, 0, false, true, mandate).command(1));
         final UnsafeBuffer lost =
             new UnsafeBuffer(new byte[MessageHeaderEncoder.ENCODED_LENGTH + LostCommandEncoder.BLOCK_LENGTH]);

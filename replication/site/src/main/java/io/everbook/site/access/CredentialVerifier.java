@@ -26,8 +26,8 @@ public final class CredentialVerifier {
     private static final int WAITING_MAX = 4_096;
     private static final long IDLE_S = 10;
 
-    private final LogonBrake secrets = new LogonBrake(10, 1);
-    private final LogonBrake signatures = new LogonBrake(100, 20);
+    private final LogonThrottle secrets = new LogonThrottle(10, 1);
+    private final LogonThrottle signatures = new LogonThrottle(100, 20);
     private final Int2ObjectHashMap<Questions> questions = new Int2ObjectHashMap<>();
     private final ToIntFunction<Claim> configured;
     private final Supplier<Keyring> keyring;
@@ -75,7 +75,7 @@ public final class CredentialVerifier {
         return brakeOf(claim).allows(source, timeNs);
     }
 
-    private LogonBrake brakeOf(final Claim claim) {
+    private LogonThrottle brakeOf(final Claim claim) {
         return claim.isSigned() ? signatures : secrets;
     }
 
@@ -107,7 +107,7 @@ public final class CredentialVerifier {
     /** The brake is asked again when a claim's turn comes: a thousand guesses may have come before the first failed. */
     private CompletableFuture<Verdict> check(
         final Claim claim, final String source, final long timeNs, final Supplier<Verdict> judge) {
-        final LogonBrake brake = brakeOf(claim);
+        final LogonThrottle brake = brakeOf(claim);
         if (!brake.allows(source, timeNs)) {
             return CompletableFuture.completedFuture(Verdict.LATER);
         }
@@ -120,7 +120,7 @@ public final class CredentialVerifier {
     }
 
     private static Verdict braked(
-        final LogonBrake brake, final String source, final long timeNs, final Supplier<Verdict> judge) {
+        final LogonThrottle brake, final String source, final long timeNs, final Supplier<Verdict> judge) {
         final Verdict verdict = brake.allows(source, timeNs) ? judge.get() : Verdict.LATER;
         if (verdict.key() == null) {
             brake.failed(source, timeNs);

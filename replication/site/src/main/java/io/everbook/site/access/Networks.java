@@ -1,7 +1,7 @@
 package io.everbook.site.access;
 
 import io.everbook.api.EverbookException;
-import io.everbook.engine.access.KeyForm;
+import io.everbook.engine.access.KeyCommandParser;
 
 import java.math.BigInteger;
 import java.net.InetAddress;
@@ -23,7 +23,7 @@ public final class Networks {
     /** No networks hold everybody; a name is in none, and is never looked up. */
     public static boolean hold(final String networks, final String endpoint) {
         final String address = address(endpoint);
-        return networks.isEmpty() || address.matches("[^,/]+") && KeyForm.areNetworks(address)
+        return networks.isEmpty() || address.matches("[^,/]+") && KeyCommandParser.areNetworks(address)
             && Stream.of(networks.split(",")).anyMatch(network -> holds(network.split("/"), bytes(address)));
     }
 

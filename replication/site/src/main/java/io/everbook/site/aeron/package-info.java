@@ -34,7 +34,7 @@
  * <li>It creates an image while it handles the setup frame, asks unknown senders for one, and ignores packets more than
  *     half a term ahead: {@code ImageContractTest}.
  * <li>It repeats setup frames by its configured clock, and reads an image's timeout after it has created the congestion
- *     control: {@code DriverTimingContractTest}. It has no timeout that is left unscaled: {@code HastenedClockTest}.
+ *     control: {@code DriverTimingContractTest}. It has no timeout that is left unscaled: {@code AcceleratedClockTest}.
  * <li>A catch-up and the live log share one image: {@code CatchupEndpointTest}.
  * <li>Subscriptions with the same tag share their ports: {@code LogPortsTest}.
  * <li>Its directory has two sub-directories and a heartbeat in {@code cnc.dat}: {@code DriverDirectoryTest}.

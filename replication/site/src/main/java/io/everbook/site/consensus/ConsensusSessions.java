@@ -7,7 +7,7 @@ import io.aeron.exceptions.AeronException.Category;
 import io.aeron.exceptions.RegistrationException;
 import io.everbook.site.aeron.AeronField;
 import io.everbook.site.aeron.AeronMethod;
-import io.everbook.site.validation.Speakers;
+import io.everbook.site.validation.ConnectionOwners;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.MutableDirectBuffer;
 
@@ -45,7 +45,7 @@ public final class ConsensusSessions {
     private ConsensusModule.Context context;
 
     /** Creates the view; {@code maxConnections} supplies the connection limit in force. */
-    public ConsensusSessions(final Speakers speakers, final IntSupplier maxConnections) {
+    public ConsensusSessions(final ConnectionOwners speakers, final IntSupplier maxConnections) {
         introductions = new SessionSourceTracker(speakers);
         limit = new ConsensusLimit(maxConnections);
     }

@@ -31,13 +31,13 @@ public final class ElectionClock implements ClusterClock {
     private final ConsensusSessions sessions;
     private final PreVoteCheck canvass;
     private final HeartbeatIntervalTracker hearing;
-    private final ElectionCourse course = new ElectionCourse(LOGGER);
+    private final SlowElectionReport course = new SlowElectionReport(LOGGER);
     private final ElectionTimeouts patience;
     private final TermGuard terms;
     private final CatchupCompletion level;
     private final StalledRecording stalled;
     private final StalledTerm stalledTerm;
-    private final TimerFit fit;
+    private final AdaptiveTimeouts fit;
     private final Pauses pauses;
     private final LogSnapshots snapshots;
     private final ConsensusModule.Context context;
@@ -52,7 +52,7 @@ public final class ElectionClock implements ClusterClock {
         final Nomination nomination,
         final ConsensusMembers members,
         final ConsensusSessions sessions,
-        final TimerFit fit,
+        final AdaptiveTimeouts fit,
         final Pauses pauses,
         final LogSnapshots snapshots,
         final ConsensusModule.Context context) {

@@ -8,8 +8,8 @@ import java.util.concurrent.TimeUnit;
 /**
  * How long the consensus module waits, by where its election stands: for a silent member, and for votes.
  *
- * <p>It is as quick as the {@link TimerFit limits in force} say in noticing a lost leader. As soon as a ballot is
- * decided it is over, where Aeron would wait for the votes of the dead until its time is up; so there is time for
+ * <p>It is as quick as the {@link AdaptiveTimeouts limits in force} say in noticing a lost leader. As soon as a ballot
+ * is decided it is over, where Aeron would wait for the votes of the dead until its time is up; so there is time for
  * votes that are late, and a ballot that elected nobody is followed by one of twice the time. Once votes are cast it
  * is three times as patient, though by no more than a second: to give up on joining a leader's log means to begin
  * again. But whose leader is lost while it catches up needn't wait for that, and where a quorum canvasses there is no
@@ -27,14 +27,15 @@ final class ElectionTimeouts {
     private static final int LATE_VOTES = 3;
 
     private final ConsensusMembers members;
-    private final TimerFit fit;
+    private final AdaptiveTimeouts fit;
     private final ConsensusModule.Context context;
     private boolean started;
     private boolean founds;
     private long settledNs = Long.MIN_VALUE;
     private int lostBallots;
 
-    ElectionTimeouts(final ConsensusMembers members, final TimerFit fit, final ConsensusModule.Context context) {
+    ElectionTimeouts(
+        final ConsensusMembers members, final AdaptiveTimeouts fit, final ConsensusModule.Context context) {
         this.members = members;
         this.fit = fit;
         this.context = context;

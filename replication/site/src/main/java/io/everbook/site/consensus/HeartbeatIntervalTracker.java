@@ -18,13 +18,13 @@ final class HeartbeatIntervalTracker {
     private static final long RETURNING_NS = TimeUnit.SECONDS.toNanos(10);
 
     private final ConsensusMembers members;
-    private final TimerFit fit;
+    private final AdaptiveTimeouts fit;
     /** When each was heard last; 0: nothing is expected of it. */
     private long[] heardNs = {};
     /** From when on each one's silences count. */
     private long[] countNs = {};
 
-    HeartbeatIntervalTracker(final ConsensusMembers members, final TimerFit fit) {
+    HeartbeatIntervalTracker(final ConsensusMembers members, final AdaptiveTimeouts fit) {
         this.members = members;
         this.fit = fit;
     }

@@ -16,12 +16,12 @@ final class PreVoteCheck {
     private static final int REPORTS = 3;
 
     private final ConsensusMembers members;
-    private final TimerFit fit;
+    private final AdaptiveTimeouts fit;
     private long[] toldNs = {};
     private long[] heardNs = {};
     private int[] reports = {};
 
-    PreVoteCheck(final ConsensusMembers members, final TimerFit fit) {
+    PreVoteCheck(final ConsensusMembers members, final AdaptiveTimeouts fit) {
         this.members = members;
         this.fit = fit;
     }

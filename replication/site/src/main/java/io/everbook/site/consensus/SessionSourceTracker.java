@@ -6,7 +6,7 @@ import io.everbook.site.aeron.AeronField;
 import io.everbook.site.aeron.AeronMethod;
 import io.everbook.site.aeron.AeronRelease;
 import io.everbook.site.aeron.AeronTexts;
-import io.everbook.site.validation.Speakers;
+import io.everbook.site.validation.ConnectionOwners;
 import org.agrona.collections.LongHashSet;
 
 import java.util.Collection;
@@ -24,13 +24,13 @@ import java.util.regex.Matcher;
 public final class SessionSourceTracker implements ParticipantAuthenticator.Doorman {
     private static final int SPARE = 256;
 
-    private final Speakers speakers;
+    private final ConnectionOwners speakers;
     private volatile List<ClusterClientSession> open;
     private volatile Collection<ClusterClientSession> pending;
     private boolean isTold;
 
     /** Whoever spoke to the generation before speaks no more. */
-    SessionSourceTracker(final Speakers speakers) {
+    SessionSourceTracker(final ConnectionOwners speakers) {
         this.speakers = speakers;
         speakers.begin(Map.of());
     }

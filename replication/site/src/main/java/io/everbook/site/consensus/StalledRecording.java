@@ -17,13 +17,13 @@ final class StalledRecording {
     private static final int SILENCES = 2;
 
     private final ConsensusMembers members;
-    private final TimerFit fit;
+    private final AdaptiveTimeouts fit;
     private final Log errors;
     private long recorded = Long.MIN_VALUE;
     private long movedNs;
     private boolean isGivenUp;
 
-    StalledRecording(final ConsensusMembers members, final TimerFit fit, final Log errors) {
+    StalledRecording(final ConsensusMembers members, final AdaptiveTimeouts fit, final Log errors) {
         this.members = members;
         this.fit = fit;
         this.errors = errors;

@@ -8,7 +8,7 @@ import io.aeron.driver.media.ReceiveDestinationTransport;
 import io.aeron.driver.media.UdpChannel;
 import io.aeron.protocol.DataHeaderFlyweight;
 import io.aeron.protocol.SetupFlyweight;
-import io.everbook.site.validation.Speakers;
+import io.everbook.site.validation.ConnectionOwners;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.concurrent.status.AtomicCounter;
 
@@ -58,7 +58,7 @@ public final class CatchupEndpoint extends WakingReceiver {
     CatchupEndpoint(
         final String catchup,
         final int termLength,
-        final Speakers speakers,
+        final ConnectionOwners speakers,
         final UdpChannel channel,
         final DataPacketDispatcher dispatcher,
         final AtomicCounter status,

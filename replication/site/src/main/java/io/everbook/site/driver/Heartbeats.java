@@ -1,14 +1,14 @@
 package io.everbook.site.driver;
 
 import io.aeron.protocol.DataHeaderFlyweight;
-import io.everbook.site.replication.Courier;
+import io.everbook.site.replication.ReplicationAgent;
 
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 
 /**
- * Tells which heartbeats of a stream can be spared. By the driver's {@link HastenedClock} they come every 10 ms where
- * Aeron means 100, and at rest they are most of what a site sends, and is woken by.
+ * Tells which heartbeats of a stream can be spared. By the driver's {@link AcceleratedClock} they come every 10 ms
+ * where Aeron means 100, and at rest they are most of what a site sends, and is woken by.
  *
  * <p>The first after a message are all sent, since by them a receiver learns that it lacks the last one; then every
  * fourth, so that a stream lives on where many packets are lost. Where streams share a socket, none is spared.
@@ -29,7 +29,7 @@ final class Heartbeats {
         if (packet.remaining() != LENGTH) {
             return false;
         }
-        if (stream(packet) == Courier.BEACONS) {
+        if (stream(packet) == ReplicationAgent.BEACONS) {
             return ++ofBeacons % ONE_OF_BEACONS_IN != 0;
         }
         if (!packet.equals(last)) {

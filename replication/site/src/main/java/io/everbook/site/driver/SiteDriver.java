@@ -8,8 +8,8 @@ import io.everbook.site.IpOnlyResolver;
 import io.everbook.site.SiteConfig;
 import io.everbook.site.idle.SocketSleeper;
 import io.everbook.site.state.SendFailures;
-import io.everbook.site.state.SiteFigures;
-import io.everbook.site.validation.Speakers;
+import io.everbook.site.state.StatusMetrics;
+import io.everbook.site.validation.ConnectionOwners;
 import org.agrona.ErrorHandler;
 import org.agrona.concurrent.SystemNanoClock;
 
@@ -41,16 +41,16 @@ public final class SiteDriver {
      */
     public static MediaDriver.Context context(
         final SiteConfig config,
-        final SiteFigures figures,
-        final ReceiverSigns signs,
-        final Speakers speakers,
+        final StatusMetrics figures,
+        final ReceiverLiveness signs,
+        final ConnectionOwners speakers,
         final SocketSleeper sleeper,
         final ThreadFactory threads,
         final ErrorHandler errors) {
         final SendFailures failures = new SendFailures(errors, LOGGER, SystemNanoClock.INSTANCE);
         figures.add("sendsRefused", failures::count);
         speakers.guard(config.clusterSecret()::opens, config.timers().sessionTimeoutNs());
-        return HastenedClock.give(new MediaDriver.Context(), config.timers())
+        return AcceleratedClock.give(new MediaDriver.Context(), config.timers())
             .aeronDirectoryName(config.aeronDirectory())
             .dirDeleteOnStart(true)
             .dirDeleteOnShutdown(false)
@@ -68,7 +68,7 @@ public final class SiteDriver {
             .socketSndbufLength(allowed(StandardSocketOptions.SO_SNDBUF))
             .sendChannelEndpointSupplier((channel, status, context) ->
                 new SiteSender(failures, signs, channel, status, context))
-            .congestControlSupplier(new StreamLife(config.self().ingress(), config.timers()))
+            .congestControlSupplier(new StreamLiveness(config.self().ingress(), config.timers()))
             .receiveChannelEndpointSupplier((channel, dispatcher, status, context) -> new CatchupEndpoint(
                 config.self().catchup(), config.logTermLength(), speakers, channel, dispatcher, status, context))
             .sharedThreadFactory(threads)

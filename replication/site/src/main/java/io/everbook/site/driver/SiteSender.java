@@ -6,7 +6,7 @@ import io.aeron.driver.MediaDriver;
 import io.aeron.driver.media.UdpChannel;
 import io.aeron.protocol.DataHeaderFlyweight;
 import io.aeron.protocol.StatusMessageFlyweight;
-import io.everbook.site.replication.Courier;
+import io.everbook.site.replication.ReplicationAgent;
 import io.everbook.site.state.SendFailures;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.concurrent.status.AtomicCounter;
@@ -28,14 +28,14 @@ public final class SiteSender extends WakingSender {
     private static final int FAR_COPIES = 3;
 
     private final SendFailures failures;
-    private final ReceiverSigns signs;
+    private final ReceiverLiveness signs;
     private final String endpoint;
-    private final ReceiverSigns.Receiver receiver;
+    private final ReceiverLiveness.Receiver receiver;
 
     /** Creates a send endpoint that reports failed sends and its receivers' status messages. */
     public SiteSender(
         final SendFailures failures,
-        final ReceiverSigns signs,
+        final ReceiverLiveness signs,
         final UdpChannel channel,
         final AtomicCounter status,
         final MediaDriver.Context context) {
@@ -77,7 +77,8 @@ public final class SiteSender extends WakingSender {
      * behind it: on a long way that loses one in a hundred all the time, and with two copies every ten seconds.
      */
     private static boolean goesFar(final ByteBuffer packet) {
-        return packet.remaining() > DataHeaderFlyweight.HEADER_LENGTH && Heartbeats.stream(packet) == Courier.RECORDS;
+        return packet.remaining() > DataHeaderFlyweight.HEADER_LENGTH
+            && Heartbeats.stream(packet) == ReplicationAgent.RECORDS;
     }
 
     private void connect() {

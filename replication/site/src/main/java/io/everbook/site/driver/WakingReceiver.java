@@ -8,10 +8,10 @@ import io.aeron.protocol.DataHeaderFlyweight;
 import io.aeron.protocol.SetupFlyweight;
 import io.everbook.site.idle.SocketSleeper;
 import io.everbook.site.idle.ThreadWaker;
-import io.everbook.site.replication.Courier;
+import io.everbook.site.replication.ReplicationAgent;
+import io.everbook.site.validation.ConnectionOwners;
 import io.everbook.site.validation.ConsensusStream;
 import io.everbook.site.validation.GuardedEndpoint;
-import io.everbook.site.validation.Speakers;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.concurrent.status.AtomicCounter;
 
@@ -29,7 +29,7 @@ class WakingReceiver extends GuardedEndpoint {
     private final Optional<SocketSleeper> sleeper;
 
     WakingReceiver(
-        final Speakers speakers,
+        final ConnectionOwners speakers,
         final UdpChannel channel,
         final DataPacketDispatcher dispatcher,
         final AtomicCounter status,
@@ -82,8 +82,8 @@ class WakingReceiver extends GuardedEndpoint {
         return switch (ConsensusStream.plain(stream)) {
             case INGRESS_STREAM_ID_DEFAULT, CONSENSUS_STREAM_ID_DEFAULT -> ThreadWaker.CONSENSUS;
             case LOG_STREAM_ID_DEFAULT -> ThreadWaker.ARCHIVE;
-            case Courier.BEACONS -> ThreadWaker.COURIER;
-            case Courier.RECORDS -> ThreadWaker.DUTIES;
+            case ReplicationAgent.BEACONS -> ThreadWaker.COURIER;
+            case ReplicationAgent.RECORDS -> ThreadWaker.DUTIES;
             default -> ThreadWaker.ALL;
         };
     }

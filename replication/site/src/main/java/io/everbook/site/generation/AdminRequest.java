@@ -9,7 +9,8 @@ import java.util.concurrent.CompletableFuture;
  *
  * @param sites a bit for each by its id: the members to be, or the heir.
  */
-public record AdminRequest(StandbyAction action, int sites, boolean isForced, boolean keepsTrading, Mandate mandate) {
+public record AdminRequest(
+    StandbyAction action, int sites, boolean isForced, boolean keepsTrading, Attribution mandate) {
     /** What came of it: a report, a line {@code name=value} each, or why nothing was done. */
     public record Answer(boolean isDone, String text) {
     }
@@ -20,6 +21,6 @@ public record AdminRequest(StandbyAction action, int sites, boolean isForced, bo
 
     /** {@return the same, in the name of who has proved to be that person} */
     public AdminRequest by(final String person) {
-        return new AdminRequest(action, sites, isForced, keepsTrading, new Mandate(person, mandate.reason()));
+        return new AdminRequest(action, sites, isForced, keepsTrading, new Attribution(person, mandate.reason()));
     }
 }

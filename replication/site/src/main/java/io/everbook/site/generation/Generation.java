@@ -25,7 +25,7 @@ import java.util.regex.Pattern;
  * @param mandate   of a promotion; that of a planned move stands in the record that hands over.
  */
 public record Generation(
-    int number, int members, long sequence, long chain, boolean isPlanned, boolean isOutage, Mandate mandate) {
+    int number, int members, long sequence, long chain, boolean isPlanned, boolean isOutage, Attribution mandate) {
     /** That of {@code cluster.members}. */
     public static final Generation FIRST = planned(0, 0, 0, 0);
 
@@ -40,7 +40,7 @@ public record Generation(
 
     /** {@return one that the log has handed over to} */
     public static Generation planned(final int number, final int members, final long sequence, final long chain) {
-        return new Generation(number, members, sequence, chain, true, false, Mandate.NONE);
+        return new Generation(number, members, sequence, chain, true, false, Attribution.NONE);
     }
 
     /** {@return the newest that a site's directory knows of} */
@@ -58,7 +58,7 @@ public record Generation(
         return new Generation(Integer.parseInt(field.group(1)), Integer.parseUnsignedInt(field.group(2), 2),
             Long.parseLong(field.group(3)), Long.parseUnsignedLong(field.group(4), 16),
             Boolean.parseBoolean(field.group(5)), Boolean.parseBoolean(field.group(6)),
-            new Mandate(field.group(7), field.group(8)));
+            new Attribution(field.group(7), field.group(8)));
     }
 
     /** {@return what has superseded the records in a site's directory; empty: nothing has} */

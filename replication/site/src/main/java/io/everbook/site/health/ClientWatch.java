@@ -3,9 +3,9 @@ package io.everbook.site.health;
 import io.aeron.Aeron;
 import io.everbook.logging.Log;
 import io.everbook.site.TimerProfile;
-import io.everbook.site.driver.ReceiverSigns;
+import io.everbook.site.driver.ReceiverLiveness;
 import io.everbook.site.state.ClientStream;
-import io.everbook.site.state.SiteFigures;
+import io.everbook.site.state.StatusMetrics;
 
 import java.util.Collection;
 import java.util.HashMap;
@@ -35,7 +35,7 @@ final class ClientWatch implements AutoCloseable {
 
     private final Map<ClientStream, Probe> probes = new HashMap<>();
     private final Aeron aeron;
-    private final ReceiverSigns signs;
+    private final ReceiverLiveness signs;
     private final Log errors;
     private Collection<ClientStream> clients;
     private long polledNs = System.nanoTime();
@@ -47,7 +47,7 @@ final class ClientWatch implements AutoCloseable {
     private record Probe(long registration, long openedNs, long sinceNs) {
     }
 
-    ClientWatch(final Aeron aeron, final ReceiverSigns signs, final SiteFigures figures, final Log errors) {
+    ClientWatch(final Aeron aeron, final ReceiverLiveness signs, final StatusMetrics figures, final Log errors) {
         this.aeron = aeron;
         this.signs = signs;
         this.errors = errors;

@@ -8,11 +8,11 @@ import io.everbook.site.PeerStatus;
 import io.everbook.site.SiteClock;
 import io.everbook.site.SiteConfig;
 import io.everbook.site.SiteMember;
+import io.everbook.site.consensus.AdaptiveTimeouts;
 import io.everbook.site.consensus.Nomination;
 import io.everbook.site.consensus.Pauses;
-import io.everbook.site.consensus.TimerFit;
 import io.everbook.site.driver.InquiryClient;
-import io.everbook.site.driver.ReceiverSigns;
+import io.everbook.site.driver.ReceiverLiveness;
 import io.everbook.site.driver.StreamIds;
 import io.everbook.site.inquiry.StatusInquiry;
 import io.everbook.site.inquiry.SystemSession;
@@ -61,7 +61,7 @@ public final class SiteWatch implements Agent {
     private final SystemSession session;
     private final SiteReports reports;
     private final PeerViews views = new PeerViews();
-    private final TimerFit fit;
+    private final AdaptiveTimeouts fit;
     private final LogRecording recording;
     private final LogReach reach;
     private final LeaderMover mover;
@@ -81,7 +81,7 @@ public final class SiteWatch implements Agent {
 
     /** The parts of a member that the watch reads and maintains. */
     public record Monitored(
-        AeronArchive.Context archive, ReceiverSigns receivers, LogSnapshots snapshots, TimerFit fit,
+        AeronArchive.Context archive, ReceiverLiveness receivers, LogSnapshots snapshots, AdaptiveTimeouts fit,
         DeletedLog deletedLog) {
     }
 
@@ -209,7 +209,7 @@ public final class SiteWatch implements Agent {
         if (others.isEmpty() || nowNs - nextAskNs < 0) {
             return;
         }
-        fit.told(views.largest(TimerFit.FOUND));
+        fit.told(views.largest(AdaptiveTimeouts.FOUND));
         lastAskNs = nowNs;
         nextAskNs = nowNs + (state.caughtUp() ? ASK_INTERVAL_NS : ASK_SOON_NS) / others.size();
         askedNs.values().removeIf(asked -> nowNs - asked > SILENT_QUESTIONS * ASK_INTERVAL_NS);

@@ -11,7 +11,7 @@ import io.everbook.protocol.StandbyOrderDecoder;
 import io.everbook.site.SiteClock;
 import io.everbook.site.SiteConfig;
 import io.everbook.site.generation.AdminRequest;
-import io.everbook.site.generation.Mandate;
+import io.everbook.site.generation.Attribution;
 import io.everbook.site.state.SiteState;
 import io.everbook.site.validation.MessageShape;
 import org.agrona.DirectBuffer;
@@ -41,7 +41,7 @@ final class AdminRequestAdapter {
     private final SiteConfig config;
     private final SiteState state;
     private final SiteClock clock;
-    private final InquiryDoor door;
+    private final InquiryAuthenticator door;
     private CompletableFuture<AdminRequest.Answer> last = CompletableFuture.completedFuture(null);
 
     /** Sends the answer when there is one. */
@@ -73,7 +73,7 @@ final class AdminRequestAdapter {
     }
 
     AdminRequestAdapter(
-        final SiteConfig config, final SiteState state, final SiteClock clock, final InquiryDoor door) {
+        final SiteConfig config, final SiteState state, final SiteClock clock, final InquiryAuthenticator door) {
         this.config = config;
         this.state = state;
         this.clock = clock;
@@ -114,7 +114,7 @@ final class AdminRequestAdapter {
         final CompletableFuture<AdminRequest.Answer> answer) {
         final long sinceNs = System.nanoTime();
         final AdminRequest order = new AdminRequest(message.action(), message.sites(), message.force() == 1,
-            message.keepTrading() == 1, new Mandate("", new String(bytes(message::wrapReason), UTF_8)));
+            message.keepTrading() == 1, new Attribution("", new String(bytes(message::wrapReason), UTF_8)));
         person.whenComplete((name, failure) -> {
             if (failure == null) {
                 state.standing().requests().add(new AdminRequest.Taken(order.by(name), sinceNs,

@@ -56,11 +56,11 @@ public final class InquiryAgent implements Agent {
     private final SiteStatusRequestDecoder statusRequest = new SiteStatusRequestDecoder();
     private final EventReplayRequestDecoder replayRequest = new EventReplayRequestDecoder();
     private final FragmentHandler onFragment = this::onFragment;
-    private final InquiryDoor door;
+    private final InquiryAuthenticator door;
     private final AdminRequestAdapter orders;
     private final Refusals refusals;
-    private final InquiryPlaces ofSites;
-    private final InquiryPlaces ofOthers;
+    private final InquirySlots ofSites;
+    private final InquirySlots ofOthers;
     private final SiteConfig config;
     private final SiteState state;
     private final Path journalDirectory;
@@ -88,10 +88,10 @@ public final class InquiryAgent implements Agent {
         this.journalDirectory = journalDirectory;
         this.reporter = reporter;
         refusals = new Refusals("inquiries", errors::warn);
-        door = new InquiryDoor(config, state, clock, refusals);
+        door = new InquiryAuthenticator(config, state, clock, refusals);
         orders = new AdminRequestAdapter(config, state, clock, door);
-        ofSites = new InquiryPlaces(refusals);
-        ofOthers = new InquiryPlaces(refusals);
+        ofSites = new InquirySlots(refusals);
+        ofOthers = new InquirySlots(refusals);
         aeron = InquiryClient.connect(config, "inquiry", halt);
         subscription = aeron.addSubscription("aeron:udp?endpoint=" + config.self().inquiry(), StreamIds.INQUIRY);
         probe = new RoleProbe(aeron.countersReader());
@@ -134,7 +134,7 @@ public final class InquiryAgent implements Agent {
         }
     }
 
-    private InquiryPlaces places(final String source) {
+    private InquirySlots places(final String source) {
         if (!sites.equals(config.sites())) {
             sites = config.sites();
             siteHosts = sites.stream().map(SiteMember::inquiryHost)
@@ -165,12 +165,12 @@ public final class InquiryAgent implements Agent {
         final int stream = statusRequest.responseStream();
         final long correlationId = statusRequest.correlationId();
         final int end = statusRequest.limit();
-        door.status(source, channel, InquiryDoor.credentials(buffer, end, offset + length - end),
+        door.status(source, channel, InquiryAuthenticator.credentials(buffer, end, offset + length - end),
             () -> tellStatus(places(source), channel, stream, correlationId));
     }
 
     private void tellStatus(
-        final InquiryPlaces places, final String channel, final int stream, final long correlationId) {
+        final InquirySlots places, final String channel, final int stream, final long correlationId) {
         final long nowNs = System.nanoTime();
         places.begin(
             job -> job instanceof StatusJob status && status.takes(channel, stream, correlationId, nowNs),
@@ -181,7 +181,7 @@ public final class InquiryAgent implements Agent {
         replayRequest.wrapAndApplyHeader(buffer, offset, messageHeader);
         final ReplayRequest request = ReplayRequest.of(replayRequest);
         final int end = replayRequest.limit();
-        if (!state.standing().serves(InquiryDoor.generation(buffer, end, offset + length - end))) {
+        if (!state.standing().serves(InquiryAuthenticator.generation(buffer, end, offset + length - end))) {
             refusals.add("this site's generation is over", source);
         } else if (door.hears(source, request)) {
             places(source).begin(

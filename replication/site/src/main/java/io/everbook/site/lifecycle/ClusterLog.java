@@ -3,7 +3,7 @@ package io.everbook.site.lifecycle;
 import io.aeron.Aeron;
 import io.everbook.site.access.CredentialVerifier;
 import io.everbook.site.consensus.LogPorts;
-import io.everbook.site.generation.Decree;
+import io.everbook.site.generation.ControlCommand;
 import io.everbook.site.generation.Generation;
 import io.everbook.site.inquiry.SystemSession;
 import io.everbook.site.protocol.Peers;
@@ -31,7 +31,7 @@ final class ClusterLog implements Ports.Log {
     private PeerSurvey survey;
     private SystemSession session;
     private Generation sessionGeneration;
-    private Decree sent;
+    private ControlCommand sent;
     private long sentNs;
 
     ClusterLog(final SiteResources site, final Aeron aeron, final Peers peers, final Ports.Journal journal) {
@@ -105,7 +105,7 @@ final class ClusterLog implements Ports.Log {
     }
 
     @Override
-    public void propose(final Decree decree, final boolean isLeaderKnown) {
+    public void propose(final ControlCommand decree, final boolean isLeaderKnown) {
         final Generation generation = state.standing().generation();
         if (decree == null || generation != sessionGeneration) {
             CloseHelper.quietClose(session);

@@ -66,7 +66,7 @@ public final class JitWarmUp {
             while (site.sequence() < RECORDS && System.nanoTime() - startNs < PATIENCE_NS) {
                 LockSupport.parkNanos(POLL_NS);
             }
-            return tradingNs > 0 ? new DryTrading(config, secret).run(tradingNs) : 0;
+            return tradingNs > 0 ? new WarmUpOrders(config, secret).run(tradingNs) : 0;
         }
     }
 

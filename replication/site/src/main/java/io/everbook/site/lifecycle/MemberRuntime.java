@@ -11,7 +11,7 @@ import io.everbook.site.SiteDurability;
 import io.everbook.site.SiteMember;
 import io.everbook.site.SiteSeed;
 import io.everbook.site.SiteService;
-import io.everbook.site.consensus.LogRehearsal;
+import io.everbook.site.consensus.LogWarmUp;
 import io.everbook.site.consensus.Nomination;
 import io.everbook.site.consensus.Pauses;
 import io.everbook.site.generation.Generation;
@@ -70,7 +70,7 @@ public final class MemberRuntime implements AutoCloseable {
     private final Nomination nomination;
     private final SiteContexts contexts;
     private Archive archive;
-    private WatchStandIn standIn;
+    private InitialReadiness standIn;
     private ConsensusModule consensusModule;
     private ClusteredServiceContainer container;
 
@@ -105,7 +105,7 @@ public final class MemberRuntime implements AutoCloseable {
         launchArchive();
         state.log(logExtent());
         startWatch();
-        LogRehearsal.run(config);
+        LogWarmUp.run(config);
     }
 
     /**
@@ -117,9 +117,9 @@ public final class MemberRuntime implements AutoCloseable {
         awaitTheLastOnesEnd();
         state.log(LogExtent.NOTHING);
         nomination.founds();
-        SideBySide.run(() -> voteAfter(secure), this::launchArchive);
+        ParallelSteps.run(() -> voteAfter(secure), this::launchArchive);
         ground.answer();
-        standIn = new WatchStandIn(state);
+        standIn = new InitialReadiness(state);
     }
 
     /** Takes part in the log, after {@link #start}. */
@@ -159,13 +159,13 @@ public final class MemberRuntime implements AutoCloseable {
     @Override
     public void close() {
         contexts.ending();
-        SideBySide.run(this::closeArchiveBehindItsUsers, () -> CloseHelper.quietClose(container));
+        ParallelSteps.run(this::closeArchiveBehindItsUsers, () -> CloseHelper.quietClose(container));
         ground.alarm.remove(ThreadWaker.OF_MEMBERS);
         state.leftItsLog();
     }
 
     private void closeArchiveBehindItsUsers() {
-        SideBySide.run(() -> CloseHelper.quietClose(consensusModule),
+        ParallelSteps.run(() -> CloseHelper.quietClose(consensusModule),
             () -> CloseHelper.quietClose(() -> ground.watch(null)));
         CloseHelper.quietClose(archive);
     }
@@ -222,7 +222,7 @@ public final class MemberRuntime implements AutoCloseable {
         IoUtil.deleteIfExists(directory.differs().toFile());
         directory.markSynced(config.durability() == SiteDurability.DISK_QUORUM);
         IoUtil.ensureDirectoryExists(directory.cluster().toFile(), "cluster");
-        SideBySide.run(this::launchConsensusModule, () -> container = ClusteredServiceContainer.launch(
+        ParallelSteps.run(this::launchConsensusModule, () -> container = ClusteredServiceContainer.launch(
             contexts.container(ground.parts.services().apply(service())).isRespondingService(false)));
     }
 

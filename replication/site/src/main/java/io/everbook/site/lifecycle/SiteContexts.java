@@ -22,15 +22,15 @@ import io.everbook.site.SiteConfig;
 import io.everbook.site.SiteMember;
 import io.everbook.site.SiteTimers;
 import io.everbook.site.access.CredentialVerifier;
+import io.everbook.site.consensus.AdaptiveTimeouts;
 import io.everbook.site.consensus.ConsensusMembers;
 import io.everbook.site.consensus.ConsensusSessions;
 import io.everbook.site.consensus.ElectionClock;
 import io.everbook.site.consensus.JoinGuard;
 import io.everbook.site.consensus.Nomination;
 import io.everbook.site.consensus.Pauses;
-import io.everbook.site.consensus.TimerFit;
-import io.everbook.site.driver.HastenedClock;
-import io.everbook.site.driver.ReceiverSigns;
+import io.everbook.site.driver.AcceleratedClock;
+import io.everbook.site.driver.ReceiverLiveness;
 import io.everbook.site.driver.SiteDriver;
 import io.everbook.site.idle.ParkingSleeper;
 import io.everbook.site.idle.SocketSleeper;
@@ -63,7 +63,7 @@ public final class SiteContexts {
     /** One thread records the log and replays it to a returning site, whose next piece keeps the log waiting. */
     private static final int ARCHIVE_TURN = 1 << 16;
     /** Clients may be a continent away: what they lost is asked for again after 30 ms, and not after one. */
-    private static final String FAR = "|nak-delay=" + HastenedClock.driverNs(300_000);
+    private static final String FAR = "|nak-delay=" + AcceleratedClock.driverNs(300_000);
     private static final long ARCHIVE_TIMEOUT_NS = 1_000_000_000L;
     private static final long START_TIMEOUT_NS = 10_000_000_000L;
 
@@ -73,8 +73,8 @@ public final class SiteContexts {
     private final Refusals strangers = new Refusals("connections", LOGGER::warn);
     private final ConsensusMembers members;
     private final ConsensusSessions sessions;
-    private final TimerFit fit;
-    private final ReceiverSigns receivers;
+    private final AdaptiveTimeouts fit;
+    private final ReceiverLiveness receivers;
     private final DeletedLog deletedLog = new DeletedLog();
     private final JoinGuard joins = new JoinGuard(SystemNanoClock.INSTANCE);
     private final LogSnapshots snapshots;
@@ -105,7 +105,7 @@ public final class SiteContexts {
         archiveSleeper = alarm.add(new ParkingSleeper(alarm, ThreadWaker.ARCHIVE, audience::ofArchive));
         members = new ConsensusMembers(config.member());
         sessions = new ConsensusSessions(ground.speakers, ground.state::maxConnections);
-        fit = new TimerFit(config.timers(), LOGGER);
+        fit = new AdaptiveTimeouts(config.timers(), LOGGER);
         snapshots = new LogSnapshots(config.snapshots(), directory.cluster(), directory.journal());
         ground.state.figures().add("connectionsRefused", strangers::count);
         ground.state.times().goBy(clock::readNs);
@@ -289,12 +289,12 @@ public final class SiteContexts {
     }
 
     /** The time limits in force. */
-    TimerFit fit() {
+    AdaptiveTimeouts fit() {
         return fit;
     }
 
     /** What is heard of those that receive this site's streams. */
-    ReceiverSigns receivers() {
+    ReceiverLiveness receivers() {
         return receivers;
     }
 

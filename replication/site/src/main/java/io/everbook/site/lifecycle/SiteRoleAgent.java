@@ -9,8 +9,8 @@ import io.everbook.site.SiteConfig;
 import io.everbook.site.SiteMember;
 import io.everbook.site.SiteSeed;
 import io.everbook.site.driver.InquiryClient;
-import io.everbook.site.generation.Obstacle;
-import io.everbook.site.generation.Proven;
+import io.everbook.site.generation.DrillMarker;
+import io.everbook.site.generation.PromotionBlocker;
 import io.everbook.site.idle.ParkingSleeper;
 import io.everbook.site.idle.Sleeper;
 import io.everbook.site.idle.ThreadWaker;
@@ -26,7 +26,7 @@ import io.everbook.site.recovery.PeerSurvey;
 import io.everbook.site.service.SiteResources;
 import io.everbook.site.state.DirectoryDisk;
 import io.everbook.site.state.FailureLog;
-import io.everbook.site.state.SiteFigures;
+import io.everbook.site.state.StatusMetrics;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.SystemEpochNanoClock;
 
@@ -56,7 +56,7 @@ public final class SiteRoleAgent implements AutoCloseable {
     private Thread thread;
     private long steppedNs = System.nanoTime() - STEP_NS;
     private long statusNs = steppedNs - STATUS_NS;
-    private volatile Obstacle obstacle = Obstacle.EMPTY;
+    private volatile PromotionBlocker obstacle = PromotionBlocker.EMPTY;
 
     /** Starts nothing yet. */
     public SiteRoleAgent(final SiteResources site) {
@@ -115,13 +115,13 @@ public final class SiteRoleAgent implements AutoCloseable {
             new DirectoryDisk(site.directory, config.directory(), config.durability()), journal, log, config.known(),
             new ProtocolReporter(site, journal));
         protocol = new SiteProtocol(settings, ports, shared, peers, System.nanoTime());
-        final SiteFigures figures = site.state.figures();
+        final StatusMetrics figures = site.state.figures();
         figures.add(PeerStatus.PROTOCOL, () -> 1);
         figures.add(PeerStatus.GENERATION, () -> shared.generation().number());
         figures.add(PeerStatus.MEMBERS, () -> shared.generation().members());
         figures.add(PeerStatus.OBSTACLE, () -> obstacle.ordinal());
         figures.add(PeerStatus.HEIR, shared::heirSite);
-        figures.add(PeerStatus.PROVEN, () -> Proven.readMs(config.directory()));
+        figures.add(PeerStatus.PROVEN, () -> DrillMarker.readMs(config.directory()));
         site.answer();
         beacons = Beacons.start(site, protocol, peers);
     }

@@ -6,7 +6,7 @@ import io.everbook.site.idle.Sleeper;
 import io.everbook.site.idle.ThreadWaker;
 import io.everbook.site.protocol.Peers;
 import io.everbook.site.protocol.SiteProtocol;
-import io.everbook.site.replication.Courier;
+import io.everbook.site.replication.ReplicationAgent;
 import io.everbook.site.service.SiteResources;
 import io.everbook.site.state.PartThreads;
 import org.agrona.concurrent.AgentRunner;
@@ -15,7 +15,7 @@ import org.agrona.concurrent.IdleStrategy;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
-/** Starts the thread of a site's {@link Courier}. */
+/** Starts the thread of a site's {@link ReplicationAgent}. */
 public final class Beacons {
     /** A standby's lag grows by half of this. In return, the service never has to wake the courier. */
     private static final long FEED_NS = TimeUnit.MICROSECONDS.toNanos(700);
@@ -26,7 +26,8 @@ public final class Beacons {
     /** Sends the state machine's beacons and receives those of the other sites until the result is closed. */
     public static AutoCloseable start(final SiteResources site, final SiteProtocol protocol, final Peers peers) {
         final SiteConfig config = site.config;
-        final Courier courier = new Courier(InquiryClient.connectUnattended(config, "courier", site.halt),
+        final ReplicationAgent courier =
+            new ReplicationAgent(InquiryClient.connectUnattended(config, "courier", site.halt),
             config.self().consensus(), config.known(), site.directory.journal(), config.standbys().catchUp(),
             config.clusterSecret().stamp(), peers, protocol, () -> site.state.read().sequence());
         final AgentRunner runner = new AgentRunner(idling(site.alarm, courier), site.errors("courier"), null, courier);
@@ -34,7 +35,7 @@ public final class Beacons {
         return runner;
     }
 
-    private static IdleStrategy idling(final ThreadWaker waker, final Courier courier) {
+    private static IdleStrategy idling(final ThreadWaker waker, final ReplicationAgent courier) {
         return waker.add(new Sleeper(waker, ThreadWaker.COURIER) {
             @Override
             public void sleep(final long ns) {

@@ -10,13 +10,13 @@ import io.everbook.journal.JournalWriter;
 import io.everbook.journal.RecordView;
 import io.everbook.site.PeerStatus;
 import io.everbook.site.SiteMember;
-import io.everbook.site.driver.HastenedClock;
-import io.everbook.site.generation.Obstacle;
+import io.everbook.site.driver.AcceleratedClock;
+import io.everbook.site.generation.PromotionBlocker;
 import io.everbook.site.protocol.Beacon;
 import io.everbook.site.protocol.FeedRefusal;
 import io.everbook.site.protocol.JournalEnd;
 import io.everbook.site.protocol.Ports;
-import io.everbook.site.replication.Courier;
+import io.everbook.site.replication.ReplicationAgent;
 import io.everbook.site.replication.StandbyFeedReceiver;
 import io.everbook.site.service.SiteRecords;
 import io.everbook.site.service.SiteResources;
@@ -40,9 +40,9 @@ public final class LocalJournal implements Ports.Journal {
     private final SiteResources site;
     private final SiteState state;
     private final Aeron aeron;
-    private final Forcing forcing;
+    private final JournalSyncer forcing;
     private JournalEnd end = JournalEnd.EMPTY;
-    private Replica replica;
+    private StandbyReplica replica;
     private StandbyFeedReceiver receiver;
     private Subscription subscription;
     private long appliedNs = System.nanoTime() - QUIET_NS;
@@ -53,7 +53,7 @@ public final class LocalJournal implements Ports.Journal {
         this.site = site;
         this.aeron = aeron;
         state = site.state;
-        forcing = new Forcing(site.directory.journal(), () -> end().sequence());
+        forcing = new JournalSyncer(site.directory.journal(), () -> end().sequence());
         if (site.directory.hasJournal()) {
             readEnds();
         }
@@ -125,10 +125,10 @@ public final class LocalJournal implements Ports.Journal {
 
     @Override
     public void startCopying(final long limit) {
-        replica = new Replica(site, limit);
+        replica = new StandbyReplica(site, limit);
         receiver = new StandbyFeedReceiver(replica);
-        subscription = aeron.addSubscription("aeron:udp?nak-delay=" + HastenedClock.driverNs(NAK_DELAY_NS)
-            + "|endpoint=" + site.config.self().consensus(), Courier.RECORDS);
+        subscription = aeron.addSubscription("aeron:udp?nak-delay=" + AcceleratedClock.driverNs(NAK_DELAY_NS)
+            + "|endpoint=" + site.config.self().consensus(), ReplicationAgent.RECORDS);
     }
 
     @Override
@@ -160,11 +160,11 @@ public final class LocalJournal implements Ports.Journal {
     }
 
     @Override
-    public Obstacle obstacle() {
+    public PromotionBlocker obstacle() {
         if (site.config.quarantine().contains(end.sequence() + 1)) {
-            return Obstacle.QUARANTINED;
+            return PromotionBlocker.QUARANTINED;
         }
-        return Files.exists(site.directory.differs()) ? Obstacle.DIFFERS : Obstacle.NONE;
+        return Files.exists(site.directory.differs()) ? PromotionBlocker.DIFFERS : PromotionBlocker.NONE;
     }
 
     /** The writer is opened first, because it cuts off what a power cut has torn. */

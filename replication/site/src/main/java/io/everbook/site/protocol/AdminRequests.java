@@ -3,9 +3,9 @@ package io.everbook.site.protocol;
 import io.everbook.protocol.DecreeKind;
 import io.everbook.protocol.StandbyAction;
 import io.everbook.site.generation.AdminRequest;
-import io.everbook.site.generation.Decree;
-import io.everbook.site.generation.Mandate;
-import io.everbook.site.generation.Obstacle;
+import io.everbook.site.generation.Attribution;
+import io.everbook.site.generation.ControlCommand;
+import io.everbook.site.generation.PromotionBlocker;
 
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -41,7 +41,7 @@ final class AdminRequests {
     void recover() {
         if (running == idle && view.shared.requests().isEmpty()) {
             running = new Takeover(site, new AdminRequest(StandbyAction.PROMOTE, 0, false, true,
-                new Mandate("", "the members may have lost acknowledged commands")), view.nowNs).recovery();
+                new Attribution("", "the members may have lost acknowledged commands")), view.nowNs).recovery();
         }
     }
 
@@ -101,7 +101,7 @@ final class AdminRequests {
         require(!view.isMember(to) && (to == view.self || view.shows(to, peer -> true)),
             view.name(to) + " is no standby that answers");
         require(request.isForced() || heir.site() < 0 || heir.site() == view.self, "only " + view.name(heir.site())
-            + " can pass the right on. If it is gone permanently, --force: " + Obstacle.RISK);
+            + " can pass the right on. If it is gone permanently, --force: " + PromotionBlocker.RISK);
         site.right.renounce();
         view.decree(request.isForced() ? DecreeKind.FORCE_HEIR : DecreeKind.NAME_HEIR, to, 0, request.mandate(), false);
         return new Procedure(view).report("heir", view.name(to)).until(
@@ -130,7 +130,8 @@ final class AdminRequests {
             if (!votedOut.containsAll(removed) || view.nowNs - votedOutNs > SECOND_PERSON_NS) {
                 requireApproval(request);
             }
-            final Decree audit = view.decree(DecreeKind.OVERRIDE, 0, SiteIds.bits(removed), request.mandate(), false);
+            final ControlCommand audit =
+                view.decree(DecreeKind.OVERRIDE, 0, SiteIds.bits(removed), request.mandate(), false);
             steps.until(() -> !view.shared.decrees().contains(audit), LOG_S,
                 () -> "the log has not recorded the removal of " + view.names(removed) + ": run the command again");
         }

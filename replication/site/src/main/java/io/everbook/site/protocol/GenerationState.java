@@ -11,7 +11,7 @@ import io.everbook.protocol.GenerationStartedDecoder;
 import io.everbook.protocol.MessageHeaderDecoder;
 import io.everbook.protocol.SiteDecreeDecoder;
 import io.everbook.site.generation.AdminRequest;
-import io.everbook.site.generation.Decree;
+import io.everbook.site.generation.ControlCommand;
 import io.everbook.site.generation.Generation;
 import org.agrona.DirectBuffer;
 
@@ -23,7 +23,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
  * history and the state; the thread that applies records reports what the log has decided. Thread safe.
  */
 public final class GenerationState {
-    private final Queue<Decree> decrees = new ConcurrentLinkedQueue<>();
+    private final Queue<ControlCommand> decrees = new ConcurrentLinkedQueue<>();
     private final Queue<AdminRequest.Taken> requests = new ConcurrentLinkedQueue<>();
     private volatile History history = History.FIRST;
     private volatile DirectBuffer announcement = LineageCodec.announcement(Lineage.FIRST);
@@ -80,7 +80,7 @@ public final class GenerationState {
 
     /** Whether clients may connect. */
     public boolean isOpen() {
-        return !isEnding() && decrees.stream().noneMatch(Decree::comesFirst);
+        return !isEnding() && decrees.stream().noneMatch(ControlCommand::comesFirst);
     }
 
     /** Whether the site may replay events to a client of that generation. */
@@ -155,7 +155,7 @@ public final class GenerationState {
     }
 
     /** The decrees that this site has not yet seen in the log. */
-    Queue<Decree> decrees() {
+    Queue<ControlCommand> decrees() {
         return decrees;
     }
 }

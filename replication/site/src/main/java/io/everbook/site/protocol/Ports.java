@@ -1,8 +1,8 @@
 package io.everbook.site.protocol;
 
 import io.everbook.engine.OutageView;
-import io.everbook.site.generation.Decree;
-import io.everbook.site.generation.Obstacle;
+import io.everbook.site.generation.ControlCommand;
+import io.everbook.site.generation.PromotionBlocker;
 
 import java.util.List;
 import java.util.function.LongSupplier;
@@ -70,7 +70,7 @@ public record Ports(LongSupplier wallClock, Disk disk, Journal journal, Log log,
         List<OutageView.SessionEnd> sessions();
 
         /** What in the records themselves prevents a promotion. */
-        Obstacle obstacle();
+        PromotionBlocker obstacle();
     }
 
     /** The consensus log of the current generation. It has to give Raft's guarantees and nothing more. */
@@ -103,7 +103,7 @@ public record Ports(LongSupplier wallClock, Disk disk, Journal journal, Log log,
         void holdElections(boolean isHeld);
 
         /** Sends a decree to the leader, repeatedly while it is called with the same one. Null ends that. */
-        void propose(Decree decree, boolean isLeaderKnown);
+        void propose(ControlCommand decree, boolean isLeaderKnown);
     }
 
     /** The lists of sites, with their names and addresses. */

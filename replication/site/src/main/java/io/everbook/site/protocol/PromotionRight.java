@@ -2,8 +2,8 @@ package io.everbook.site.protocol;
 
 import io.everbook.api.Epoch;
 import io.everbook.protocol.DecreeKind;
-import io.everbook.site.generation.Mandate;
-import io.everbook.site.generation.Obstacle;
+import io.everbook.site.generation.Attribution;
+import io.everbook.site.generation.PromotionBlocker;
 
 import java.util.List;
 
@@ -22,22 +22,23 @@ final class PromotionRight {
         renounced = view.ports.disk().read(FILE);
     }
 
-    Obstacle obstacle() {
+    PromotionBlocker obstacle() {
         if (view.shared.state().isFinal()) {
-            return Obstacle.SUPERSEDED;
+            return PromotionBlocker.SUPERSEDED;
         }
         if (view.end.sequence() == 0) {
-            return Obstacle.EMPTY;
+            return PromotionBlocker.EMPTY;
         }
         final int generation = view.history().number();
         if (view.self >= Epoch.SITES || Epoch.generationAfter(generation, view.self) > Epoch.GENERATION_MAX) {
-            return Obstacle.NO_NUMBER;
+            return PromotionBlocker.NO_NUMBER;
         }
-        final Obstacle ofRecords = view.ports.journal().obstacle();
-        if (ofRecords != Obstacle.NONE) {
+        final PromotionBlocker ofRecords = view.ports.journal().obstacle();
+        if (ofRecords != PromotionBlocker.NONE) {
             return ofRecords;
         }
-        return view.end.generation() == generation && view.shared.handOver() == null ? right() : Obstacle.NOBODY_NAMED;
+        return view.end.generation() == generation && view.shared.handOver() == null ? right()
+            : PromotionBlocker.NOBODY_NAMED;
     }
 
     void renounce() {
@@ -52,20 +53,20 @@ final class PromotionRight {
             && view.shared.decrees().isEmpty() && !view.ports.lists().current().ids().contains(heir.site())) {
             view.standbys().stream().filter(id -> id < Epoch.SITES && view.shows(id, peer -> true)).findFirst()
                 .ifPresent(id -> view.decree(heir.site() < 0 ? DecreeKind.NAME_HEIR : DecreeKind.FORCE_HEIR, id, 0,
-                    new Mandate("", "the first standby that answers"), false));
+                    new Attribution("", "the first standby that answers"), false));
         }
     }
 
     /** The only standby has no rival. */
-    private Obstacle right() {
+    private PromotionBlocker right() {
         final int heir = view.shared.heirSite();
         if (heir < 0) {
-            return view.standbys().equals(List.of(view.self)) ? Obstacle.NONE : Obstacle.NOBODY_NAMED;
+            return view.standbys().equals(List.of(view.self)) ? PromotionBlocker.NONE : PromotionBlocker.NOBODY_NAMED;
         }
         if (heir != view.self) {
-            return Obstacle.OF_ANOTHER;
+            return PromotionBlocker.OF_ANOTHER;
         }
-        return renounced.equals(naming()) ? Obstacle.PASSED_ON : Obstacle.NONE;
+        return renounced.equals(naming()) ? PromotionBlocker.PASSED_ON : PromotionBlocker.NONE;
     }
 
     private String naming() {

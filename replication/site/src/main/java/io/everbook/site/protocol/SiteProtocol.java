@@ -3,9 +3,9 @@ package io.everbook.site.protocol;
 import io.everbook.api.Epoch;
 import io.everbook.client.history.Lineage;
 import io.everbook.protocol.DecreeKind;
+import io.everbook.site.generation.Attribution;
 import io.everbook.site.generation.Generation;
-import io.everbook.site.generation.Mandate;
-import io.everbook.site.generation.Obstacle;
+import io.everbook.site.generation.PromotionBlocker;
 
 import java.util.Arrays;
 import java.util.List;
@@ -118,7 +118,7 @@ public final class SiteProtocol {
     }
 
     /** Why the site could not be promoted if the quorum were lost now. */
-    public Obstacle obstacle() {
+    public PromotionBlocker obstacle() {
         return right.obstacle();
     }
 
@@ -386,7 +386,7 @@ public final class SiteProtocol {
         } else {
             if (view.settings.haltsOnColdStart() && ports.disk().hasLog()
                 && view.countMembers(peer -> peer.role() == Beacon.FOLLOWER || peer.leads()) == 0) {
-                view.decree(DecreeKind.OUTAGE, 0, 0, new Mandate("", "site.coldStart=OUTAGE"), true);
+                view.decree(DecreeKind.OUTAGE, 0, 0, new Attribution("", "site.coldStart=OUTAGE"), true);
             }
             trust.restore();
             transition(State.VOTING, hasLeader ? "a leader answers" : "an intact majority answers");

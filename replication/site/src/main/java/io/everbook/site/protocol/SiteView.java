@@ -1,8 +1,8 @@
 package io.everbook.site.protocol;
 
 import io.everbook.protocol.DecreeKind;
-import io.everbook.site.generation.Decree;
-import io.everbook.site.generation.Mandate;
+import io.everbook.site.generation.Attribution;
+import io.everbook.site.generation.ControlCommand;
 
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -137,9 +137,9 @@ final class SiteView {
     }
 
     /** Queues a decree, which is sent until the site sees it in the log. */
-    Decree decree(
-        final DecreeKind kind, final int target, final int sites, final Mandate mandate, final boolean comesFirst) {
-        final Decree decree = new Decree(ports.wallClock().getAsLong(), kind, target, sites,
+    ControlCommand decree(
+        final DecreeKind kind, final int target, final int sites, final Attribution mandate, final boolean comesFirst) {
+        final ControlCommand decree = new ControlCommand(ports.wallClock().getAsLong(), kind, target, sites,
             kind == DecreeKind.NAME_HEIR || kind == DecreeKind.FORCE_HEIR ? shared.heir().namedAt() : 0,
             mandate, comesFirst);
         shared.decrees().add(decree);

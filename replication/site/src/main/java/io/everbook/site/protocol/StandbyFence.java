@@ -1,7 +1,7 @@
 package io.everbook.site.protocol;
 
 import io.everbook.protocol.DecreeKind;
-import io.everbook.site.generation.Mandate;
+import io.everbook.site.generation.Attribution;
 
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -60,7 +60,7 @@ final class StandbyFence {
     }
 
     /** Returns the silent standbys. The log records the override before any client can connect. */
-    List<Integer> override(final Mandate mandate) {
+    List<Integer> override(final Attribution mandate) {
         isOverridden = true;
         view.decree(DecreeKind.OVERRIDE, 0, SiteIds.bits(silent()), mandate, true);
         return silent();

@@ -7,7 +7,7 @@ import io.everbook.protocol.DecreeKind;
 import io.everbook.protocol.StandbyAction;
 import io.everbook.site.generation.AdminRequest;
 import io.everbook.site.generation.Generation;
-import io.everbook.site.generation.Obstacle;
+import io.everbook.site.generation.PromotionBlocker;
 
 import java.time.Instant;
 import java.util.List;
@@ -169,17 +169,17 @@ final class Takeover {
             require(request.action() == StandbyAction.PROMOTE && request.isForced()
                 && !site.histories.hasForeignRival(), "FORK: " + site.histories.description());
         }
-        final Obstacle obstacle = site.right.obstacle();
-        require(obstacle == Obstacle.NONE || obstacle.yieldsToForce() && needsNoRight,
-            view.name(view.self) + " isn't promoted: " + Obstacle.words(obstacle.ordinal())
-                + (obstacle == Obstacle.OF_ANOTHER ? ", " + view.name(view.shared.heirSite()) : "")
-                + (obstacle.yieldsToForce() ? ". --force does it all the same: " + Obstacle.RISK : ""));
+        final PromotionBlocker obstacle = site.right.obstacle();
+        require(obstacle == PromotionBlocker.NONE || obstacle.yieldsToForce() && needsNoRight,
+            view.name(view.self) + " isn't promoted: " + PromotionBlocker.words(obstacle.ordinal())
+                + (obstacle == PromotionBlocker.OF_ANOTHER ? ", " + view.name(view.shared.heirSite()) : "")
+                + (obstacle.yieldsToForce() ? ". --force does it all the same: " + PromotionBlocker.RISK : ""));
     }
 
     private void requireNoQuorum() {
         final int count = view.countMembers(peer -> peer.sequence() > 0) + (view.isMember(view.self) ? 1 : 0);
         require(request.isForced() || !view.isMajority(count), count + " of " + view.members.size() + " members answer,"
-            + " and may elect a leader at any moment. Stop them first, or --force: " + Obstacle.RISK);
+            + " and may elect a leader at any moment. Stop them first, or --force: " + PromotionBlocker.RISK);
     }
 
     /** The new generation replaces all that this site knows of, also one that its last record has handed over to. */
@@ -189,7 +189,7 @@ final class Takeover {
         final List<Lineage.Link> replaced = site.histories.rivalLinks();
         number = Epoch.generationAfter(replaced.stream().mapToInt(Lineage.Link::generation)
             .reduce(Math.max(parent.number(), view.end.generation()), Math::max), view.self);
-        require(number <= Epoch.GENERATION_MAX, Obstacle.words(Obstacle.NO_NUMBER.ordinal()));
+        require(number <= Epoch.GENERATION_MAX, PromotionBlocker.words(PromotionBlocker.NO_NUMBER.ordinal()));
         require(site.promise() == steps.proposal, overtaken());
         final Generation generation = new Generation(number, SiteIds.bits(members), view.end.sequence(),
             view.end.checksum(), false, halts && view.shared.heir().isInForce(), request.mandate());

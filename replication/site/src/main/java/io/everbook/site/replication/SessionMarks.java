@@ -54,7 +54,8 @@ final class SessionMarks implements AutoCloseable {
             reader.seek(sequence + 1);
         }
         int bytes = 0;
-        for (int i = 0; i < RECORDS_A_TURN && bytes < Courier.JOURNAL_BYTES_A_TURN && reader.next(record); i++) {
+        for (int i = 0; i < RECORDS_A_TURN && bytes < ReplicationAgent.JOURNAL_BYTES_A_TURN && reader.next(record);
+            i++) {
             bytes += record.length();
             events.wrap(record.buffer(), record.eventsOffset(), record.eventsLength());
             while (events.next()) {

@@ -21,8 +21,8 @@ public final class StandbyFeedReceiver implements FragmentHandler {
 
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final FedRecordsDecoder block = new FedRecordsDecoder();
-    private final UnsafeBuffer records = new UnsafeBuffer(new byte[Feed.PACKET + Packing.ROOM]);
-    private final Packing packing = new Packing();
+    private final UnsafeBuffer records = new UnsafeBuffer(new byte[StandbyFeedSender.PACKET + RecordDeltaCodec.ROOM]);
+    private final RecordDeltaCodec packing = new RecordDeltaCodec();
     private final SecureRandom random = new SecureRandom();
     private final Sink sink;
     private Beacon.Want want = Beacon.Want.NOTHING;
@@ -70,14 +70,14 @@ public final class StandbyFeedReceiver implements FragmentHandler {
     }
 
     private boolean take(final DirectBuffer buffer, final int offset, final int length) {
-        if (length > Feed.PACKET) {
+        if (length > StandbyFeedSender.PACKET) {
             return false;
         }
         records.putBytes(0, buffer, offset, length);
         packing.clear();
         for (int at = 0; at < length; next++) {
             at = packing.take(records, at, length);
-            if (at == Packing.MALFORMED || !packing.give(sink)) {
+            if (at == RecordDeltaCodec.MALFORMED || !packing.give(sink)) {
                 return false;
             }
         }

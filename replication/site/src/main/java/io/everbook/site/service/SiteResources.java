@@ -6,8 +6,8 @@ import io.everbook.embedded.EngineFile;
 import io.everbook.logging.Log;
 import io.everbook.site.SiteClock;
 import io.everbook.site.SiteConfig;
-import io.everbook.site.driver.DriverFigures;
-import io.everbook.site.driver.ReceiverSigns;
+import io.everbook.site.driver.DriverMetrics;
+import io.everbook.site.driver.ReceiverLiveness;
 import io.everbook.site.driver.SiteDriver;
 import io.everbook.site.idle.ParkingSleeper;
 import io.everbook.site.idle.SocketSleeper;
@@ -23,7 +23,7 @@ import io.everbook.site.state.SiteErrors;
 import io.everbook.site.state.SiteParts;
 import io.everbook.site.state.SiteReporter;
 import io.everbook.site.state.SiteState;
-import io.everbook.site.validation.Speakers;
+import io.everbook.site.validation.ConnectionOwners;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.AgentRunner;
@@ -42,8 +42,8 @@ public final class SiteResources implements AutoCloseable {
     private static final Log LOGGER = Log.of(SiteResources.class);
 
     public final SiteState state = new SiteState();
-    public final ReceiverSigns receivers = new ReceiverSigns();
-    public final Speakers speakers = new Speakers();
+    public final ReceiverLiveness receivers = new ReceiverLiveness();
+    public final ConnectionOwners speakers = new ConnectionOwners();
     public final SiteConfig config;
     public final SiteParts parts;
     public final FailStop halt;
@@ -113,7 +113,7 @@ public final class SiteResources implements AutoCloseable {
         driverSleeper = alarm.add(new SocketSleeper(alarm));
         driver = MediaDriver.launch(SiteDriver.context(config, state.figures(), receivers, speakers, driverSleeper,
             driverThreads, errors("driver")));
-        DriverFigures.add(state.figures(), driver);
+        DriverMetrics.add(state.figures(), driver);
     }
 
     /** The idle strategy of the driver's thread. */

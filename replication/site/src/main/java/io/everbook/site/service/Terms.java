@@ -1,6 +1,6 @@
 package io.everbook.site.service;
 
-import io.everbook.site.state.SiteFigures;
+import io.everbook.site.state.StatusMetrics;
 
 import java.util.concurrent.TimeUnit;
 
@@ -13,7 +13,7 @@ public final class Terms {
     private volatile long lostAlive;
 
     /** Registers the metrics of leadership terms. */
-    public Terms(final SiteFigures figures) {
+    public Terms(final StatusMetrics figures) {
         figures.add("termBeganMs", () -> beganMs);
         figures.add("termGapUs", () -> gapUs);
         figures.add("termsLostAlive", () -> lostAlive);

@@ -7,7 +7,7 @@ import io.everbook.site.SiteMember;
 import io.everbook.site.generation.SyncedFile;
 import io.everbook.site.protocol.Ports;
 import io.everbook.site.protocol.SiteIds;
-import io.everbook.site.replication.Listing;
+import io.everbook.site.replication.SiteListSource;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 
@@ -27,7 +27,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
  * The sites that one site knows: those of its configuration until it adopts a {@link SiteList}, which it keeps in its
  * directory. A list that arrives has no effect by itself, so a replayed one is harmless. Thread safe.
  */
-public final class KnownSites implements Listing, Ports.Lists {
+public final class KnownSites implements SiteListSource, Ports.Lists {
     /** The name of the file in the site's directory. */
     public static final String FILE = "sites";
 

@@ -26,7 +26,7 @@ public final class SiteState {
     private final AtomicLong logPosition = new AtomicLong();
     private final AtomicLong lastWork = new AtomicLong();
     private final AtomicBoolean isWorkDue = new AtomicBoolean();
-    private final SiteFigures figures = new SiteFigures();
+    private final StatusMetrics figures = new StatusMetrics();
     private final CommandTimes times = new CommandTimes();
     private final Map<Integer, Usage> usages = new ConcurrentHashMap<>();
     private long sequence;
@@ -267,7 +267,7 @@ public final class SiteState {
     }
 
     /** What the site's parts count. */
-    public SiteFigures figures() {
+    public StatusMetrics figures() {
         return figures;
     }
 

@@ -17,7 +17,7 @@ import java.nio.ByteOrder;
  *     that are there, is dropped.
  * <li>A message that {@link SessionMessages} refuses becomes padding in its place: whoever reads the stream passes over
  *     it, and the stream goes on. So do the parts of a message that is longer than any is, and what is said for a
- *     connection by somebody else than its {@link Speakers speaker}.
+ *     connection by somebody else than its {@link ConnectionOwners speaker}.
  * </ul>
  *
  * <p>Used by the driver's thread; allocates only for a logon and for the first message to a new leader.
@@ -28,11 +28,11 @@ final class FrameGuard {
     private static final int UNFINISHED_MAX = 1 << 13;
 
     private final SessionMessages messages = new SessionMessages();
-    private final Speakers speakers;
+    private final ConnectionOwners speakers;
     private long padded;
     private long foreign;
 
-    FrameGuard(final Speakers speakers) {
+    FrameGuard(final ConnectionOwners speakers) {
         this.speakers = speakers;
     }
 
@@ -169,11 +169,11 @@ final class FrameGuard {
 
     /** What is sent for a connection that isn't open here any more does no harm, and is no offence. */
     private boolean isOwn(final UnsafeBuffer packet, final int offset, final InetSocketAddress source) {
-        final Speakers.Verdict verdict = speakers.judge(
+        final ConnectionOwners.Verdict verdict = speakers.judge(
             SessionMessages.connection(packet, offset + HEADER_LENGTH),
             DataHeaderFlyweight.sessionId(packet, offset), source.getAddress(),
             packet.getLong(offset + DataHeaderFlyweight.RESERVED_VALUE_OFFSET, ByteOrder.LITTLE_ENDIAN));
-        foreign += verdict == Speakers.Verdict.FOREIGN ? 1 : 0;
-        return verdict == Speakers.Verdict.OWN;
+        foreign += verdict == ConnectionOwners.Verdict.FOREIGN ? 1 : 0;
+        return verdict == ConnectionOwners.Verdict.OWN;
     }
 }

@@ -39,7 +39,7 @@ public class GuardedEndpoint extends ReceiveChannelEndpoint {
     private final FrameGuard frames;
     private final MalformedSenderFilter nuisances = new MalformedSenderFilter();
     private final GuardedImages images;
-    private final Intake intake;
+    private final ReceiveBudget intake;
     private final CachedNanoClock clock;
     private final AtomicCounter invalid;
     private final Refusals refusals;
@@ -60,7 +60,7 @@ public class GuardedEndpoint extends ReceiveChannelEndpoint {
         final DataPacketDispatcher dispatcher,
         final AtomicCounter status,
         final MediaDriver.Context context) {
-        this(Speakers.ANYBODY, channel, dispatcher, status, context);
+        this(ConnectionOwners.ANYBODY, channel, dispatcher, status, context);
     }
 
     /**
@@ -73,7 +73,7 @@ public class GuardedEndpoint extends ReceiveChannelEndpoint {
      * @param context    of the driver.
      */
     protected GuardedEndpoint(
-        final Speakers speakers,
+        final ConnectionOwners speakers,
         final UdpChannel channel,
         final DataPacketDispatcher dispatcher,
         final AtomicCounter status,
@@ -81,7 +81,7 @@ public class GuardedEndpoint extends ReceiveChannelEndpoint {
         super(channel, dispatcher, status, context);
         frames = new FrameGuard(speakers);
         images = new GuardedImages();
-        intake = new Intake(context.systemCounters().get(SystemCounterDescriptor.BYTES_RECEIVED));
+        intake = new ReceiveBudget(context.systemCounters().get(SystemCounterDescriptor.BYTES_RECEIVED));
         clock = context.receiverCachedNanoClock();
         invalid = context.systemCounters().get(SystemCounterDescriptor.INVALID_PACKETS);
         refusals = new Refusals("packets to " + channel.originalUriString(),

@@ -33,9 +33,9 @@ final class GuardedImages {
     private final Long2ObjectHashMap<GuardedImage> images = new Long2ObjectHashMap<>();
     private final IntHashSet streams = new IntHashSet();
     private final LongHashSet sessions = new LongHashSet();
-    private final Shares called = new Shares(NEW_AT_ONCE, NEW_PER_SECOND);
-    private final Shares opened = new Shares(NEW_AT_ONCE, NEW_PER_SECOND);
-    private final Shares openedOfSites = new Shares(NEW_OF_SITES, NEW_OF_SITES);
+    private final SourceRateLimiter called = new SourceRateLimiter(NEW_AT_ONCE, NEW_PER_SECOND);
+    private final SourceRateLimiter opened = new SourceRateLimiter(NEW_AT_ONCE, NEW_PER_SECOND);
+    private final SourceRateLimiter openedOfSites = new SourceRateLimiter(NEW_OF_SITES, NEW_OF_SITES);
 
     void listenTo(final int stream) {
         streams.add(stream);

@@ -70,7 +70,7 @@ final class SessionMessages {
         FOR_CONNECTION.add(ChallengeResponseDecoder.TEMPLATE_ID);
     }
 
-    private final Shares sessions = new Shares(SESSIONS_AT_ONCE, SESSIONS_PER_SECOND);
+    private final SourceRateLimiter sessions = new SourceRateLimiter(SESSIONS_AT_ONCE, SESSIONS_PER_SECOND);
 
     private static Int2ObjectHashMap<MessageShape> shapes(final String codecs, final String names) {
         final Int2ObjectHashMap<MessageShape> shapes = new Int2ObjectHashMap<>();

@@ -12,7 +12,7 @@ import io.everbook.site.SiteConfigTest;
 import io.everbook.site.SnapshotRule;
 import io.everbook.site.log.LogSnapshots;
 import io.everbook.site.state.Roster;
-import io.everbook.site.validation.Speakers;
+import io.everbook.site.validation.ConnectionOwners;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.concurrent.status.CountersManager;
 import org.junit.jupiter.api.Test;
@@ -161,8 +161,8 @@ class ElectionClockTest {
         final SiteConfig config = SiteConfigTest.load("site.dir", "/x");
         return new ElectionClock(
             new SiteClock(), new Nomination(Roster.of(config), config.timers(), () -> -1), conductor.members(0),
-            new ConsensusSessions(new Speakers(), () -> 0),
-            new TimerFit(config.timers(), Log.to(System.err)), new Pauses(),
+            new ConsensusSessions(new ConnectionOwners(), () -> 0),
+            new AdaptiveTimeouts(config.timers(), Log.to(System.err)), new Pauses(),
             new LogSnapshots(new SnapshotRule(0, 2), Path.of("/x"), Path.of("/x")), context);
     }
 }

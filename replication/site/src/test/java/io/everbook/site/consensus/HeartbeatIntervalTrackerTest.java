@@ -14,7 +14,7 @@ class HeartbeatIntervalTrackerTest {
     private static final long MS = 1_000_000;
 
     private final FakeConductor conductor = new FakeConductor(0);
-    private final TimerFit fit = new TimerFit(SiteTimers.of(Map.of()), Log.to(System.err));
+    private final AdaptiveTimeouts fit = new AdaptiveTimeouts(SiteTimers.of(Map.of()), Log.to(System.err));
     private final HeartbeatIntervalTracker hearing = new HeartbeatIntervalTracker(conductor.members(0), fit);
     private long nowNs = System.currentTimeMillis() * MS;
 

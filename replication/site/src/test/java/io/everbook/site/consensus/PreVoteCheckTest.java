@@ -15,7 +15,7 @@ class PreVoteCheckTest {
     private final ClusterMember[] members = ClusterMember.parse("0,a:1,a:2,a:3,a:4,a:5|1,b:1,b:2,b:3,b:4,b:5|"
         + "2,c:1,c:2,c:3,c:4,c:5");
     private final PreVoteCheck canvass = new PreVoteCheck(new ConsensusMembers(0, members),
-        new TimerFit(SiteTimers.of(Map.of("statusInterval", 10L)), Log.to(System.err)));
+        new AdaptiveTimeouts(SiteTimers.of(Map.of("statusInterval", 10L)), Log.to(System.err)));
     private long nowNs = System.nanoTime();
 
     @Test

@@ -31,11 +31,11 @@ import io.everbook.site.SiteConfig;
 import io.everbook.site.SiteConfigTest;
 import io.everbook.site.SiteTimers;
 import io.everbook.site.SnapshotRule;
-import io.everbook.site.driver.HastenedClock;
+import io.everbook.site.driver.AcceleratedClock;
 import io.everbook.site.log.LogSnapshots;
 import io.everbook.site.state.CounterIds;
 import io.everbook.site.state.Roster;
-import io.everbook.site.validation.Speakers;
+import io.everbook.site.validation.ConnectionOwners;
 import io.everbook.testing.FreePorts;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
@@ -83,8 +83,8 @@ final class ScriptedCluster implements AutoCloseable {
     /** Starts the module with a site's guards, or as Aeron ships it. */
     ScriptedCluster(final Path directory, final boolean isGuarded) {
         final String driver = directory.resolve("driver").toString();
-        parts.push(MediaDriver.launch(HastenedClock.give(new MediaDriver.Context(), SiteTimers.of(Map.of()))
-            .imageLivenessTimeoutNs(HastenedClock.driverNs(TimeUnit.SECONDS.toNanos(10)))
+        parts.push(MediaDriver.launch(AcceleratedClock.give(new MediaDriver.Context(), SiteTimers.of(Map.of()))
+            .imageLivenessTimeoutNs(AcceleratedClock.driverNs(TimeUnit.SECONDS.toNanos(10)))
             .aeronDirectoryName(driver).threadingMode(ThreadingMode.SHARED).termBufferSparseFile(true)
             .ipcTermBufferLength(1 << 16).publicationTermBufferLength(1 << 16).errorHandler(errors::add)));
         parts.push(Archive.launch(new Archive.Context().aeronDirectoryName(driver).segmentFileLength(1 << 16)
@@ -112,10 +112,10 @@ final class ScriptedCluster implements AutoCloseable {
         final SiteConfig config = SiteConfigTest.load("site.dir", directory.toString());
         final SiteTimers timers = config.timers().widened(5);
         final ConsensusMembers members = new ConsensusMembers(0);
-        final ConsensusSessions sessions = new ConsensusSessions(new Speakers(), () -> 0);
+        final ConsensusSessions sessions = new ConsensusSessions(new ConnectionOwners(), () -> 0);
         return members.launch(context.clusterClock(new ElectionClock(new SiteClock(),
             new Nomination(Roster.of(config), timers, () -> -1), members, sessions,
-                new TimerFit(timers, Log.to(System.err)),
+                new AdaptiveTimeouts(timers, Log.to(System.err)),
             new Pauses(), new LogSnapshots(new SnapshotRule(0, 2), context.clusterDir().toPath(), directory),
             context)), sessions);
     }

@@ -20,7 +20,8 @@ class StalledRecordingTest {
     private final ClusterMember[] members = conductor.activeMembers;
     private final SiteTimers timers = SiteConfigTest.load("site.dir", "/x").timers();
     private final StalledRecording stalled =
-        new StalledRecording(conductor.members(0), new TimerFit(timers, Log.to(System.err)), Log.to(System.err));
+        new StalledRecording(
+            conductor.members(0), new AdaptiveTimeouts(timers, Log.to(System.err)), Log.to(System.err));
     private long nowNs = TimeUnit.DAYS.toNanos(1);
 
     @ParameterizedTest

@@ -11,7 +11,7 @@ import io.aeron.driver.ThreadingMode;
 import io.aeron.driver.status.SystemCounterDescriptor;
 import io.everbook.site.Deadline;
 import io.everbook.site.SiteTimers;
-import io.everbook.site.validation.Speakers;
+import io.everbook.site.validation.ConnectionOwners;
 import io.everbook.testing.FreePorts;
 import org.agrona.collections.MutableLong;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -121,10 +121,10 @@ class CatchupEndpointTest {
     }
 
     private static MediaDriver.Context context() {
-        return HastenedClock.give(new MediaDriver.Context(), SiteTimers.of(Map.of()))
+        return AcceleratedClock.give(new MediaDriver.Context(), SiteTimers.of(Map.of()))
             .aeronDirectoryName(CommonContext.generateRandomDirName())
             .threadingMode(ThreadingMode.SHARED).dirDeleteOnShutdown(true)
             .receiveChannelEndpointSupplier((channel, dispatcher, status, context) ->
-                new CatchupEndpoint(CATCHUP, 1 << 20, new Speakers(), channel, dispatcher, status, context));
+                new CatchupEndpoint(CATCHUP, 1 << 20, new ConnectionOwners(), channel, dispatcher, status, context));
     }
 }

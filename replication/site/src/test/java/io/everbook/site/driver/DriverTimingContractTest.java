@@ -38,9 +38,9 @@ class DriverTimingContractTest {
 
     @BeforeEach
     void launch(@TempDir final Path directory) {
-        driver = MediaDriver.launch(HastenedClock.give(new MediaDriver.Context(), timers).nanoClock(clock)
+        driver = MediaDriver.launch(AcceleratedClock.give(new MediaDriver.Context(), timers).nanoClock(clock)
             .aeronDirectoryName(directory.resolve("driver").toString()).threadingMode(ThreadingMode.INVOKER)
-            .publicationTermBufferLength(1 << 16).congestControlSupplier(new StreamLife(ingress, timers))
+            .publicationTermBufferLength(1 << 16).congestControlSupplier(new StreamLiveness(ingress, timers))
             .sendChannelEndpointSupplier((channel, status, context) ->
                 new SendChannelEndpoint(channel, status, context) {
                     @Override
@@ -74,7 +74,7 @@ class DriverTimingContractTest {
         final Subscription ofSite = connect(FreePorts.endpoint());
         isCut = true;
 
-        run(HastenedClock.driverNs((timers.imageLivenessNs() + timers.sessionTimeoutNs()) / 2));
+        run(AcceleratedClock.driverNs((timers.imageLivenessNs() + timers.sessionTimeoutNs()) / 2));
 
         assertThat(ofSite.imageCount()).isZero();
         assertThat(ofClient.imageCount()).isOne();

@@ -10,7 +10,7 @@ import io.aeron.driver.status.SystemCounterDescriptor;
 import io.everbook.logging.Log;
 import io.everbook.site.Deadline;
 import io.everbook.site.SiteTimers;
-import io.everbook.site.replication.Courier;
+import io.everbook.site.replication.ReplicationAgent;
 import io.everbook.site.state.SendFailures;
 import io.everbook.testing.FreePorts;
 import org.agrona.concurrent.SystemNanoClock;
@@ -78,7 +78,7 @@ class SiteSenderTest {
     }
 
     @ParameterizedTest
-    @CsvSource({STREAM + ", 1", Courier.RECORDS + ", 3"})
+    @CsvSource({STREAM + ", 1", ReplicationAgent.RECORDS + ", 3"})
     void shouldSendWhatIsForStandbysThreeTimes(final int stream, final int copies) {
         try (MediaDriver driver = MediaDriver.launch(context());
             Aeron aeron = Aeron.connect(new Aeron.Context().aeronDirectoryName(driver.aeronDirectoryName()));
@@ -100,11 +100,11 @@ class SiteSenderTest {
     }
 
     private MediaDriver.Context context() {
-        return HastenedClock.give(new MediaDriver.Context(), SiteTimers.of(Map.of()))
+        return AcceleratedClock.give(new MediaDriver.Context(), SiteTimers.of(Map.of()))
             .aeronDirectoryName(CommonContext.generateRandomDirName())
             .threadingMode(ThreadingMode.SHARED).dirDeleteOnShutdown(true)
             .errorHandler(failures)
             .sendChannelEndpointSupplier((channel, status, context) ->
-                new SiteSender(failures, new ReceiverSigns(), channel, status, context));
+                new SiteSender(failures, new ReceiverLiveness(), channel, status, context));
     }
 }

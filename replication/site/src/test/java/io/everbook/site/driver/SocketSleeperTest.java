@@ -10,7 +10,7 @@ import io.everbook.site.Deadline;
 import io.everbook.site.SiteTimers;
 import io.everbook.site.idle.SocketSleeper;
 import io.everbook.site.idle.ThreadWaker;
-import io.everbook.site.validation.Speakers;
+import io.everbook.site.validation.ConnectionOwners;
 import io.everbook.testing.FreePorts;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.SystemNanoClock;
@@ -115,7 +115,7 @@ class SocketSleeperTest {
 
     private static MediaDriver.Context context(final ThreadWaker alarm) {
         final SocketSleeper sleeper = alarm.add(new SocketSleeper(alarm));
-        return HastenedClock.give(new MediaDriver.Context(), SiteTimers.of(Map.of()))
+        return AcceleratedClock.give(new MediaDriver.Context(), SiteTimers.of(Map.of()))
             .aeronDirectoryName(CommonContext.generateRandomDirName())
             .threadingMode(ThreadingMode.SHARED)
             .asyncExecutorEnabled(false)
@@ -128,6 +128,6 @@ class SocketSleeperTest {
             }))
             .sendChannelEndpointSupplier(WakingSender::new)
             .receiveChannelEndpointSupplier((channel, dispatcher, status, context) ->
-                new WakingReceiver(new Speakers(), channel, dispatcher, status, context));
+                new WakingReceiver(new ConnectionOwners(), channel, dispatcher, status, context));
     }
 }

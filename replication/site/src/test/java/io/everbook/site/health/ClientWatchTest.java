@@ -14,13 +14,13 @@ import io.everbook.logging.Log;
 import io.everbook.site.Deadline;
 import io.everbook.site.PeerStatus;
 import io.everbook.site.SiteTimers;
-import io.everbook.site.driver.HastenedClock;
-import io.everbook.site.driver.ReceiverSigns;
+import io.everbook.site.driver.AcceleratedClock;
+import io.everbook.site.driver.ReceiverLiveness;
 import io.everbook.site.driver.SiteSender;
 import io.everbook.site.state.ClientStream;
 import io.everbook.site.state.RoleProbe;
 import io.everbook.site.state.SendFailures;
-import io.everbook.site.state.SiteFigures;
+import io.everbook.site.state.StatusMetrics;
 import io.everbook.testing.FreePorts;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.SystemNanoClock;
@@ -45,8 +45,8 @@ class ClientWatchTest {
     private static final ClientStream CLIENT = new ClientStream(FreePorts.endpoint(), 102);
 
     private final ByteArrayOutputStream said = new ByteArrayOutputStream();
-    private final SiteFigures figures = new SiteFigures();
-    private final ReceiverSigns signs = new ReceiverSigns();
+    private final StatusMetrics figures = new StatusMetrics();
+    private final ReceiverLiveness signs = new ReceiverLiveness();
     private final MediaDriver site = MediaDriver.launch(site());
     private final Aeron siteClient = client(site);
     private final ClientWatch watch = new ClientWatch(siteClient, signs, figures, Log.to(new PrintStream(said)));
@@ -122,7 +122,7 @@ class ClientWatchTest {
 
     private long heardMsAgo() {
         final UnsafeBuffer told = new UnsafeBuffer(new byte[256]);
-        return SiteFigures.decode(told, 0, figures.encode(told, 0)).get(ClientWatch.HEARD);
+        return StatusMetrics.decode(told, 0, figures.encode(told, 0)).get(ClientWatch.HEARD);
     }
 
     private static PeerViews peerThatHeardClients(final long msAgo) {
@@ -140,7 +140,7 @@ class ClientWatchTest {
     private MediaDriver.Context site() {
         final SendFailures failures =
             new SendFailures(error -> { }, Log.to(new PrintStream(said)), SystemNanoClock.INSTANCE);
-        return HastenedClock.give(context(), SiteTimers.of(Map.of()))
+        return AcceleratedClock.give(context(), SiteTimers.of(Map.of()))
             .sendChannelEndpointSupplier((channel, status, context) ->
                 new SiteSender(failures, signs, channel, status, context));
     }

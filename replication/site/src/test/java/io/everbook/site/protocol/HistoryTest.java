@@ -3,8 +3,8 @@ package io.everbook.site.protocol;
 import io.everbook.api.Epoch;
 import io.everbook.client.history.Lineage;
 import io.everbook.site.SiteDurability;
+import io.everbook.site.generation.Attribution;
 import io.everbook.site.generation.Generation;
-import io.everbook.site.generation.Mandate;
 import io.everbook.site.state.DirectoryDisk;
 import io.everbook.site.state.SiteDirectory;
 import org.junit.jupiter.api.AfterEach;
@@ -25,7 +25,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 class HistoryTest {
     private static final History MOVED = History.FIRST.withExchangeId(-5).extend(planned(32, 50), 0, List.of());
     private static final History PROMOTED = MOVED.extend(
-        new Generation(67, 8, 100, -7, false, true, new Mandate("alice", "Feuer\nlink=1 \u00e4")), 9, List.of());
+        new Generation(67, 8, 100, -7, false, true, new Attribution("alice", "Feuer\nlink=1 \u00e4")), 9, List.of());
 
     @TempDir
     private Path root;
@@ -98,7 +98,7 @@ class HistoryTest {
     @Test
     void shouldSeeAForkWhateverTheNumbersAreUntilAGenerationReplacesBothBranches() {
         final History stale =
-            History.FIRST.extend(new Generation(35, 8, 40, 1, false, true, Mandate.NONE), 10, List.of());
+            History.FIRST.extend(new Generation(35, 8, 40, 1, false, true, Attribution.NONE), 10, List.of());
         final History resolved = stale.extend(planned(99, 70), 11, PROMOTED.lineage().links());
 
         assertThat(stale.lineage().relationTo(PROMOTED.lineage())).isEqualTo(Lineage.Relation.FORK);

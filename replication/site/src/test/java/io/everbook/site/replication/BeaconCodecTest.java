@@ -8,9 +8,9 @@ import io.everbook.protocol.MessageHeaderEncoder;
 import io.everbook.protocol.SiteBeaconDecoder;
 import io.everbook.protocol.SiteBeaconEncoder;
 import io.everbook.site.ClusterSecret;
+import io.everbook.site.generation.Attribution;
 import io.everbook.site.generation.Generation;
-import io.everbook.site.generation.Mandate;
-import io.everbook.site.generation.Stamp;
+import io.everbook.site.generation.MessageAuthenticator;
 import io.everbook.site.protocol.Beacon;
 import io.everbook.site.protocol.History;
 import io.everbook.site.protocol.SiteIds;
@@ -26,18 +26,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 class BeaconCodecTest {
     private static final Generation LONGEST = new Generation(Epoch.GENERATION_MAX, -1, 999_999_999_999_999_999L, -1,
-        false, false, new Mandate("p".repeat(32), "r".repeat(ExplainEncoder.textLength())));
+        false, false, new Attribution("p".repeat(32), "r".repeat(ExplainEncoder.textLength())));
     private static final Beacon BEACON = new Beacon(3, new History(LONGEST, new Lineage(-9, List.of(
         new Lineage.Link(32, 1, 2, 0, true, true), new Lineage.Link(LONGEST.number(), 3, 4, 5, false, false)))),
         new SiteIds.Version(6, -7), 8, new Beacon.Position(9, 10, 11, 12, 13), Beacon.STANDBY, 1, 2,
         new Beacon.Want(1, 14, 15, 16), 17, new Beacon.Recovery(Trust.COPIED, false, true, 18, 19, 20));
 
-    private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[Feed.PACKET]);
+    private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[StandbyFeedSender.PACKET]);
 
     @Test
     void shouldCarryEveryFieldOfTheLargestBeaconInOnePacket() {
         final byte[] sessions = new byte[SessionMarks.TOLD_AT_ONCE * 2 * Long.BYTES];
-        final Stamp stamp = new ClusterSecret("secret").stamp();
+        final MessageAuthenticator stamp = new ClusterSecret("secret").stamp();
         final int length =
             stamp.put(buffer, BeaconCodec.encode(BEACON, buffer).putSessions(sessions, 0, sessions.length).limit());
 

@@ -45,10 +45,10 @@ class StandbyFeedReceiverTest {
     }
 
     private void send(final long feed, final long sequence, final int claimed) {
-        final UnsafeBuffer message = new UnsafeBuffer(new byte[Feed.BLOCK_END + Short.BYTES + PAIRS]);
+        final UnsafeBuffer message = new UnsafeBuffer(new byte[StandbyFeedSender.BLOCK_END + Short.BYTES + PAIRS]);
         new FedRecordsEncoder().wrapAndApplyHeader(message, 0, new MessageHeaderEncoder())
             .wantId(feed).firstSequence(sequence);
-        message.putShort(Feed.BLOCK_END, (short) claimed, ByteOrder.LITTLE_ENDIAN);
+        message.putShort(StandbyFeedSender.BLOCK_END, (short) claimed, ByteOrder.LITTLE_ENDIAN);
         tap.onFragment(message, 0, message.capacity(), null);
     }
 }

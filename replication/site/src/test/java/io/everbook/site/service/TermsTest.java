@@ -1,6 +1,6 @@
 package io.everbook.site.service;
 
-import io.everbook.site.state.SiteFigures;
+import io.everbook.site.state.StatusMetrics;
 import org.agrona.ExpandableArrayBuffer;
 import org.junit.jupiter.api.Test;
 
@@ -11,7 +11,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class TermsTest {
     private static final LeaderMoves.Step NONE = new LeaderMoves.Step(0, 0, -1, 0);
 
-    private final SiteFigures figures = new SiteFigures();
+    private final StatusMetrics figures = new StatusMetrics();
     private final Terms terms = new Terms(figures);
 
     @Test
@@ -31,6 +31,6 @@ class TermsTest {
 
     private Map<String, Long> told() {
         final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer();
-        return SiteFigures.decode(buffer, 0, figures.encode(buffer, 0));
+        return StatusMetrics.decode(buffer, 0, figures.encode(buffer, 0));
     }
 }

@@ -5,7 +5,7 @@ import io.aeron.cluster.codecs.MessageHeaderEncoder;
 import io.aeron.cluster.codecs.SessionConnectRequestEncoder;
 import io.aeron.cluster.codecs.SessionKeepAliveEncoder;
 import io.aeron.cluster.codecs.SessionMessageHeaderEncoder;
-import io.everbook.site.replication.Courier;
+import io.everbook.site.replication.ReplicationAgent;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -64,7 +64,7 @@ class FrameGuardTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {10, Courier.BEACONS, Courier.RECORDS, 100, 101, 108, 65_644})
+    @ValueSource(ints = {10, ReplicationAgent.BEACONS, ReplicationAgent.RECORDS, 100, 101, 108, 65_644})
     void shouldRespondOnNoStreamOfTheSites(final int stream) {
         final String channel = "aeron:udp?endpoint=10.0.0.1:1";
         final byte[] logon = connect(channel, 3);
@@ -131,7 +131,7 @@ class FrameGuardTest {
 
     @Test
     void shouldPassOverWhatIsSaidForTheConnectionOfSomebodyElse() {
-        final Speakers speakers = new Speakers();
+        final ConnectionOwners speakers = new ConnectionOwners();
         speakers.begin(Map.of(
             1L, "aeron:udp?endpoint=10.0.0.1:1", 2L, "aeron:udp?endpoint=127.0.0.1:1", 3L, "aeron:udp"));
         speakers.open(4, GuardedTerm.SESSION);
@@ -148,22 +148,23 @@ class FrameGuardTest {
 
     @Test
     void shouldNotHearAConnectionsImageFromAnotherAddress() throws UnknownHostException {
-        final Speakers speakers = new Speakers();
+        final ConnectionOwners speakers = new ConnectionOwners();
         speakers.open(1, 77);
 
-        assertThat(speakers.judge(1, 77, InetAddress.getByName("10.0.0.1"), 0)).isEqualTo(Speakers.Verdict.OWN);
-        assertThat(speakers.judge(1, 77, InetAddress.getByName("10.0.0.2"), 0)).isEqualTo(Speakers.Verdict.FOREIGN);
+        assertThat(speakers.judge(1, 77, InetAddress.getByName("10.0.0.1"), 0)).isEqualTo(ConnectionOwners.Verdict.OWN);
+        assertThat(speakers.judge(1, 77, InetAddress.getByName("10.0.0.2"), 0))
+            .isEqualTo(ConnectionOwners.Verdict.FOREIGN);
     }
 
     @Test
     void shouldForgetConnectionsThatAreGone() {
-        final Speakers speakers = new Speakers();
+        final ConnectionOwners speakers = new ConnectionOwners();
         speakers.open(1, 1);
         speakers.open(2, 1);
         speakers.keep(connection -> connection == 2);
 
         assertThat(speakers.size()).isEqualTo(1);
-        assertThat(speakers.judge(2, 1, InetAddress.getLoopbackAddress(), 0)).isEqualTo(Speakers.Verdict.OWN);
+        assertThat(speakers.judge(2, 1, InetAddress.getLoopbackAddress(), 0)).isEqualTo(ConnectionOwners.Verdict.OWN);
     }
 
     private static byte[] command(final int length) {

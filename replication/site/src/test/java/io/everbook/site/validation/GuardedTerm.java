@@ -32,10 +32,10 @@ final class GuardedTerm {
     private final FrameGuard guard;
 
     GuardedTerm() {
-        this(Speakers.ANYBODY);
+        this(ConnectionOwners.ANYBODY);
     }
 
-    GuardedTerm(final Speakers speakers) {
+    GuardedTerm(final ConnectionOwners speakers) {
         guard = new FrameGuard(speakers);
     }
 

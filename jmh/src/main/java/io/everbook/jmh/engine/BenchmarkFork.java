@@ -1,0 +1,137 @@
+package io.everbook.jmh.engine;
+
+import com.sun.management.ThreadMXBean;
+import io.everbook.cli.support.Report;
+import io.everbook.testkit.replay.FlowReport;
+
+import java.lang.management.BufferPoolMXBean;
+import java.lang.management.ManagementFactory;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+
+/**
+ * One contender on one flow, in a process that sees no other: {@code bench engine} starts it, and reads the line of
+ * JSON that it prints.
+ */
+public final class BenchmarkFork {
+    private static final int STAGE_ROUNDS = 10;
+    private static final long SETTLE_NS = TimeUnit.MILLISECONDS.toNanos(200);
+    /** A round of a longer flow counts for several, and at least so many are played. */
+    static final int ROUND = 500_000;
+    private static final int FEWEST_ROUNDS = 4;
+    /** The memory of fewer orders is lost in that of all else. */
+    private static final int FEWEST_WEIGHED = 100_000;
+    private static final ThreadMXBean THREADS = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+
+    private final Map<String, Object> result = new LinkedHashMap<>();
+    private final Flow flow;
+    private final BenchmarkedEngine contender;
+
+    private BenchmarkFork(final EngineKind racer, final String flowName) {
+        flow = Flows.of(flowName);
+        contender = racer.enter(flow);
+    }
+
+    /**
+     * Runs it.
+     *
+     * @param arguments the contender; the flow; how many rounds of half a million messages are timed, of which the
+     *                  first half warms up; and {@code stages}, if the stages of the front door are wanted.
+     */
+    public static void main(final String... arguments) {
+        final BenchmarkFork trial = new BenchmarkFork(EngineKind.of(arguments[0]), arguments[1]);
+        trial.rehearse();
+        trial.race(Math.max(FEWEST_ROUNDS, Integer.parseInt(arguments[2]) * ROUND / trial.flow.size()));
+        new Latency(trial.flow, trial.contender).addTo(trial.result);
+        trial.weigh();
+        if (List.of(arguments).contains("stages")) {
+            trial.sample();
+        }
+        System.out.println(Report.toJson(trial.result));
+    }
+
+    private void rehearse() {
+        final FlowReport report = contender.rehearse();
+        result.put("messages", flow.size());
+        result.put("lines", report.count());
+        result.put("sha256", report.sha256());
+    }
+
+    private void race(final int rounds) {
+        final double[] perSecond = new double[rounds];
+        long allocated = 0;
+        for (int round = 0; round < rounds; round++) {
+            begin();
+            final int half = flow.unmeasured() + (flow.size() - flow.unmeasured()) / 2;
+            final long start = System.nanoTime();
+            play(flow.unmeasured(), half);
+            final long allocatedBefore = THREADS.getCurrentThreadAllocatedBytes();
+            play(half, flow.size());
+            allocated = THREADS.getCurrentThreadAllocatedBytes() - allocatedBefore;
+            perSecond[round] = (flow.size() - flow.unmeasured()) * 1e9 / (System.nanoTime() - start);
+            result.put("bytesPerMessage", (double) allocated / (flow.size() - half));
+        }
+        final double[] warm = Arrays.copyOfRange(perSecond, rounds / 2, rounds);
+        Arrays.sort(warm);
+        result.put("perSecond", warm[warm.length / 2]);
+    }
+
+    /** What orders at rest take, on the heap and off it, tables that have grown included. */
+    private void weigh() {
+        if (flow.unmeasured() >= FEWEST_WEIGHED) {
+            contender.begin();
+            final long empty = settledBytes();
+            play(0, flow.unmeasured());
+            result.put("bytesPerOrder", (double) (settledBytes() - empty) / flow.unmeasured());
+            contender.apply(flow.unmeasured());
+        }
+    }
+
+    /** Memory off the heap goes a little after the object that held it: collects until no more goes. */
+    private static long settledBytes() {
+        long before = Long.MAX_VALUE;
+        long now = usedBytes();
+        while (now < before) {
+            before = now;
+            LockSupport.parkNanos(SETTLE_NS);
+            now = usedBytes();
+        }
+        return now;
+    }
+
+    private static long usedBytes() {
+        System.gc();
+        long direct = 0;
+        for (final BufferPoolMXBean pool : ManagementFactory.getPlatformMXBeans(BufferPoolMXBean.class)) {
+            direct += pool.getMemoryUsed();
+        }
+        return direct + ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed();
+    }
+
+    private void sample() {
+        final double nsPerMessage = 1e9 / (double) result.get("perSecond");
+        final Map<String, Double> stages = new LinkedHashMap<>();
+        new Stages().run(() -> {
+            for (int round = 0; round <= STAGE_ROUNDS * ROUND / flow.size(); round++) {
+                begin();
+                play(flow.unmeasured(), flow.size());
+            }
+        }).forEach((stage, share) -> stages.put(stage, share * nsPerMessage));
+        result.put("stagesNs", stages);
+    }
+
+    private void begin() {
+        contender.begin();
+        play(0, flow.unmeasured());
+    }
+
+    private void play(final int from, final int to) {
+        for (int message = from; message < to; message++) {
+            contender.apply(message);
+        }
+    }
+}

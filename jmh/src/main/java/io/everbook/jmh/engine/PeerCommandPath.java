@@ -1,0 +1,133 @@
+package io.everbook.jmh.engine;
+
+import io.everbook.api.CommandDigest;
+import io.everbook.api.EventDispatcher;
+import io.everbook.engine.partition.Timer;
+import io.everbook.engine.session.Session;
+import io.everbook.engine.session.Sessions;
+import io.everbook.engine.state.DueTimes;
+import io.everbook.protocol.AmendOrderDecoder;
+import io.everbook.protocol.CancelOrderDecoder;
+import io.everbook.protocol.CommandHeaderDecoder;
+import io.everbook.protocol.MessageHeaderDecoder;
+import io.everbook.protocol.NewOrderDecoder;
+import io.everbook.protocol.Reason;
+import io.everbook.protocol.Side;
+import io.everbook.testkit.replay.FlowEvents;
+import io.everbook.testkit.replay.FlowReport;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/**
+ * exchange-core's book behind a door as a venue would build it: the same commands as bytes, from as many sessions, with
+ * their numbers, digests and decided commands, and the same events as bytes, the makers' too. Sessions and digests are
+ * the engine's own; bytes are read and written by the flyweights that the schema generates.
+ *
+ * <p>It is spared, to its favour, self-trade prevention, order ids of its own (client order ids serve) and what its
+ * book does not tell of a maker: the quantities so far.
+ */
+final class PeerCommandPath implements BenchmarkedEngine {
+    private final MessageHeaderDecoder header = new MessageHeaderDecoder();
+    private final NewOrderDecoder newOrder = new NewOrderDecoder();
+    private final CancelOrderDecoder cancelOrder = new CancelOrderDecoder();
+    private final AmendOrderDecoder amendOrder = new AmendOrderDecoder();
+    private final EncodedEvents events;
+    private final FullCommandPath encoded;
+    private final BareBook book;
+    private final Flow flow;
+    private Sessions sessions;
+    private long sequence;
+
+    PeerCommandPath(final Flow flow) {
+        this.flow = flow;
+        encoded = new FullCommandPath(flow, false);
+        events = new EncodedEvents(flow);
+        book = new ExchangeCoreBook(flow, events);
+    }
+
+    @Override
+    public FlowReport rehearse() {
+        encoded.rehearse();
+        for (int message = 0; message < flow.size(); message++) {
+            events.sender(flow.ids[message], encoded.senders[message]);
+        }
+        final EventDispatcher dispatcher = new EventDispatcher();
+        final FlowEvents told = new FlowEvents();
+        begin();
+        for (int message = 0; message < flow.size(); message++) {
+            told.begin(message);
+            apply(message);
+            dispatcher.dispatchAll(events.buffer(), 0, events.length(), told);
+        }
+        return told.report();
+    }
+
+    @Override
+    public void begin() {
+        sequence = 0;
+        sessions = new Sessions(FullCommandPath.SESSIONS, new DueTimes(), Timer.DEAD_MANS_SWITCH::of);
+        for (int session = CommandPathEngine.FIRST; session < CommandPathEngine.FIRST + FullCommandPath.SESSIONS;
+            session++) {
+            sessions.add(session, session, 0, FullCommandPath.WINDOW).connection(session);
+            for (int earlier = 0; earlier <= FullCommandPath.EARLIER_ORDERS; earlier++) {
+                sessions.find(session).decided(0, 0, Reason.NONE, 0);
+            }
+        }
+        book.begin();
+    }
+
+    @Override
+    public void apply(final int message) {
+        final UnsafeBuffer commands = encoded.commands;
+        final int offset = encoded.offsets[message];
+        sequence++;
+        header.wrap(commands, offset);
+        final boolean valid = switch (header.templateId()) {
+            case NewOrderDecoder.TEMPLATE_ID -> isNew(message, offset);
+            case CancelOrderDecoder.TEMPLATE_ID -> isCancel(message, offset);
+            default -> isAmend(message, offset);
+        };
+        final Session session = sessions.find(senderOf(commands, offset));
+        if (!valid || !session.isBoundTo(encoded.senders[message])
+            || numberOf(commands, offset) != session.lastCommandNumber() + 1) {
+            throw new IllegalStateException("the flow has only commands in their order");
+        }
+        events.begin(message, sequence, session, sessions);
+        book.apply(message);
+        final long digest = CommandDigest.of(commands, offset, encoded.lengths[message]);
+        session.decided(digest, sequence, Reason.NONE, flow.ids[message]);
+    }
+
+    private int senderOf(final UnsafeBuffer commands, final int offset) {
+        return commands.getInt(
+            offset + MessageHeaderDecoder.ENCODED_LENGTH + CommandHeaderDecoder.sessionEncodingOffset());
+    }
+
+    private long numberOf(final UnsafeBuffer commands, final int offset) {
+        return commands.getLong(
+            offset + MessageHeaderDecoder.ENCODED_LENGTH + CommandHeaderDecoder.commandNumberEncodingOffset());
+    }
+
+    /** The book is called with the flow's values, of which the decoded ones are to be the same. */
+    private boolean isNew(final int message, final int offset) {
+        newOrder.wrapAndApplyHeader(encoded.commands, offset, header);
+        return newOrder.clientOrderId().low() == flow.ids[message]
+            && newOrder.price() == flow.prices[message]
+            && newOrder.quantity() == flow.quantities[message] && newOrder.quantity() > 0
+            && newOrder.side() == (flow.buys[message] ? Side.BUY : Side.SELL)
+            && newOrder.header().instrument() == CommandPathEngine.instrument(flow, message);
+    }
+
+    private boolean isCancel(final int message, final int offset) {
+        cancelOrder.wrapAndApplyHeader(encoded.commands, offset, header);
+        return cancelOrder.clientOrderId().low() == flow.ids[message]
+            && cancelOrder.header().instrument() == CommandPathEngine.instrument(flow, message);
+    }
+
+    private boolean isAmend(final int message, final int offset) {
+        amendOrder.wrapAndApplyHeader(encoded.commands, offset, header);
+        return amendOrder.clientOrderId().low() == flow.ids[message]
+            && amendOrder.price() == flow.prices[message]
+            && amendOrder.quantity() >= flow.quantities[message]
+            && amendOrder.header().instrument() == CommandPathEngine.instrument(flow, message);
+    }
+}

@@ -1,0 +1,64 @@
+package io.everbook.engine.access;
+
+import io.everbook.api.KeyRight;
+import io.everbook.api.ParticipantKey;
+import io.everbook.protocol.DefineKeyDecoder;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Reads a key from its command, and tells whether its texts are what sites can read.
+ */
+public final class KeyCommandParser {
+    static final int RIGHTS = KeyRight.bits(KeyRight.values());
+
+    private static final String NAME = "\\p{Alnum}[\\w.@-]*";
+    private static final String PROOF = "(ed25519|pbkdf2:[1-9]\\d{3,5}:([0-9a-f]{2})+):[0-9a-f]{64}";
+    private static final String OCTET = "(25[0-5]|2[0-4]\\d|1\\d\\d|[1-9]?\\d)";
+    private static final String IPV4 = OCTET + "(\\." + OCTET + "){3}(/(3[0-2]|[12]?\\d))?";
+    private static final String GROUP = "\\p{XDigit}{1,4}";
+    private static final String GROUPS = "(" + GROUP + "(:" + GROUP + ")*)?";
+    private static final String IPV6 = "((" + GROUP + ":){7}" + GROUP + "|(?!(:*+\\p{XDigit}++){8})" + GROUPS + "::"
+        + GROUPS + ")(/(12[0-8]|1[01]\\d|[1-9]?\\d))?";
+
+    private KeyCommandParser() {
+    }
+
+    /** {@return the key that a command defines, well formed or not} */
+    public static ParticipantKey read(final int id, final DefineKeyDecoder command) {
+        final List<Integer> sessions = new ArrayList<>();
+        for (int i = 0; i < DefineKeyDecoder.sessionsLength(); i++) {
+            if (command.sessions(i) != 0) {
+                sessions.add(command.sessions(i));
+            }
+        }
+        return new ParticipantKey(id, command.participant(), command.name(), command.proof(),
+            command.rights().getRaw(), List.copyOf(sessions), command.networks(), command.expireTimeNs());
+    }
+
+    /** Whether every field has a value that it may have. */
+    public static boolean isRight(final ParticipantKey key) {
+        return isName(key.name()) && isProof(key.proof()) && areNetworks(key.networks())
+            && key.rights() > 0 && key.rights() <= RIGHTS;
+    }
+
+    /** Whether a key may be called so. */
+    public static boolean isName(final String text) {
+        return text.matches(NAME) && !ParticipantKey.CONFIGURED.equalsIgnoreCase(text);
+    }
+
+    /** Whether it is a public key, or a slow digest. */
+    public static boolean isProof(final String text) {
+        return text.matches(PROOF);
+    }
+
+    /** Whether it is empty, or addresses and networks between commas. */
+    public static boolean areNetworks(final String text) {
+        boolean all = true;
+        for (final String network : text.split(",", -1)) {
+            all &= network.matches(IPV4) || network.matches(IPV6);
+        }
+        return all || text.isEmpty();
+    }
+}

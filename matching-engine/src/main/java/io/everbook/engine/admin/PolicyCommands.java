@@ -1,0 +1,125 @@
+package io.everbook.engine.admin;
+
+import io.everbook.engine.book.Instrument;
+import io.everbook.engine.command.IncomingCommand;
+import io.everbook.engine.command.InstrumentStates;
+import io.everbook.engine.event.MarketPublisher;
+import io.everbook.engine.partition.EngineState;
+import io.everbook.engine.policy.PolicyFaults;
+import io.everbook.engine.policy.RegisteredPolicies;
+import io.everbook.engine.state.Budget;
+import io.everbook.engine.trade.Reserves;
+import io.everbook.engine.trade.Scheduler;
+import io.everbook.engine.trade.StateTransitions;
+import io.everbook.engine.work.Frame;
+import io.everbook.engine.work.Step;
+import io.everbook.protocol.ChangePolicyDecoder;
+import io.everbook.protocol.InstrumentState;
+import io.everbook.protocol.PolicyKind;
+import io.everbook.protocol.Reason;
+import io.everbook.protocol.StateReason;
+
+/**
+ * Changes the integrator's policies by command. And ends a command in which they failed: tells the operator, and halts
+ * the instruments whose trades could not be settled.
+ */
+public final class PolicyCommands {
+    private static final PolicyKind[] KINDS = {PolicyKind.RISK, PolicyKind.FEES, PolicyKind.ALLOCATION};
+    /** The variable of the job that updates reserves. */
+    private static final int NEXT_ORDER = 0;
+
+    private final EngineState state;
+    private final PolicyFaults faults;
+    private final StateTransitions calls;
+    private final MarketPublisher events;
+    private final Reserves reserves;
+    private final Scheduler scheduler;
+    private final ChangePolicyDecoder change = new ChangePolicyDecoder();
+
+    /** Halts instruments through the calls; under another risk policy all is reserved anew. */
+    public PolicyCommands(
+        final EngineState state,
+        final Scheduler scheduler,
+        final StateTransitions calls,
+        final Reserves reserves,
+        final MarketPublisher events) {
+        this.scheduler = scheduler;
+        this.reserves = reserves;
+        this.state = state;
+        this.faults = state.policyFaults();
+        this.calls = calls;
+        this.events = events;
+        scheduler.on(Step.UPDATE_RESERVES, (none, job) -> updateNextReserve(job));
+        scheduler.on(Step.HALT_FOR_POLICY, (instrument, frame) -> {
+            state.work().task().pop();
+            halt(instrument);
+        });
+    }
+
+    /** Has another policy decide; of several sites once all have told that they register it. */
+    public Reason change(final IncomingCommand command) {
+        change.wrap(command.buffer(), command.bodyOffset(), ChangePolicyDecoder.BLOCK_LENGTH, command.version());
+        final PolicyKind kind = change.policy();
+        final String name = change.name();
+        final Reason reason = state.bounds().amongSites() ? askSites(kind, name) : Reason.NONE;
+        if (reason != Reason.NONE) {
+            return reason;
+        }
+        if (!state.policies().change(kind, name)) {
+            return Reason.INVALID_FIELD;
+        }
+        if (kind == PolicyKind.RISK) {
+            state.work().addJob(Step.UPDATE_RESERVES);
+            scheduler.runJobs();
+        }
+        events.policyChanged(command, kind, name);
+        return Reason.NONE;
+    }
+
+    private void updateNextReserve(final Frame job) {
+        final int order = job.getInt(NEXT_ORDER);
+        job.set(NEXT_ORDER, order + 1);
+        if (order == state.slab().used()) {
+            state.work().endJob();
+        } else if (state.slab().isLive(order)) {
+            state.budget().spend(Budget.EVENT);
+            reserves.update(order);
+        }
+    }
+
+    private Reason askSites(final PolicyKind kind, final String name) {
+        final int hash = RegisteredPolicies.hash(kind, name);
+        if (!state.sitePolicies().anyHas(hash)) {
+            return Reason.INVALID_FIELD;
+        }
+        if (!state.sitePolicies().allHave(hash, state.siteVersions())) {
+            return Reason.LOGIC_VERSION_UNSUPPORTED;
+        }
+        state.bounds().policies().require(kind, name);
+        return Reason.NONE;
+    }
+
+    /** Tells the operator of each failure, and halts what could not be settled. */
+    public void tell() {
+        for (int row = 0; row < faults.count(); row++) {
+            for (final PolicyKind kind : KINDS) {
+                if (faults.failed(row, kind)) {
+                    events.policyFailed(faults.instrument(row), kind, state.policies().nameOf(kind));
+                }
+            }
+            if (faults.halts(row)) {
+                halt(state.instruments().find(faults.instrument(row)));
+            }
+        }
+    }
+
+    private void halt(final Instrument instrument) {
+        if (instrument != null && instrument.isFrozen()) {
+            state.work().taskOf(instrument).append(Step.HALT_FOR_POLICY);
+        } else if (instrument != null && !instrument.isRemoved()
+            && InstrumentStates.isMove(instrument.state(), InstrumentState.HALTED)) {
+            calls.enter(instrument, InstrumentState.HALTED);
+            events.stateChanged(instrument, StateReason.POLICY, null);
+        }
+    }
+}

@@ -1,0 +1,56 @@
+package io.everbook.engine.gate;
+
+import io.everbook.api.ParticipantKey;
+import io.everbook.engine.access.Approvals;
+import io.everbook.engine.access.Keys;
+import io.everbook.engine.command.IncomingCommand;
+import io.everbook.engine.event.AccessPublisher;
+import io.everbook.engine.partition.EngineState;
+import io.everbook.engine.session.Role;
+import io.everbook.protocol.Reason;
+
+/**
+ * Writes into the record whose key a command that administers came by, and holds it back where it takes two persons.
+ */
+public final class DualControlCheck {
+    private static final String NOBODY = "";
+
+    private final EngineState state;
+    private final Keys keys;
+    private final Approvals approvals;
+    private final AccessPublisher publisher;
+
+    /** Tells names through the publisher. */
+    public DualControlCheck(final EngineState state, final AccessPublisher publisher) {
+        this.state = state;
+        this.keys = state.access().keys();
+        this.approvals = state.access().approvals();
+        this.publisher = publisher;
+    }
+
+    /** {@return why a command isn't carried out: the fault found before, or that it lacks a person; else NONE} */
+    public Reason judge(final IncomingCommand command, final Reason fault) {
+        final ParticipantKey key = keys.find(state.connections().keyOf(command.connection()));
+        final boolean takesTwo = fault == Reason.NONE && approvals.isRequired(command.templateId())
+            && command.session().hasAnyOf(Role.MARKET_OPS | Role.SYSTEM);
+        if (key == null) {
+            return takesTwo ? Reason.NOT_AUTHORISED : fault;
+        }
+        if (takesTwo) {
+            return approveOrPropose(command, key);
+        }
+        publisher.attributed(command, key, NOBODY);
+        return fault;
+    }
+
+    private Reason approveOrPropose(final IncomingCommand command, final ParticipantKey key) {
+        final long[] content = command.content();
+        final ParticipantKey first = keys.find(approvals.take(content, state.timeNs()));
+        if (first != null && !first.name().equalsIgnoreCase(key.name())) {
+            publisher.attributed(command, key, first.name());
+            return Reason.NONE;
+        }
+        publisher.attributed(command, key, NOBODY);
+        return approvals.propose(key.id(), content, state.timeNs()) ? Reason.AWAITS_APPROVAL : Reason.TOO_MANY;
+    }
+}

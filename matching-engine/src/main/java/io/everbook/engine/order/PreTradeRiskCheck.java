@@ -1,0 +1,242 @@
+package io.everbook.engine.order;
+
+import io.everbook.api.RiskOrder;
+import io.everbook.api.RiskPolicy;
+import io.everbook.engine.book.BookSide;
+import io.everbook.engine.book.Instrument;
+import io.everbook.engine.book.OrderSlab;
+import io.everbook.engine.book.SpecialTerms;
+import io.everbook.engine.command.OrderTerms;
+import io.everbook.engine.match.Liquidity;
+import io.everbook.engine.partition.EngineState;
+import io.everbook.engine.policy.Exposure;
+import io.everbook.engine.policy.PolicyFaults;
+import io.everbook.engine.risk.OrderFunds;
+import io.everbook.engine.session.Session;
+import io.everbook.engine.trade.MatchGuard;
+import io.everbook.engine.trade.OrderRun;
+import io.everbook.engine.trade.Reserves;
+import io.everbook.protocol.EndReason;
+import io.everbook.protocol.Reason;
+import io.everbook.protocol.Side;
+
+/**
+ * Holds orders against the risk policy and against what their accounts have available, before they are entered, amended
+ * or go live (RSK-1, RSK-2). Market orders are priced exactly, by what they will meet in the book.
+ */
+public final class PreTradeRiskCheck {
+    private static final long NONE = RiskOrder.NO_PRICE;
+    private static final int BUY = Side.BUY.value();
+
+    private final EngineState state;
+    private final OrderSlab slab;
+    private final SpecialTerms specials;
+    private final RiskPolicy policy;
+    private final Reserves reserves;
+    private final MatchGuard guard;
+    private final Liquidity liquidity;
+    private final AmountQuantity amounts;
+    private final Exposure exposure;
+    private final PolicyFaults faults;
+    /** Whether the book was too deep to price the order that was judged last (WRK-3). */
+    private boolean isUnpriced;
+
+    /** The liquidity is the run's own, from which it reads what an order would cost. */
+    public PreTradeRiskCheck(
+        final EngineState state,
+        final Reserves reserves,
+        final MatchGuard guard,
+        final Liquidity liquidity,
+        final AmountQuantity amounts) {
+        this.state = state;
+        this.slab = state.slab();
+        this.specials = state.orders().specials();
+        this.policy = state.ledger().policy();
+        this.reserves = reserves;
+        this.guard = guard;
+        this.liquidity = liquidity;
+        this.amounts = amounts;
+        this.exposure = new Exposure(state.fees(), state.open());
+        this.faults = state.policyFaults();
+    }
+
+    AmountQuantity amounts() {
+        return amounts;
+    }
+
+    Reserves reserves() {
+        return reserves;
+    }
+
+    /** Judges a new order; what waits for another, and a quote, is held against what is available only later. */
+    Reason entryFault(final Session session, final Instrument instrument, final OrderTerms terms) {
+        final int raised = faults.raised();
+        isUnpriced = false;
+        final Reason reason = judgeEntry(session, instrument, terms);
+        return isUnpriced ? Reason.WORK_LIMIT : faults.raised() == raised ? reason : Reason.RISK_REFUSED;
+    }
+
+    private Reason judgeEntry(final Session session, final Instrument instrument, final OrderTerms terms) {
+        final int account = state.accounts().idOf(terms.accountKey);
+        final long rates = state.ledger().rates().of(account, instrument.id());
+        final long quantity = terms.isByAmount() ? amounts.quantity(session, instrument, terms) : terms.quantity;
+        final long worst = terms.price != NONE ? terms.price : Reserves.worstPrice(
+            instrument, terms.side, terms.type, terms.stopPrice, terms.protection, terms.restsAtProtection());
+        exposure.of(account, instrument, terms.side, quantity).waits(terms.waits || terms.isStop()).at(worst, rates);
+        if (worst == NONE && !exposure.isWaiting() && !instrument.isCollecting()) {
+            final int mode = terms.selfTrade == NONE ? session.selfTradePrevention() : (int) terms.selfTrade;
+            exposure.costing(cost(instrument, OrderSlab.NONE, protectedPrice(instrument, terms),
+                guard.ownerOf(session, terms.accountKey), mode), rates);
+        }
+        final boolean inherits = terms.replaced != OrderSlab.NONE && slab.account(terms.replaced) == terms.accountKey;
+        final Reason reason = policy.judge(inherits ? exposure.of(terms.replaced) : exposure);
+        return reason != Reason.NONE || terms.waits || terms.isQuote()
+            ? reason : availableFault(inherits ? reserves.held(terms.replaced, policy.reservedAsset(exposure)) : 0, 0);
+    }
+
+    private static long protectedPrice(final Instrument instrument, final OrderTerms terms) {
+        final BookSide opposite = instrument.book().opposite(terms.side);
+        return terms.protection == NONE || opposite.depth() == 0
+            ? NONE
+            : OrderTerms.sum(opposite.bestPrice(), terms.side == BUY ? terms.protection : -terms.protection);
+    }
+
+    /** Judges what an order is to become. */
+    Reason amendFault(final Instrument instrument, final int order, final Amendment to) {
+        final int raised = faults.raised();
+        final Reason reason = judgeAmendment(instrument, order, to);
+        return faults.raised() == raised ? reason : Reason.RISK_REFUSED;
+    }
+
+    private Reason judgeAmendment(final Instrument instrument, final int order, final Amendment to) {
+        final long open = to.quantity - slab.executed(order);
+        if (open <= 0 || !to.priceChanges && !to.quantityChanges && !to.stopChanges) {
+            return Reason.NONE;
+        }
+        final boolean special = slab.isAnyOf(order, OrderSlab.SPECIAL);
+        final long protection = special ? specials.get(order, SpecialTerms.PROTECTION) : NONE;
+        final long worst = to.price != NONE ? to.price
+            : !to.stopChanges ? state.ledger().funds().get(order, OrderFunds.PRICE)
+            : Reserves.worstPrice(instrument, slab.side(order), to.type, to.stopPrice, protection, false);
+        expose(instrument, order, open).waits(reserves.waits(order)).at(worst, rates(order));
+        final Reason reason = policy.judge(exposure);
+        return reason != Reason.NONE || reserves.isPending(order)
+            ? reason
+            : availableFault(reserves.held(order), partnersNeed(instrument, order, to));
+    }
+
+    /** What the other order of a pair needs with the same quantity. */
+    private long partnersNeed(final Instrument instrument, final int order, final Amendment to) {
+        final int partner = reserves.partner(order);
+        if (partner == OrderSlab.NONE) {
+            return 0;
+        }
+        final long own = policy.reserve(exposure);
+        final long needed = policy.reserve(expose(instrument, partner, to.quantity - slab.executed(partner))
+            .waits(reserves.waits(partner))
+            .at(state.ledger().funds().get(partner, OrderFunds.PRICE), rates(partner)));
+        return Math.max(own, needed);
+    }
+
+    /**
+     * Reserves what an order needs that goes live, if it may and that is there; the trigger as {@link OrderRun} has it.
+     */
+    boolean admits(final Instrument instrument, final int order, final long trigger) {
+        if (policy == null) {
+            return true;
+        }
+        final int raised = faults.raised();
+        final boolean waits = reserves.waits(order);
+        isUnpriced = false;
+        reserves.price(order);
+        expose(instrument, order, slab.leaves(order)).waits(waits)
+            .at(state.ledger().funds().get(order, OrderFunds.PRICE), rates(order));
+        if (exposure.price() == NONE && !waits && !instrument.isCollecting()) {
+            exposure.costing(cost(instrument, order, protectedPrice(order, trigger), guard.ownerOf(order),
+                guard.mode(order)), rates(order));
+        }
+        final boolean admitted = !isUnpriced && policy.judge(exposure) == Reason.NONE
+            && availableFault(reserves.held(order), 0) == Reason.NONE && faults.raised() == raised;
+        if (admitted) {
+            reserves.update(order);
+        }
+        return admitted;
+    }
+
+    /** Why the last order was not admitted. */
+    EndReason refusal() {
+        return isUnpriced ? EndReason.WORK_LIMIT : EndReason.INSUFFICIENT_BALANCE;
+    }
+
+    /** Reserves what the rest of an interrupted market order will cost. Its next trade releases that again. */
+    public void holdCost(final Instrument instrument, final int order, final long limitKey, final int mode) {
+        if (policy == null || state.ledger().funds().get(order, OrderFunds.PRICE) != NONE) {
+            return;
+        }
+        expose(instrument, order, slab.leaves(order)).waits(false).at(NONE, rates(order));
+        exposure.costing(costUpTo(instrument, order, limitKey, guard.ownerOf(order), mode), rates(order));
+        final long available = state.ledger().balances().available(exposure.account(), policy.reservedAsset(exposure));
+        final long missing = isUnpriced ? available : policy.reserve(exposure) - reserves.held(order);
+        reserves.add(order, Math.max(0, Math.min(missing, available)));
+    }
+
+    private long protectedPrice(final int order, final long trigger) {
+        final long protection =
+            slab.isAnyOf(order, OrderSlab.SPECIAL) ? specials.get(order, SpecialTerms.PROTECTION) : NONE;
+        return protection == NONE || trigger == NONE
+            ? NONE
+            : OrderTerms.sum(trigger, slab.side(order) == BUY ? protection : -protection);
+    }
+
+    private Exposure expose(final Instrument instrument, final int order, final long quantity) {
+        return exposure.of(state.accounts().idOf(slab.account(order)), instrument, slab.side(order), quantity)
+            .of(order);
+    }
+
+    private long rates(final int order) {
+        return state.ledger().funds().get(order, OrderFunds.RATES);
+    }
+
+    /**
+     * Whether the order exposed last, or more if more is needed, is covered by what is available beside what it holds.
+     */
+    private Reason availableFault(final long held, final long atLeast) {
+        final long needed = Math.max(policy.reserve(exposure), atLeast);
+        final long available =
+            state.ledger().balances().available(exposure.account(), policy.reservedAsset(exposure));
+        return needed <= held || needed - held <= available ? Reason.NONE : Reason.INSUFFICIENT_BALANCE;
+    }
+
+    /** What the order exposed last, NONE while it isn't entered, costs at the prices that it will meet. */
+    private long cost(
+        final Instrument instrument, final int order, final long worst, final long owner, final int mode) {
+        final int side = exposure.side().value();
+        final BookSide opposite = instrument.book().opposite(side);
+        final long ownKey = worst == NONE ? BookSide.ANY_PRICE : opposite.key(worst);
+        return costUpTo(instrument, order, Math.max(ownKey, OrderRun.bandKey(instrument, side)), owner, mode);
+    }
+
+    private long costUpTo(
+        final Instrument instrument, final int order, final long limitKey, final long owner, final int mode) {
+        final int side = exposure.side().value();
+        liquidity.begin(instrument, side, limitKey, owner, AmountQuantity.own(mode), state.taskTimeNs());
+        if (state.isBounded()) {
+            liquidity.countUpperBound();
+        }
+        long left = exposure.quantity();
+        guard.judged(liquidity, instrument, exposure.account(), side, order, left);
+        long total = 0;
+        while (left > 0 && liquidity.next(left)) {
+            final long taken = Math.min(left, liquidity.quantity());
+            final long cost = instrument.terms().quote().unitsUp(liquidity.price(), taken);
+            if (state.isBounded()) {
+                total = OrderTerms.sum(total, cost);
+            } else {
+                total = total + cost < total ? Long.MAX_VALUE : total + cost;
+            }
+            left -= taken;
+        }
+        isUnpriced = liquidity.isCutShort();
+        return total;
+    }
+}

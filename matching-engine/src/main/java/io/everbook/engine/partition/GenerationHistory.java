@@ -1,0 +1,139 @@
+package io.everbook.engine.partition;
+
+import io.everbook.api.Epoch;
+import io.everbook.engine.session.Session;
+import io.everbook.engine.session.Sessions;
+import io.everbook.engine.state.Words;
+
+import java.util.ArrayDeque;
+import java.util.Arrays;
+import java.util.Deque;
+import java.util.function.Consumer;
+import java.util.function.IntConsumer;
+import java.util.function.LongConsumer;
+import java.util.function.LongSupplier;
+
+/**
+ * How the exchange passes from one generation of sites to the next: which standby may be promoted, whom it is handed
+ * over to, and where its sessions stood when the last generations ended.
+ */
+public final class GenerationHistory {
+    /** In place of a site. */
+    public static final int NOBODY = -1;
+    private static final int ENDS_KEPT = 8;
+
+    private final Deque<End> ends = new ArrayDeque<>();
+    private int heir = NOBODY;
+    private long namedAt;
+    private int next;
+    private int nextMembers;
+
+    /** What was kept of a generation: of each session, by its slot, the last command and the last event. */
+    public record End(int generation, long sequence, long[] numbers) {
+        /** {@return 0 for one that was defined later} */
+        public long lastCommand(final Session session) {
+            return 2 * session.slot() < numbers.length ? numbers[2 * session.slot()] : 0;
+        }
+
+        /** {@return 0 for one that was defined later} */
+        public long lastEvent(final Session session) {
+            return 2 * session.slot() < numbers.length ? numbers[2 * session.slot() + 1] : 0;
+        }
+    }
+
+    /** {@return the standby with the right to be promoted} */
+    public int heir() {
+        return heir;
+    }
+
+    /** {@return the sequence at which it got the right; 0: nobody has it} */
+    public long namedAt() {
+        return namedAt;
+    }
+
+    /** Gives the right to a site. */
+    public void name(final int site, final long sequence) {
+        heir = site;
+        namedAt = sequence;
+    }
+
+    /** {@return the generation that this one has handed over to; 0: none} */
+    public int next() {
+        return next;
+    }
+
+    /** {@return a bit for each member of that} */
+    public int nextMembers() {
+        return nextMembers;
+    }
+
+    /** The right to be promoted ends with the generation that gave it. */
+    public void handOver(final int generation, final int members) {
+        next = generation;
+        nextMembers = members;
+        name(NOBODY, 0);
+    }
+
+    /** Keeps where the sessions stand behind a generation's last record: without the events that were due since. */
+    public void end(
+        final int generation, final long sequence, final Sessions sessions, final Consumer<IntConsumer> eventsSince) {
+        final long[] numbers = new long[2 * sessions.count()];
+        for (int slot = 0; slot < sessions.count(); slot++) {
+            numbers[2 * slot] = sessions.at(slot).lastCommandNumber();
+            numbers[2 * slot + 1] = sessions.at(slot).lastEventNumber();
+        }
+        eventsSince.accept(session -> numbers[2 * sessions.find(session).slot() + 1]--);
+        if (ends.size() == ENDS_KEPT) {
+            ends.removeFirst();
+        }
+        ends.add(new End(generation, sequence, numbers));
+        handOver(0, 0);
+    }
+
+    /** Whether any generation has ended. */
+    public boolean hasEnds() {
+        return !ends.isEmpty();
+    }
+
+    /** {@return null for a generation that is forgotten, or none of this exchange's} */
+    public End endOf(final int generation) {
+        for (final End end : ends) {
+            if (end.generation == generation) {
+                return end;
+            }
+        }
+        return null;
+    }
+
+    /** Whether it is as at the beginning. */
+    public boolean isEmpty() {
+        return !hasEnds() && heir == NOBODY && next == 0;
+    }
+
+    /** Writes everything of it. */
+    public void write(final LongConsumer out) {
+        write(out, heir, namedAt, next, nextMembers, ends.size());
+        for (final End end : ends) {
+            write(out, end.generation, end.sequence, end.numbers.length / 2);
+            write(out, end.numbers);
+        }
+    }
+
+    private static void write(final LongConsumer out, final long... words) {
+        for (final long word : words) {
+            out.accept(word);
+        }
+    }
+
+    /** Reads what {@link #write(LongConsumer)} wrote, where there are so many sessions. */
+    public void read(final LongSupplier in, final int sessions) {
+        name(Words.within("the heir", in, NOBODY, Epoch.SITES - 1), in.getAsLong());
+        next = (int) in.getAsLong();
+        nextMembers = (int) in.getAsLong();
+        for (int left = Words.within("the ends of generations", in, 0, ENDS_KEPT); left > 0; left--) {
+            ends.add(new End((int) in.getAsLong(), in.getAsLong(),
+                new long[2 * Words.within("the sessions of an end", in, 0, sessions)]));
+            Arrays.setAll(ends.getLast().numbers, place -> in.getAsLong());
+        }
+    }
+}

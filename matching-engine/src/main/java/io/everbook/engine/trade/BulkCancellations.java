@@ -1,0 +1,194 @@
+package io.everbook.engine.trade;
+
+import io.everbook.engine.book.BookWalk;
+import io.everbook.engine.book.Instrument;
+import io.everbook.engine.book.OrderSlab;
+import io.everbook.engine.book.Orders;
+import io.everbook.engine.partition.EngineState;
+import io.everbook.engine.partition.WithdrawnOrders;
+import io.everbook.engine.session.Session;
+import io.everbook.engine.state.Budget;
+import io.everbook.engine.work.Frame;
+import io.everbook.engine.work.PendingWork;
+import io.everbook.engine.work.Step;
+import io.everbook.protocol.EndReason;
+
+/**
+ * Ends orders in bulk (SEQ-5). A sweep first takes them all out of their books. Their owners are then notified in the
+ * same order, at most 10,000 in a record.
+ */
+public final class BulkCancellations {
+    private static final int MOST = 10_000;
+    private static final int NONE = OrderSlab.NONE;
+    /** The variables of a sweep. */
+    private static final int REASON = 0;
+    private static final int OWNER = 1;
+    private static final int IS_STARTED = 2;
+    private static final int ORDER = 3;
+
+    private final EngineState state;
+    private final Orders orders;
+    private final OrderSlab slab;
+    private final PendingWork work;
+    private final Budget budget;
+    private final Scheduler scheduler;
+    private final OrderCloser ending;
+    private final Reserves reserves;
+    private long toldAt;
+    private int toldInRecord;
+
+    /** Registers the sweeps with the scheduler. */
+    public BulkCancellations(
+        final EngineState state, final Scheduler scheduler, final OrderCloser ending, final Reserves reserves) {
+        this.state = state;
+        this.orders = state.orders();
+        this.slab = state.slab();
+        this.work = state.work();
+        this.budget = state.budget();
+        this.scheduler = scheduler;
+        this.ending = ending;
+        this.reserves = reserves;
+        scheduler.on(Step.SWEEP_BOOK, this::sweepBook);
+        scheduler.on(Step.SWEEP_DEFERRED, (instrument, frame) -> sweepDeferred());
+        scheduler.on(Step.SWEEP_SESSION, (none, job) -> sweepOwner(job,
+            job.is(IS_STARTED) ? orders.nextOfSession(job.getInt(ORDER)) : orders.firstOfSession(job.getInt(OWNER))));
+        scheduler.on(Step.SWEEP_ACCOUNT, (none, job) -> sweepOwner(job,
+            job.is(IS_STARTED) ? orders.nextOfAccount(job.getInt(ORDER)) : orders.firstOfAccount(job.getInt(OWNER))));
+        scheduler.on(Step.NOTIFY, (instrument, frame) -> {
+            work.task().pop();
+            tell();
+        });
+    }
+
+    /** Takes an order out of its book, or has that done once the book is no longer frozen. */
+    public void add(final int order, final EndReason reason) {
+        if (slab.isAnyOf(order, OrderSlab.WITHDRAWN)) {
+            return;
+        }
+        budget.spend(Budget.EVENT);
+        state.expiries().remove(state.orderId(order));
+        if (work.isFrozen(order)) {
+            work.defer(state.instrumentOf(order), state.orderId(order), reason.value());
+        } else {
+            ending.takeOut(order);
+            orders.withdraw(order);
+            reserves.update(order);
+            state.withdrawn().add(state.orderId(order), reason.value());
+        }
+    }
+
+    /** Notifies as many owners as this record may, outside its budget, and returns how many orders have ended. */
+    public int tell() {
+        final WithdrawnOrders queue = state.withdrawn();
+        final long leftBefore = budget.left();
+        toldInRecord = toldAt == state.sequence() ? toldInRecord : 0;
+        toldAt = state.sequence();
+        int ended = 0;
+        while (queue.count() > 0 && toldInRecord < MOST && mayEnd(state.findOrder(queue.firstOrder()))) {
+            ended += endFirst(queue) ? 1 : 0;
+        }
+        budget.refund(leftBefore - budget.left());
+        return ended;
+    }
+
+    /** A sweep holds its position by a withdrawn order, and the end of a list's leg cancels the other legs. */
+    private boolean mayEnd(final int order) {
+        return (work.job() == null || work.job().step() == Step.STEER_INSTRUMENTS)
+            && (order == NONE || !ending.hasDependants(order) || !state.instrumentOf(order).isFrozen());
+    }
+
+    private boolean endFirst(final WithdrawnOrders queue) {
+        final int order = state.findOrder(queue.firstOrder());
+        final long firstEvent = state.nextExecutionId();
+        if (order != NONE) {
+            end(order, queue.firstReason());
+        }
+        queue.removeFirst();
+        final int events = (int) (state.nextExecutionId() - firstEvent);
+        toldInRecord += budget.isLimited() ? Math.max(1, events) : Math.min(1, events);
+        return order != NONE;
+    }
+
+    /** {@return how many orders are left for later records; a lower bound while a sweep is unfinished} */
+    public int untold() {
+        final int may = toldAt == state.sequence() ? MOST - toldInRecord : MOST;
+        return Math.max(0, state.withdrawn().count() - Math.max(0, may));
+    }
+
+    private void end(final int order, final EndReason reason) {
+        if (reason == EndReason.DAY_END || reason == EndReason.GOOD_TILL_DATE
+            || reason == EndReason.AUCTION_REMAINDER) {
+            ending.expire(order, reason);
+        } else {
+            ending.cancel(order, reason);
+        }
+    }
+
+    /** Withdraws all orders of a session, the oldest first. */
+    public void sweep(final Session session, final EndReason reason) {
+        if (orders.firstOfSession(session.slot()) != NONE) {
+            startJob(Step.SWEEP_SESSION, session.slot(), reason);
+        }
+    }
+
+    /** Withdraws all orders of an account, session by session. */
+    public void sweepAccount(final int accountKey) {
+        startJob(Step.SWEEP_ACCOUNT, accountKey, EndReason.KILL_SWITCH);
+    }
+
+    private void startJob(final Step step, final int owner, final EndReason reason) {
+        work.addJob(step).set(OWNER, owner).set(REASON, reason.value());
+        scheduler.runJobs();
+    }
+
+    /** The job keeps the order that it visited last, because no command can end that one. */
+    private void sweepOwner(final Frame job, final int order) {
+        if (order == NONE) {
+            work.endJob();
+        } else {
+            add(order, EndReason.get((short) job.get(REASON)));
+            job.set(IS_STARTED, true).set(ORDER, order);
+        }
+    }
+
+    /** Withdraws the orders of an instrument to which a reason applies. */
+    public void sweep(final Instrument instrument, final EndReason reason) {
+        pushSweep(reason);
+        scheduler.run(instrument);
+    }
+
+    /** Adds such a sweep to the current task. */
+    public void pushSweep(final EndReason reason) {
+        work.task().push(Step.SWEEP_BOOK).set(REASON, reason.value());
+    }
+
+    private void sweepBook(final Instrument instrument, final Frame frame) {
+        final EndReason reason = EndReason.get((short) frame.get(REASON));
+        int order = frame.is(IS_STARTED) ? frame.getInt(ORDER) : BookWalk.first(instrument.book());
+        while (order != NONE && !budget.isSpent()) {
+            final int next = BookWalk.after(instrument.book(), slab, order);
+            budget.spend(1);
+            if (SweepRules.ends(reason, instrument, orders, order)) {
+                add(order, reason);
+            }
+            order = next;
+        }
+        frame.set(IS_STARTED, true).set(ORDER, order);
+        if (order == NONE) {
+            work.task().pop();
+        }
+    }
+
+    private void sweepDeferred() {
+        if (work.nextDeferred() == 0) {
+            work.task().pop();
+            return;
+        }
+        final int order = state.findOrder(work.nextDeferred());
+        final EndReason reason = EndReason.get((short) work.takeDeferred());
+        budget.spend(1);
+        if (order != NONE) {
+            add(order, reason);
+        }
+    }
+}

@@ -1,0 +1,176 @@
+package io.everbook.engine.trade;
+
+import io.everbook.engine.book.Instrument;
+import io.everbook.engine.book.OrderSlab;
+import io.everbook.engine.book.Orders;
+import io.everbook.engine.book.SpecialTerms;
+import io.everbook.engine.command.IncomingCommand;
+import io.everbook.engine.event.EventPublisher;
+import io.everbook.engine.partition.EngineState;
+import io.everbook.engine.work.PendingWork;
+import io.everbook.protocol.EndReason;
+
+/**
+ * How orders end: the owner is told, the order leaves its place, its slot is free, and then those of its list that
+ * depended on it end too (OCO-1, OTO-1).
+ */
+public final class OrderCloser {
+    private final EngineState state;
+    private final Orders orders;
+    private final OrderSlab slab;
+    private final IncomingCommand command;
+    private final EventPublisher publisher;
+    private final OrderLists lists;
+    private final PendingWork work;
+    private final Reserves reserves;
+    private final ClientIds clientIds;
+
+    /** Tells the command's number to the owner who has sent it. */
+    public OrderCloser(
+        final EngineState state,
+        final IncomingCommand command,
+        final EventPublisher publisher,
+        final Reserves reserves,
+        final ClientIds clientIds) {
+        this.state = state;
+        this.orders = state.orders();
+        this.slab = orders.slab();
+        this.command = command;
+        this.publisher = publisher;
+        this.lists = new OrderLists(orders);
+        this.work = state.work();
+        this.reserves = reserves;
+        this.clientIds = clientIds;
+    }
+
+    /** Tells the owner, takes the order out, and ends those that depended on it. */
+    public void cancel(final int order, final EndReason reason) {
+        publisher.cancelled(command, order, reason);
+        leave(order, reason);
+    }
+
+    /** Cancels it as the answer to the command. */
+    public void respond(final int order, final EndReason reason) {
+        command.orderId(state.orderId(order));
+        publisher.cancelledInResponse(command, order, reason);
+        leave(order, reason);
+    }
+
+    void expire(final int order, final EndReason reason) {
+        publisher.expired(order, reason);
+        leave(order, reason);
+    }
+
+    /** Ends an order that has nothing open and was told so. */
+    void leave(final int order, final EndReason reason) {
+        clientIds.keep(order, reason);
+        takeOut(order);
+        if (slab.isAnyOf(order, OrderSlab.SPECIAL)) {
+            leaveList(order);
+        } else {
+            vacate(order);
+        }
+    }
+
+    /** Frees an order that has filled and stands nowhere. */
+    public void free(final int order) {
+        clientIds.keep(order, EndReason.NULL_VAL);
+        vacate(order);
+    }
+
+    private void vacate(final int order) {
+        if (slab.isAnyOf(order, OrderSlab.SPECIAL)) {
+            vacateSpecial(order);
+        }
+        reserves.release(order);
+        orders.end(order);
+    }
+
+    private void vacateSpecial(final int order) {
+        if (orders.specials().get(order, SpecialTerms.EXPIRE_TIME) != 0) {
+            state.expiries().remove(state.orderId(order));
+        }
+        if (orders.specials().has(order, SpecialTerms.FOLLOWS)) {
+            state.instrumentOf(order).followers().remove(order);
+        }
+    }
+
+    /** Ends an order's client order id alone: it goes on under another. */
+    public void rename(final int order, final long high, final long low) {
+        if (high != slab.clientIdHigh(order) || low != slab.clientIdLow(order)) {
+            clientIds.keep(order, EndReason.NULL_VAL);
+            orders.rename(order, high, low);
+        }
+    }
+
+    /** Takes an order off the book, or from where it is parked; one that runs is nowhere. */
+    public void takeOut(final int order) {
+        final Instrument instrument = state.instruments().at(slab.instrument(order));
+        if (slab.isAnyOf(order, OrderSlab.RESTING)) {
+            instrument.book().remove(order);
+            work.moved(instrument);
+        } else if (slab.isAnyOf(order, OrderSlab.PARKED)) {
+            instrument.stops().remove(order);
+            instrument.book().unpark(order);
+        }
+    }
+
+    /** Whether the end of an order may end others. */
+    public boolean hasDependants(final int order) {
+        return slab.isAnyOf(order, OrderSlab.SPECIAL) && lists.isInList(order);
+    }
+
+    private void leaveList(final int order) {
+        final int role = lists.role(order);
+        final int rest = lists.leave(order);
+        vacate(order);
+        if (rest != OrderSlab.NONE && role != OrderLists.NO_ROLE) {
+            endDependants(rest, role);
+        }
+    }
+
+    /** Those left in the ring, in the order of their legs; a working order doesn't depend on its pending ones. */
+    private void endDependants(final int first, final int role) {
+        int order = first;
+        while (order != OrderSlab.NONE) {
+            final boolean working = role == OrderLists.PENDING && lists.role(order) == OrderLists.WORKING;
+            final int next = lists.leave(order);
+            if (!working) {
+                cancel(order, EndReason.CONTINGENCY);
+            }
+            order = next;
+        }
+    }
+
+    /** What a trade of an order in a list brings about: its partner ends, or what waited for it goes live. */
+    void traded(final int order) {
+        if (hasDependants(order)) {
+            final int role = lists.role(order);
+            if (role == OrderLists.OCO) {
+                endPartner(order);
+            } else if (role == OrderLists.WORKING && slab.leaves(order) == 0) {
+                release(lists.leave(order));
+            }
+        }
+    }
+
+    /** Cancels the other order of a pair. */
+    public void endPartner(final int order) {
+        if (lists.isInList(order) && lists.role(order) == OrderLists.OCO) {
+            endDependants(lists.leave(order), OrderLists.OCO);
+        }
+    }
+
+    private void release(final int first) {
+        int order = first;
+        do {
+            work.task().elections().release(state.orderId(order));
+            order = lists.after(order);
+        } while (order != first && order != OrderSlab.NONE);
+    }
+
+    /** {@return the rings of orders that depend on each other} */
+    public OrderLists lists() {
+        return lists;
+    }
+}

@@ -1,0 +1,246 @@
+package io.everbook.engine.trade;
+
+import io.everbook.engine.book.Instrument;
+import io.everbook.engine.book.OrderSlab;
+import io.everbook.engine.book.SpecialTerms;
+import io.everbook.engine.command.OrderTerms;
+import io.everbook.engine.event.SpecialPublisher;
+import io.everbook.engine.partition.EngineState;
+import io.everbook.engine.risk.Position;
+import io.everbook.engine.risk.Positions;
+import io.everbook.engine.state.Budget;
+import io.everbook.engine.work.RowHeap;
+import io.everbook.engine.work.Step;
+import io.everbook.engine.work.Task;
+import io.everbook.protocol.EndReason;
+import io.everbook.protocol.Reason;
+import io.everbook.protocol.Side;
+import io.everbook.protocol.TimeInForce;
+
+import java.util.Arrays;
+
+/**
+ * Keeps orders that may only reduce within their positions (RED-1). Before anybody can trade with one, it is cut to
+ * what the position would hold once all else of the account that may trade sooner has filled. So the book shows
+ * nothing that can't trade, and matching, counts before it and calls need know nothing of positions.
+ */
+public final class ReduceOnlyOrders {
+    /** So many such orders an account may have in an instrument. */
+    private static final int MOST = 100;
+    /** Such an account may have this many orders of all kinds there, because a cut reads them all (WRK-3). */
+    private static final int MOST_OF_ALL_KINDS = 10_000;
+    private static final int BUY = Side.BUY.value();
+
+    private final EngineState state;
+    private final OrderSlab slab;
+    private final SpecialTerms specials;
+    private final Positions positions;
+    private final Reserves reserves;
+    private final TradeHandler desk;
+    private final OrderCloser ending;
+    private final SpecialPublisher events;
+    /** The legs of a list are judged before any of them counts. */
+    private final int[] sorted = new int[MOST + 2];
+    /** For each sorted order, the quantity of the ordinary orders between it and the one before. */
+    private final long[] between = new long[sorted.length + 1];
+
+    /** Tells owners of cuts through the events, and cancels through the ending. */
+    public ReduceOnlyOrders(
+        final EngineState state,
+        final Reserves reserves,
+        final TradeHandler desk,
+        final OrderCloser ending,
+        final SpecialPublisher events) {
+        this.state = state;
+        this.slab = state.slab();
+        this.specials = state.orders().specials();
+        this.positions = state.ledger().positions();
+        this.reserves = reserves;
+        this.desk = desk;
+        this.ending = ending;
+        this.events = events;
+    }
+
+    /** Judges a new order; one that waits off the book may wait for its position too. */
+    public Reason fault(final Instrument instrument, final OrderTerms terms) {
+        if (positions == null) {
+            return Reason.WOULD_NOT_REDUCE;
+        }
+        final Position position = positions.find(state.accounts().idOf(terms.accountKey), instrument.id());
+        if (position != null && position.reducing() >= MOST) {
+            return Reason.TOO_MANY_OPEN_ORDERS;
+        }
+        final long least = terms.timeInForce == TimeInForce.FOK.value() ? terms.quantity : terms.minQuantity;
+        return terms.waits || terms.isStop()
+            || position != null && lots(instrument, held(position, terms.side)) >= Math.max(1, least)
+            ? Reason.NONE : Reason.WOULD_NOT_REDUCE;
+    }
+
+    /** Whether a new order would give an account too many orders beside those that may only reduce. */
+    public boolean isCrowded(final Instrument instrument, final OrderTerms terms) {
+        final Position position = positions == null || !state.isBounded()
+            ? null : positions.find(state.accounts().idOf(terms.accountKey), instrument.id());
+        return position != null && position.count() >= MOST_OF_ALL_KINDS
+            && (position.reducing() > 0 || terms.isReduceOnly());
+    }
+
+    /** Cuts an order that is about to run, if it is one of these; tells whether it is still there. */
+    boolean admit(final int order) {
+        return !specials.has(order, SpecialTerms.REDUCES)
+            || cut(order, held(reserves.position(order), slab.side(order))) > 0;
+    }
+
+    /** Cuts the resting orders of all changed positions, after a step that has changed only a few. */
+    public void trim() {
+        for (Position next = takeChanged(); next != null; next = takeChanged()) {
+            trim(next);
+        }
+    }
+
+    /** Cuts the resting orders of the changed position with the lowest account. Returns false if there is none. */
+    public boolean trimNext(final Instrument instrument) {
+        if (positions == null) {
+            return false;
+        }
+        final RowHeap saved = state.work().task().changedAccounts();
+        if (saved.isEmpty()) {
+            return trim(positions.takeChanged());
+        }
+        save(instrument);
+        state.budget().spend(Budget.EVENT);
+        trim(positions.find((int) saved.take(0), instrument.id()));
+        return true;
+    }
+
+    /** Whether the engine keeps positions at all. */
+    public boolean hasPositions() {
+        return positions != null;
+    }
+
+    /** Moves the changed positions into the current task, if it will cut them. Those of others need no cut. */
+    void save(final Instrument instrument) {
+        final Task task = state.work().task();
+        for (Position next = takeChanged(); next != null; next = takeChanged()) {
+            if (next.instrument() == instrument.id() && task.has(Step.ACTIVATE)) {
+                task.changedAccounts().with(0, next.account()).add();
+            }
+        }
+    }
+
+    /** Ends a record. Positions that are still noted have only lost orders, and a snapshot does not hold the note. */
+    public void forgetChanged() {
+        Position next = state.isBounded() ? takeChanged() : null;
+        while (next != null) {
+            next = takeChanged();
+        }
+    }
+
+    private Position takeChanged() {
+        return positions == null ? null : positions.takeChanged();
+    }
+
+    private boolean trim(final Position position) {
+        if (position != null && !state.instruments().ofId(position.instrument()).isFrozen()) {
+            state.budget().spend(position.count());
+            trim(position, BUY);
+            trim(position, Side.SELL.value());
+        }
+        return position != null;
+    }
+
+    private void trim(final Position position, final int side) {
+        final int count = sort(position, side);
+        if (count > 0) {
+            sumOthers(position, side, count);
+        }
+        long left = held(position, side);
+        for (int i = 0; i < count; i++) {
+            left -= Math.min(left, between[i]);
+            left -= cut(sorted[i], left);
+        }
+    }
+
+    /** Those that rest on a side, the best first, then by entry; gives how many they are. */
+    private int sort(final Position position, final int side) {
+        int count = 0;
+        for (int place = 0; place < position.count(); place++) {
+            final int order = position.at(place);
+            if (rests(order, side) && specials.has(order, SpecialTerms.REDUCES)) {
+                int at = count++;
+                for (; at > 0 && isBefore(order, sorted[at - 1]); at--) {
+                    sorted[at] = sorted[at - 1];
+                }
+                sorted[at] = order;
+            }
+        }
+        return count;
+    }
+
+    private boolean isBefore(final int order, final int other) {
+        return rank(order) == rank(other) ? specials.isEnteredBefore(order, other) : rank(order) > rank(other);
+    }
+
+    /** Ordinary orders of the same price count as sooner, as shares and icebergs can make them. */
+    private void sumOthers(final Position position, final int side, final int count) {
+        Arrays.fill(between, 0, count + 1, 0);
+        for (int place = 0; place < position.count(); place++) {
+            final int other = position.at(place);
+            if (rests(other, side) && !specials.has(other, SpecialTerms.REDUCES)) {
+                final int at = firstBehind(rank(other), count);
+                between[at] = OrderTerms.sum(between[at], slab.leaves(other));
+            }
+        }
+    }
+
+    private int firstBehind(final long rank, final int count) {
+        int low = 0;
+        int high = count;
+        while (low < high) {
+            final int middle = low + high >>> 1;
+            if (rank(sorted[middle]) > rank) {
+                low = middle + 1;
+            } else {
+                high = middle;
+            }
+        }
+        return low;
+    }
+
+    private boolean rests(final int order, final int side) {
+        return slab.side(order) == side && slab.isAnyOf(order, OrderSlab.RESTING);
+    }
+
+    private long rank(final int order) {
+        return slab.isMarket(order) ? Long.MAX_VALUE : slab.side(order) == BUY ? slab.price(order) : -slab.price(order);
+    }
+
+    /** Gives what stays open of it. */
+    private long cut(final int order, final long room) {
+        final long open = Math.min(slab.leaves(order), lots(state.instrumentOf(order), room));
+        if (open == 0) {
+            ending.cancel(order, EndReason.WOULD_NOT_REDUCE);
+        } else if (open < slab.leaves(order)) {
+            lower(order, open);
+            reserves.update(order);
+            events.restated(order, true);
+        }
+        return open;
+    }
+
+    private void lower(final int order, final long open) {
+        if (slab.isAnyOf(order, OrderSlab.RESTING)) {
+            desk.lower(state.instrumentOf(order), order, slab.executed(order) + open);
+        } else {
+            slab.terms(order, slab.price(order), slab.executed(order) + open, open);
+        }
+    }
+
+    /** What orders of a side can take off a position. */
+    private static long held(final Position position, final int side) {
+        return Math.max(0, side == BUY ? -position.quantity() : position.quantity());
+    }
+
+    private static long lots(final Instrument instrument, final long quantity) {
+        return quantity - quantity % instrument.filters().lotSize();
+    }
+}

@@ -1,0 +1,74 @@
+package io.everbook.engine.trade;
+
+import io.everbook.engine.book.Instrument;
+import io.everbook.engine.command.IncomingCommand;
+import io.everbook.engine.event.MarketPublisher;
+import io.everbook.engine.partition.EngineState;
+import io.everbook.engine.partition.Timer;
+import io.everbook.engine.state.DueTimes;
+import io.everbook.protocol.InstrumentState;
+import io.everbook.protocol.StateReason;
+
+/**
+ * Puts instruments into states and keeps what is timed by them: the scheduled move, and how often a call tells its
+ * indicative price.
+ */
+public final class StateTransitions {
+    private static final long REOPENING_INDICATIVE_NS = 1_000_000_000L;
+    private static final long SHORTEST_EXTENSION_NS = 1_000_000_000L;
+
+    private final EngineState state;
+    private final MarketPublisher events;
+
+    /** Keeps its times among the state's timers. */
+    public StateTransitions(final EngineState state, final MarketPublisher events) {
+        this.state = state;
+        this.events = events;
+    }
+
+    /** Stops continuous trading for a call, which ends by itself where the rules say how long it lasts. */
+    public void open(final Instrument instrument, final StateReason reason) {
+        enter(instrument, InstrumentState.OPENING_AUCTION);
+        if (instrument.rules().callNs() > 0) {
+            schedule(instrument, later(instrument.rules().callNs()), InstrumentState.CONTINUOUS);
+        }
+        events.stateChanged(instrument, reason, null);
+    }
+
+    /** Lets a call go on whose price is outside the band, and has it tried again. */
+    public void extend(final Instrument instrument, final InstrumentState next, final IncomingCommand command) {
+        schedule(instrument, later(Math.max(instrument.rules().callNs(), SHORTEST_EXTENSION_NS)), next);
+        events.stateChanged(instrument, StateReason.BAND, command);
+    }
+
+    /** What was scheduled is no more, nor a re-opening; a call begins to tell its indicative price. */
+    public void enter(final Instrument instrument, final InstrumentState next) {
+        instrument.state(next);
+        state.work().moved(instrument);
+        state.reopening(instrument, null);
+        schedule(instrument, 0, InstrumentState.NULL_VAL);
+        planIndicative(instrument);
+    }
+
+    /** Plans a move in the place of the one planned before; at 0: none. */
+    public void schedule(final Instrument instrument, final long atNs, final InstrumentState next) {
+        instrument.schedule(atNs, next);
+        state.timers().set(Timer.SCHEDULE.of(instrument.id()), atNs == 0 ? DueTimes.NEVER : atNs);
+    }
+
+    /** Plans when a call tells its price next; outside calls never, in a re-opening whatever the rules say. */
+    public void planIndicative(final Instrument instrument) {
+        final long ofRules = instrument.rules().indicativeIntervalNs();
+        final long intervalNs = ofRules == 0 && state.reopening(instrument) != null ? REOPENING_INDICATIVE_NS : ofRules;
+        final boolean tells = intervalNs > 0
+            && instrument.isCollecting() && instrument.state() != InstrumentState.PRE_OPEN;
+        instrument.indicativeNs(tells ? later(intervalNs) : 0);
+        state.indicatives()
+            .set(Timer.INDICATIVE.of(instrument.id()), tells ? instrument.indicativeNs() : DueTimes.NEVER);
+    }
+
+    private long later(final long ns) {
+        final long due = state.timeNs() + ns;
+        return due < state.timeNs() ? DueTimes.NEVER - 1 : due;
+    }
+}

@@ -1,0 +1,152 @@
+package io.everbook.engine.trade;
+
+import io.everbook.engine.book.BookSide;
+import io.everbook.engine.book.Instrument;
+import io.everbook.engine.book.InstrumentRules;
+import io.everbook.engine.book.OrderSlab;
+import io.everbook.engine.book.Orders;
+import io.everbook.engine.book.SpecialTerms;
+import io.everbook.engine.event.SpecialPublisher;
+import io.everbook.engine.match.Executions;
+import io.everbook.engine.partition.EngineState;
+
+/**
+ * What every trade brings about: its events, the prices that bands, breaker and stops go by, and, for special orders,
+ * new tips and the other orders of their lists.
+ */
+public final class TradeHandler implements Executions {
+    private final EngineState state;
+    private final Orders orders;
+    private final OrderSlab slab;
+    private final SpecialTerms specials;
+    private final Clearing clearing;
+    private final SpecialPublisher specialEvents;
+    private final OrderCloser ending;
+    private final QuoteProtection protection;
+
+    /** Passes each trade on to clearing, elections, protections and lists. */
+    public TradeHandler(
+        final EngineState state,
+        final Clearing clearing,
+        final SpecialPublisher specialEvents,
+        final OrderCloser ending,
+        final QuoteProtection protection) {
+        this.state = state;
+        this.orders = state.orders();
+        this.slab = orders.slab();
+        this.specials = orders.specials();
+        this.clearing = clearing;
+        this.specialEvents = specialEvents;
+        this.ending = ending;
+        this.protection = protection;
+    }
+
+    @Override
+    public void executed(
+        final Instrument instrument,
+        final long tradeId,
+        final int aggressor,
+        final int maker,
+        final long price,
+        final long quantity) {
+        clearing.traded(instrument, tradeId, aggressor, maker, price, quantity);
+        note(instrument, price);
+    }
+
+    /** Notes a price at which there was a trade. */
+    public void note(final Instrument instrument, final long price) {
+        if (!instrument.stops().isEmpty()) {
+            state.work().task().elections().traded(instrument.reference(), price);
+        }
+        instrument.lastPrice(price);
+        final InstrumentRules rules = instrument.rules();
+        if (rules.breakerBand() > 0) {
+            instrument.breaker().traded(rules, state.taskTimeNs(), price);
+        }
+    }
+
+    @Override
+    public boolean followed(
+        final Instrument instrument,
+        final int aggressor,
+        final int maker,
+        final long quantity,
+        final boolean showsNext) {
+        takeOffTip(maker, quantity);
+        if (showsNext) {
+            showNext(instrument, maker);
+        }
+        follow(instrument, aggressor, maker, quantity);
+        return slab.isLive(aggressor);
+    }
+
+    /** {@return what protects market makers, for calls to hold it back} */
+    public QuoteProtection protection() {
+        return protection;
+    }
+
+    /** What a trade brings about beyond itself: first by protections, then by lists. */
+    public void follow(final Instrument instrument, final int one, final int other, final long quantity) {
+        protection.traded(instrument, one, quantity);
+        protection.traded(instrument, other, quantity);
+        ending.traded(one);
+        ending.traded(other);
+    }
+
+    @Override
+    public void filled(final int order) {
+        ending.free(order);
+    }
+
+    @Override
+    public void showNext(final Instrument instrument, final int order) {
+        if (isIceberg(order) && specials.get(order, SpecialTerms.TIP) == 0 && slab.leaves(order) > 0) {
+            renewTip(order);
+            instrument.book().requeue(order);
+            endTop(instrument.book().side(slab.side(order)), order);
+            specialEvents.displayed(order, state.takeDisplayId());
+        }
+    }
+
+    /** An order that is about to rest is TOP if it shows at a better price than all that does (ALC-3). */
+    void rank(final BookSide side, final int order) {
+        final int best = side.bestShown();
+        if (!slab.isAnyOf(order, OrderSlab.HIDDEN | OrderSlab.MARKET)
+            && (best == BookSide.NONE || side.key(slab.price(order)) > side.key(side.price(best)))) {
+            side.top(state.orderId(order));
+        } else {
+            endTop(side, order);
+        }
+    }
+
+    private void endTop(final BookSide side, final int order) {
+        if (side.top() == state.orderId(order)) {
+            side.top(0);
+        }
+    }
+
+    /** Lowers the total quantity of an order that keeps its place; an iceberg loses of its reserve first. */
+    public void lower(final Instrument instrument, final int order, final long quantity) {
+        instrument.book().lower(order, quantity);
+        if (isIceberg(order)) {
+            specials.set(order, SpecialTerms.TIP, Math.min(specials.get(order, SpecialTerms.TIP), slab.leaves(order)));
+        }
+    }
+
+    /** Takes what is gone off what an iceberg shows. */
+    void takeOffTip(final int order, final long quantity) {
+        if (isIceberg(order)) {
+            specials.set(order, SpecialTerms.TIP, specials.get(order, SpecialTerms.TIP) - quantity);
+        }
+    }
+
+    /** Shows as much as an iceberg may at a time. */
+    void renewTip(final int order) {
+        specials.set(order, SpecialTerms.TIP, Math.min(specials.get(order, SpecialTerms.DISPLAY), slab.leaves(order)));
+    }
+
+    /** Whether an order shows only a part of its quantity at a time. */
+    public boolean isIceberg(final int order) {
+        return slab.isAnyOf(order, OrderSlab.SPECIAL) && specials.get(order, SpecialTerms.DISPLAY) > 0;
+    }
+}

@@ -1,0 +1,56 @@
+package io.everbook.feed;
+
+import io.everbook.protocol.OrderAcceptedDecoder;
+import io.everbook.protocol.Side;
+
+/**
+ * The plain order that a record is telling of, before it joins the book.
+ */
+final class IncomingOrder {
+    private static final long NO_PRICE = OrderAcceptedDecoder.priceNullValue();
+
+    private InstrumentFeed feed;
+    private long orderId;
+    private long displayId;
+    private Side side;
+    private long price;
+    private long leaves;
+
+    void enter(
+        final InstrumentFeed newFeed,
+        final long newOrderId,
+        final long newDisplayId,
+        final Side newSide,
+        final long newPrice,
+        final long quantity) {
+        feed = newFeed;
+        orderId = newOrderId;
+        displayId = newDisplayId;
+        side = newSide;
+        price = newPrice;
+        leaves = quantity;
+    }
+
+    boolean is(final long id) {
+        return feed != null && orderId == id;
+    }
+
+    void leaves(final long quantity) {
+        leaves = quantity;
+    }
+
+    void clear() {
+        feed = null;
+        leaves = 0;
+    }
+
+    /**
+     * What is left joins the book; a market order doesn't show there.
+     */
+    void join(final BookChanges changes) {
+        if (leaves > 0 && price != NO_PRICE) {
+            changes.add(feed, orderId, displayId, side, price, leaves);
+        }
+        clear();
+    }
+}

@@ -1,0 +1,88 @@
+package io.everbook.console;
+
+import io.everbook.site.PeerStatus;
+import io.everbook.site.SiteConfig;
+import io.everbook.site.SiteList;
+import io.everbook.site.SiteMember;
+
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** The sites at one moment, by what they have answered. */
+record ClusterView(SiteConfig config, Map<Integer, PeerStatus> answers) {
+    List<SiteMember> sites() {
+        return SiteList.newest(config, answers.values()).sites();
+    }
+
+    Optional<PeerStatus> of(final SiteMember site) {
+        return Optional.ofNullable(answers.get(site.id()));
+    }
+
+    /** Of two that believe so, the newer. */
+    Optional<PeerStatus> leader() {
+        return answers.values().stream().filter(status -> status.leads() && status.generation() == generation())
+            .max(Comparator.comparingLong(PeerStatus::epoch));
+    }
+
+    /** Those of the newest generation. */
+    List<SiteMember> members() {
+        return answers.values().stream().max(Comparator.comparingInt(PeerStatus::generation))
+            .map(status -> status.members(config)).orElse(config.members());
+    }
+
+    /** How many more members may be lost before the exchange stops; below 0 it has no majority. */
+    long spare() {
+        return members().stream().filter(this::votes).count() - (members().size() / 2 + 1);
+    }
+
+    boolean votes(final SiteMember member) {
+        return of(member).filter(status -> status.caughtUp() && status.generation() == generation()).isPresent();
+    }
+
+    /** The newest that any site has. */
+    long sequence() {
+        return answers.values().stream().filter(status -> status.generation() == generation())
+            .mapToLong(PeerStatus::sequence).max().orElse(0);
+    }
+
+    /** By its own answer: those of two sites are never of quite the same moment. */
+    static long lagBytes(final PeerStatus status) {
+        return status.standby() != null ? status.standby().lagBytes()
+            : Math.max(0, status.commitPosition() - status.logPosition());
+    }
+
+    /** In microseconds, by the name of the peer. */
+    Map<String, Long> roundTripsUs(final PeerStatus status) {
+        final Map<String, Long> trips = new LinkedHashMap<>();
+        for (final SiteMember peer : sites()) {
+            final Long us = status.figures().get("roundTripUsTo" + peer.id());
+            if (us != null && answers.containsKey(peer.id())) {
+                trips.put(peer.name(), us);
+            }
+        }
+        return trips;
+    }
+
+    static long figure(final PeerStatus status, final String name) {
+        return status.figures().getOrDefault(name, 0L);
+    }
+
+    /** Empty if it is ready. */
+    String notReady(final SiteMember site) {
+        return of(site).map(PeerStatus::notReady).orElse("no answer");
+    }
+
+    /** Empty if all of them are ready. */
+    String notReady(final List<SiteConfig> some) {
+        return some.stream().map(SiteConfig::self).filter(site -> !notReady(site).isEmpty())
+            .map(site -> site.name() + ": " + notReady(site)).collect(Collectors.joining("\n"));
+    }
+
+    private int generation() {
+        return answers.values().stream().mapToInt(PeerStatus::generation).max().orElse(0);
+    }
+}

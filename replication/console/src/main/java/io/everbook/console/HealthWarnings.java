@@ -1,0 +1,66 @@
+package io.everbook.console;
+
+import io.everbook.site.PeerStatus;
+import io.everbook.site.SiteConfig;
+
+import java.io.File;
+import java.util.ArrayList;
+import java.util.List;
+
+/** What needs a hand right now, in words. What takes a trend to see is left to the alerts. */
+final class HealthWarnings {
+    private static final long STANDBY_LAG_MS = 5_000;
+    private static final int FULL_PERCENT = 90;
+
+    private final List<Concern> found = new ArrayList<>();
+
+    record Concern(String what, String todo) {
+    }
+
+    private HealthWarnings() {
+    }
+
+    static List<Concern> of(final ClusterView picture, final List<SiteConfig> local) {
+        final HealthWarnings concerns = new HealthWarnings();
+        concerns.ofQuorum(picture);
+        picture.sites().forEach(site -> picture.of(site).ifPresentOrElse(concerns::ofSite,
+            () -> concerns.add(site.name() + " doesn't answer.", "Start it there: ./everbook site --config FILE")));
+        local.forEach(concerns::ofDisk);
+        return concerns.found;
+    }
+
+    private void ofQuorum(final ClusterView picture) {
+        if (picture.leader().isEmpty()) {
+            add("No site leads: no order is taken.", picture.spare() >= 0 ? "A majority is there, and elects."
+                : "Start the members. If they stay away: ./everbook promote --config FILE --reason TEXT");
+        } else if (picture.spare() == 0) {
+            add("One more loss stops the exchange.", "Bring the other members back before anything else.");
+        }
+    }
+
+    private void ofSite(final PeerStatus status) {
+        if (!status.notReady().isEmpty()) {
+            add(status.name() + " is not ready: " + status.notReady() + ".", "./everbook doctor --config FILE");
+        }
+        if (ClusterView.figure(status, "sitesDiffering") > 0) {
+            add(status.name() + " and another site have unequal records.", "./everbook journal diff DIR DIR");
+        }
+        if (status.standby() != null && status.standby().lagMs() > STANDBY_LAG_MS) {
+            add(status.name() + " is " + status.standby().lagMs() / 1_000 + " s behind.",
+                "./everbook doctor --config FILE");
+        }
+    }
+
+    private void ofDisk(final SiteConfig site) {
+        final File disk = site.directory().toFile();
+        final long size = disk.getTotalSpace();
+        if (size > 0 && 100 * (size - disk.getUsableSpace()) / size >= FULL_PERCENT) {
+            add("The disk of " + site.name() + " has " + (disk.getUsableSpace() >> 20) + " MiB left.",
+                "./everbook journal archive DIR --to DIR, then set a retention");
+        }
+    }
+
+    private void add(final String what, final String todo) {
+        found.add(new Concern(what, todo));
+    }
+}

@@ -1,0 +1,77 @@
+package io.everbook.console;
+
+import io.everbook.site.SiteConfig;
+import io.everbook.site.SiteSurvey;
+import org.agrona.CloseHelper;
+
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+
+/** The thread that asks the sites, and keeps the newest picture and the history. */
+final class StatusPoller implements AutoCloseable {
+    private static final long REST_NS = TimeUnit.MILLISECONDS.toNanos(20);
+    private static final long RETRY_NS = TimeUnit.SECONDS.toNanos(1);
+
+    private final Thread thread = new Thread(this::run, "console-watch");
+    private final History history = new History();
+    private final SiteConfig config;
+    private final String host;
+    private SiteSurvey survey;
+    private volatile ClusterView picture;
+    private volatile boolean isClosed;
+
+    StatusPoller(final SiteConfig config, final String host) {
+        this.config = config;
+        this.host = host;
+        picture = new ClusterView(config, Map.of());
+        survey = new SiteSurvey(config, host);
+        thread.setDaemon(true);
+        thread.start();
+    }
+
+    ClusterView picture() {
+        return picture;
+    }
+
+    History history() {
+        return history;
+    }
+
+    private void run() {
+        while (!isClosed) {
+            try {
+                look();
+            } catch (final RuntimeException ex) {
+                System.getLogger(Console.class.getName())
+                    .log(System.Logger.Level.WARNING, "the sites aren't asked", ex);
+                picture = new ClusterView(config, Map.of());
+                CloseHelper.quietClose(survey);
+                survey = null;
+                LockSupport.parkNanos(RETRY_NS);
+            }
+        }
+        CloseHelper.quietClose(survey);
+    }
+
+    private void look() {
+        if (survey == null) {
+            survey = new SiteSurvey(config, host);
+        }
+        if (survey.poll() == 0) {
+            picture = new ClusterView(config, survey.statuses());
+            history.add(picture, System.currentTimeMillis());
+            LockSupport.parkNanos(REST_NS);
+        }
+    }
+
+    @Override
+    public void close() {
+        isClosed = true;
+        try {
+            thread.join();
+        } catch (final InterruptedException ex) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

@@ -1,0 +1,180 @@
+package io.everbook.gateway.fix;
+
+import io.everbook.api.JournalRecord;
+import io.everbook.gateway.state.Decision;
+import io.everbook.gateway.state.LostRecords;
+import io.everbook.gateway.state.Market;
+import io.everbook.gateway.state.Symbol;
+import io.everbook.gateway.transport.GatewayContext;
+import io.everbook.gateway.transport.ProtocolServer;
+import io.everbook.gateway.upstream.GatewayRemarks;
+import io.everbook.protocol.InstrumentState;
+import io.everbook.protocol.Side;
+import io.everbook.protocol.StateReason;
+import io.netty.channel.Channel;
+
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
+
+/**
+ * The door for FIX 4.4.
+ */
+public final class FixAcceptor implements ProtocolServer, AutoCloseable {
+    private final Set<FixConnection> connections = new LinkedHashSet<>();
+    private final List<FixConnection> copies = new ArrayList<>();
+    private final List<MarketData> watchers = new CopyOnWriteArrayList<>();
+    private final Deque<FixConnection> awake = new ArrayDeque<>();
+    private final GatewayContext lobby;
+    private final FixSettings settings;
+    private final MessageParser parser = new MessageParser();
+    private final ThrottledLog log;
+    private final ResendStore spool;
+    private final Outboxes outboxes;
+    private final Logons logons;
+    private long copiedEnd;
+
+    /** Keeps so many megabytes of messages in the directory. */
+    public FixAcceptor(
+        final GatewayContext lobby, final GatewayRemarks remarks, final FixSettings settings, final Path directory,
+        final int spoolMb) {
+        this.lobby = lobby;
+        this.settings = settings;
+        log = new ThrottledLog(lobby.messages(), System.nanoTime());
+        spool = new ResendStore(directory, spoolMb);
+        outboxes = new Outboxes(lobby.venue(), spool);
+        logons = new Logons(lobby, settings, outboxes, remarks);
+    }
+
+    FixSettings settings() {
+        return settings;
+    }
+
+    MessageParser parser() {
+        return parser;
+    }
+
+    Logons logons() {
+        return logons;
+    }
+
+    void complain(final String what) {
+        log.warn(what);
+    }
+
+    @Override
+    public void accept(final Channel channel) {
+        final FixConnection connection = new FixConnection(this, channel);
+        connections.add(connection);
+        channel.pipeline().addLast(new FixFrameDecoder(), connection);
+    }
+
+    void onLoggedOn(final FixConnection connection) {
+        if (connection.service() instanceof MarketData watcher) {
+            watchers.add(watcher);
+        } else if (connection.service() instanceof DropCopy) {
+            copies.add(connection);
+        }
+    }
+
+    void onClosed(final FixConnection connection) {
+        connections.remove(connection);
+        copies.remove(connection);
+        watchers.removeIf(watcher -> watcher.connection == connection);
+    }
+
+    void wake(final FixConnection connection) {
+        awake.addLast(connection);
+    }
+
+    @Override
+    public int flush() {
+        if (copiedEnd != spool.end()) {
+            copiedEnd = spool.end();
+            copies.forEach(FixConnection::wake);
+        }
+        final int count = awake.size();
+        for (int left = count; left > 0; left--) {
+            awake.removeFirst().flush();
+        }
+        return count;
+    }
+
+    @Override
+    public void tick(final long nowNs) {
+        log.tick(nowNs);
+        for (final FixConnection connection : List.copyOf(connections)) {
+            if (connection.key() != null && connection.isOpen() && !lobby.customers().holds(connection.key())) {
+                connection.logOut("the key is revoked or has expired");
+            }
+            connection.tick(nowNs);
+        }
+    }
+
+    @Override
+    public void dismiss(final String reason) {
+        List.copyOf(connections).forEach(FixConnection::close);
+    }
+
+    @Override
+    public void onLoggedOut(final int participant) {
+        connections.stream().filter(each -> each.key() != null && each.key().participant() == participant).toList()
+            .forEach(connection -> connection.logOut("the operator has ended the participant's connections"));
+    }
+
+    @Override
+    public void onDecision(final Decision decision) {
+        outboxes.onDecision(decision);
+    }
+
+    @Override
+    public void onRecord(final JournalRecord record) {
+        outboxes.copies().onRecord(record);
+    }
+
+    @Override
+    public void onLoss(final LostRecords loss) {
+        outboxes.onLoss(loss);
+    }
+
+    @Override
+    public void onCaughtUp() {
+        outboxes.onCaughtUp();
+    }
+
+    /** Makes the stored messages durable. May be called on any thread. */
+    public void sync() {
+        spool.sync();
+    }
+
+    @Override
+    public void onLevel(
+        final Market market, final Side side, final long price, final Market.Level level, final Market.Level before) {
+        watchers.forEach(watcher -> watcher.onLevel(market, side, price, level, before));
+    }
+
+    @Override
+    public void onTrade(final Market market, final Market.Trade trade) {
+        watchers.forEach(watcher -> watcher.onTrade(market, trade));
+    }
+
+    @Override
+    public void onState(final Symbol symbol, final InstrumentState state, final StateReason reason) {
+        watchers.forEach(watcher -> watcher.onState(symbol, state, reason));
+        for (final FixConnection connection : connections) {
+            if (connection.service() instanceof OrderEntry trader) {
+                trader.status().onState(symbol, state, reason);
+            }
+        }
+    }
+
+    @Override
+    public void close() {
+        spool.close();
+    }
+}

@@ -1,0 +1,95 @@
+package io.everbook.gateway.fix;
+
+import io.everbook.gateway.state.Memo;
+import io.everbook.gateway.transport.GatewayContext;
+import quickfix.Message;
+
+import java.util.Map;
+
+/**
+ * A service whose sequence numbers outlast its connection. It sends and resends the rows of an {@link Outbox}, and its
+ * session-level messages become rows by going through the log. Runs on the gateway's thread.
+ */
+abstract class PersistentService implements Service, Outbox.Reader {
+    final FixConnection connection;
+    final GatewayContext lobby;
+    final Outbox outbox;
+    final OutboxReader reader;
+    private boolean hasReset;
+
+    PersistentService(final FixConnection connection, final GatewayContext lobby, final Outbox outbox) {
+        this.connection = connection;
+        this.lobby = lobby;
+        this.outbox = outbox;
+        reader = new OutboxReader(outbox, connection.wire());
+    }
+
+    static boolean resets(final Message logon) {
+        return "Y".equals(logon.getOptionalString(Tags.RESET_SEQ_NUM_FLAG).orElse(""));
+    }
+
+    static String numberOf(final Message logon) {
+        return logon.getHeader().getOptionalString(Tags.MSG_SEQ_NUM).orElseThrow();
+    }
+
+    static Memo memoOf(final char type, final int nextIncoming) {
+        return new Memo().add(Memo.MSG_TYPE, String.valueOf(type)).add(Outboxes.NEXT_INCOMING, nextIncoming);
+    }
+
+    /** Adds the fields of a session-level message to its memo. */
+    final Memo describe(final Message message, final Memo memo) {
+        for (final int tag : Outboxes.SAID) {
+            memo.add(tag, message.getOptionalString(tag).orElse(null));
+        }
+        if (!outbox.isNumbered() && !hasReset || message.isSetField(Tags.RESET_SEQ_NUM_FLAG)) {
+            hasReset = true;
+            memo.add(Outboxes.ANEW, 1);
+        }
+        return memo;
+    }
+
+    @Override
+    public int nextIncoming() {
+        return outbox.isNumbered() ? outbox.nextIncoming() : 0;
+    }
+
+    @Override
+    public long nextOutgoing() {
+        if (outbox.isNumbered()) {
+            return outbox.numberOf(outbox.count());
+        }
+        return lobby.venue().knowsAll() && !outbox.isForgotten() ? 1 : 0;
+    }
+
+    @Override
+    public void onRow(final long index, final StoredMessage row) {
+        if (!reader.takes(index, row)) {
+            connection.wake();
+        }
+    }
+
+    @Override
+    public void onSuperseded() {
+        connection.refuse("the session has logged on by another connection");
+    }
+
+    @Override
+    public void onResendRequest(final long from, final long to) {
+        reader.resend(from, to);
+    }
+
+    @Override
+    public boolean pump() {
+        final boolean hasMore = reader.pump();
+        final String forgotten = reader.forgotten();
+        if (forgotten != null) {
+            connection.say('j', Map.of(Tags.REF_MSG_TYPE, "2", Tags.BUSINESS_REJECT_REASON, "0", Tags.TEXT, forgotten));
+        }
+        return hasMore;
+    }
+
+    @Override
+    public void onClosed() {
+        outbox.leave(this);
+    }
+}

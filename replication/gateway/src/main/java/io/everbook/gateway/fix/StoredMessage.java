@@ -1,0 +1,40 @@
+package io.everbook.gateway.fix;
+
+import java.nio.ByteBuffer;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+/**
+ * A message to a trading session, without its header.
+ *
+ * @param previous    where the session's row before it lies in the spool.
+ * @param executionId of the event that it was made of.
+ * @param isCopied    whether drop copies show it.
+ */
+record StoredMessage(
+    long previous, long executionId, long timeMs, int participant, int session, char type, boolean isCopied,
+    String body) {
+
+    private static final int HEADER_LENGTH = 3 * Long.BYTES + 2 * Integer.BYTES + Character.BYTES + 1 + Short.BYTES;
+
+    int length() {
+        return HEADER_LENGTH + body.length();
+    }
+
+    /** Whether it is passed over when messages are sent again. */
+    boolean isAdmin() {
+        return "0125A".indexOf(type) >= 0;
+    }
+
+    void write(final ByteBuffer to) {
+        to.putShort((short) body.length()).putLong(previous).putLong(executionId).putLong(timeMs).putInt(participant)
+            .putInt(session).putChar(type).put((byte) (isCopied ? 1 : 0)).put(body.getBytes(ISO_8859_1));
+    }
+
+    static StoredMessage read(final ByteBuffer from) {
+        final int length = from.getShort();
+        return new StoredMessage(
+            from.getLong(), from.getLong(), from.getLong(), from.getInt(), from.getInt(), from.getChar(),
+            from.get() == 1, new String(from.array(), from.position(), length, ISO_8859_1));
+    }
+}

@@ -1,0 +1,105 @@
+package io.everbook.gateway.fix;
+
+import io.everbook.engine.Genesis;
+import quickfix.Message;
+import quickfix.UnsupportedMessageType;
+
+import java.util.Deque;
+import java.util.function.IntConsumer;
+
+/**
+ * A drop copy whose sequence numbers end with its connection. It scans the spool at the client's pace, and writes
+ * nothing to the log. Runs on the gateway's thread.
+ */
+final class TransientDropCopy extends TransientService {
+    private static final int ROWS_PER_CYCLE = 256;
+    private static final String TOO_SLOW = "the drop copy has fallen behind what is kept";
+
+    private final ResendStore spool;
+    private final DropCopyOutboxes copies;
+    private final int participant;
+    private long position;
+    private long after;
+    /** The indexes of the rows that a lasting drop copy had not yet sent on this connection. */
+    private long nextInherited;
+    private long endInherited;
+
+    TransientDropCopy(final FixConnection connection, final DropCopyOutboxes copies, final int participant) {
+        super(connection);
+        this.copies = copies;
+        spool = copies.spool();
+        this.participant = participant;
+        position = spool.end();
+    }
+
+    @Override
+    public void open(final Message logon, final IntConsumer nextIncoming) {
+        final String asked = logon.getOptionalString(Tags.AFTER_EXEC_ID).orElse(null);
+        if (asked != null && !asked.matches("\\d{1,18}")) {
+            connection.refuse("AfterExecID (9017) is not a valid ExecID");
+            return;
+        }
+        after = asked == null ? 0 : Long.parseLong(asked);
+        position = asked == null ? position : spool.seek(after);
+        if (asked != null && after < copies.keptAfter()) {
+            connection.refuse("reports are kept from AfterExecID (9017) " + copies.keptAfter() + " on");
+        } else {
+            super.open(logon, nextIncoming);
+        }
+    }
+
+    /** Continues the participant's lasting drop copy from the row with this index. */
+    void resume(final long index) {
+        final Outbox outbox = copies.of(participant);
+        continueAt(outbox.numberOf(index));
+        nextInherited = index;
+        endInherited = outbox.count();
+    }
+
+    @Override
+    public void onRequest(final char type, final Message request) throws UnsupportedMessageType {
+        throw new UnsupportedMessageType();
+    }
+
+    @Override
+    public boolean pump() {
+        return nextInherited < endInherited ? sendInherited() : scan();
+    }
+
+    private boolean sendInherited() {
+        if (connection.wire().hasRoom()) {
+            final Outbox outbox = copies.of(participant);
+            final Deque<StoredMessage> rows = outbox.piece(nextInherited);
+            if (rows.size() < outbox.endOfPiece(nextInherited) - nextInherited) {
+                connection.refuse(TOO_SLOW);
+                return false;
+            }
+            rows.stream().limit(endInherited - nextInherited).forEach(row -> send(row.type(), row.body()));
+            nextInherited += rows.size();
+        }
+        return !connection.wire().isSlow();
+    }
+
+    private boolean scan() {
+        for (int left = ROWS_PER_CYCLE; left > 0 && position < spool.end() && connection.wire().hasRoom(); left--) {
+            if (!spool.holds(position)) {
+                connection.refuse(TOO_SLOW);
+                return false;
+            }
+            if (spool.rowAt(position) == position) {
+                copy(spool.read(position));
+            } else {
+                position = spool.rowAt(position);
+            }
+        }
+        return position < spool.end() && !connection.wire().isSlow();
+    }
+
+    private void copy(final StoredMessage row) {
+        position += row.length();
+        if (row.isCopied() && row.executionId() > after && (participant == row.participant()
+            || participant == Genesis.OPERATOR_PARTICIPANT || row.type() == LossReports.NEWS)) {
+            send(row.type(), DropCopy.bodyOf(row));
+        }
+    }
+}

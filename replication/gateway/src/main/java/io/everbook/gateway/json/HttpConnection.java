@@ -1,0 +1,280 @@
+package io.everbook.gateway.json;
+
+import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
+import io.everbook.gateway.state.Memo;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelFutureListener;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.ChannelOption;
+import io.netty.channel.socket.ChannelInputShutdownEvent;
+import io.netty.handler.codec.TooLongFrameException;
+import io.netty.handler.codec.http.DefaultFullHttpResponse;
+import io.netty.handler.codec.http.FullHttpRequest;
+import io.netty.handler.codec.http.FullHttpResponse;
+import io.netty.handler.codec.http.HttpDecoderConfig;
+import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpMessage;
+import io.netty.handler.codec.http.HttpObjectAggregator;
+import io.netty.handler.codec.http.HttpResponseStatus;
+import io.netty.handler.codec.http.HttpServerCodec;
+import io.netty.handler.codec.http.HttpUtil;
+import io.netty.handler.codec.http.HttpVersion;
+import io.netty.handler.codec.http.QueryStringDecoder;
+import io.netty.handler.codec.http.websocketx.WebSocketHandshakeException;
+
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+/**
+ * A connection that speaks HTTP: one request at a time, in their order.
+ */
+final class HttpConnection extends Peer<FullHttpRequest> {
+    private static final long PATIENCE_S = 10;
+    private static final long IDLE_NS = TimeUnit.SECONDS.toNanos(120);
+    private static final int WAITING_MAX = 64;
+    /** Reading pauses at WAITING_MAX requests, but the last read may hold many more. */
+    private static final int PIPELINE_MAX = 4_096;
+    private static final Pattern SIGNATURE = Pattern.compile("(^|&)signature=[^&]*");
+    private static final Pattern ORIGIN = Pattern.compile("^https?://[^/?]*");
+    private static final Pattern OF_SOCKET = Pattern.compile("/ws-api/v3|/stream|/ws(/.*)?");
+
+    private final Deque<Request> waiting = new ArrayDeque<>();
+    private long heardNs = System.nanoTime();
+    private boolean isBegun = true;
+    private boolean isEnding;
+    private boolean isServing;
+    private boolean isInputClosed;
+    /** The error that ends the connection once all earlier requests have their responses. */
+    private ApiException lastError;
+
+    private HttpConnection(final JsonServer door, final Channel channel) {
+        super(door, channel);
+    }
+
+    static void accept(final JsonServer door, final Channel channel) {
+        final HttpConnection http = new HttpConnection(door, channel);
+        channel.config().setOption(ChannelOption.ALLOW_HALF_CLOSURE, true);
+        channel.pipeline().addLast("arrivals", http.new Arrivals())
+            .addLast(new HttpServerCodec(new HttpDecoderConfig(), PIPELINE_MAX), http.new Aggregator(), http);
+    }
+
+    @Override
+    protected void channelRead0(final ChannelHandlerContext context, final FullHttpRequest request) {
+        isBegun = false;
+        if (isEnding || lastError != null) {
+            return;
+        }
+        final Throwable malformed = request.decoderResult().cause();
+        if (malformed != null) {
+            end((malformed instanceof TooLongFrameException ? ApiError.TOO_LARGE : ApiError.MALFORMED)
+                .of("The request can't be read: " + Memo.printable(String.valueOf(malformed.getMessage()))));
+        } else if (waiting.isEmpty() && request.headers().containsValue(HttpHeaderNames.UPGRADE, "websocket", true)) {
+            upgrade(request);
+        } else {
+            waiting.add(new Request(request));
+            serveNext();
+        }
+    }
+
+    @Override
+    public void userEventTriggered(final ChannelHandlerContext context, final Object event) {
+        if (event instanceof ChannelInputShutdownEvent) {
+            isInputClosed = true;
+            serveNext();
+        }
+        context.fireUserEventTriggered(event);
+    }
+
+    @Override
+    public void channelWritabilityChanged(final ChannelHandlerContext context) {
+        channel.eventLoop().execute(this::serveNext);
+    }
+
+    /** A client matches responses to requests by position, so nothing is ever written out of turn. */
+    private void serveNext() {
+        channel.config().setAutoRead(waiting.size() < WAITING_MAX);
+        if (isServing || isEnding || !channel.isWritable()) {
+            return;
+        }
+        if (!waiting.isEmpty()) {
+            isServing = true;
+            waiting.getFirst().begin();
+        } else if (lastError != null) {
+            respond(response(lastError.status(), lastError.json(), false), false);
+        } else if (isInputClosed) {
+            isEnding = true;
+            channel.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(ChannelFutureListener.CLOSE);
+        }
+    }
+
+    private void upgrade(final FullHttpRequest request) {
+        try {
+            final QueryStringDecoder uri = new QueryStringDecoder(request.uri());
+            ApiError.UNSUPPORTED.unless(OF_SOCKET.matcher(uri.path()).matches(),
+                "WebSockets are at /ws, /stream and /ws-api/v3.");
+            door.api().weigh(address, 2);
+            door.api().requireReady();
+            new WebSocketConnection(door, channel, uri.path()).begin(this, request, uri);
+            channel.config().setOption(ChannelOption.ALLOW_HALF_CLOSURE, false);
+        } catch (final ApiException ex) {
+            end(ex);
+        } catch (final IllegalArgumentException | WebSocketHandshakeException ex) {
+            end(ApiError.MALFORMED.of("Invalid WebSocket handshake: " + Memo.printable(ex.getMessage())));
+        }
+    }
+
+    private void end(final ApiException error) {
+        if (lastError == null) {
+            lastError = error;
+            serveNext();
+        }
+    }
+
+    private FullHttpResponse response(final int status, final JsonElement body, final boolean usesMicros) {
+        final FullHttpResponse response = new DefaultFullHttpResponse(HttpVersion.HTTP_1_1,
+            HttpResponseStatus.valueOf(status), ByteBufUtil.writeUtf8(channel.alloc(), Json.text(body, usesMicros)));
+        response.headers().set(HttpHeaderNames.CONTENT_TYPE, "application/json;charset=UTF-8")
+            .setInt(HttpHeaderNames.CONTENT_LENGTH, response.content().readableBytes())
+            .setInt("X-MBX-USED-WEIGHT-1M", door.api().weightLimit().used(address));
+        if (status == ApiError.TOO_MANY_REQUESTS.status() || status == ApiError.BUSY.status()) {
+            response.headers().set(HttpHeaderNames.RETRY_AFTER, retrySeconds(body.getAsJsonObject()));
+        }
+        return response;
+    }
+
+    private static long retrySeconds(final JsonObject error) {
+        return error.get("data") instanceof JsonObject data && data.has("retryAfter")
+            ? 1 + (data.get("retryAfter").getAsLong() - data.get("serverTime").getAsLong() - 1) / 1_000 : 1;
+    }
+
+    private void respond(final FullHttpResponse response, final boolean keepsAlive) {
+        // An HTTP/1.0 client waits for the connection to close unless keep-alive is explicit.
+        response.headers().set(HttpHeaderNames.CONNECTION, keepsAlive ? "keep-alive" : "close");
+        heardNs = System.nanoTime();
+        isEnding |= !keepsAlive;
+        final ChannelFuture written = channel.writeAndFlush(response);
+        if (!keepsAlive) {
+            written.addListener(ChannelFutureListener.CLOSE);
+        }
+    }
+
+    @Override
+    void tick(final long nowNs) {
+        final boolean isLate = nowNs - heardNs > TimeUnit.SECONDS.toNanos(PATIENCE_S);
+        if (isEnding ? isLate : !isServing && nowNs - heardNs > IDLE_NS) {
+            channel.close();
+        } else if (isBegun && waiting.isEmpty() && isLate) {
+            end(ApiError.TOO_SLOW.of("The request wasn't whole within " + PATIENCE_S + " s."));
+        }
+    }
+
+    @Override
+    void dismiss(final String reason) {
+        channel.close();
+    }
+
+    private final class Request extends ApiRequest {
+        private final String method;
+        private final String uri;
+        private final String body;
+        private final String apiKey;
+        private final String timeUnit;
+        private final boolean keepsAlive;
+        private boolean usesMicros;
+
+        private Request(final FullHttpRequest request) {
+            super(HttpConnection.this.address);
+            method = request.method().name();
+            uri = ORIGIN.matcher(request.uri()).replaceFirst("");
+            timeUnit = request.headers().get("X-MBX-TIME-UNIT");
+            body = request.content().toString(UTF_8);
+            apiKey = request.headers().get("X-MBX-APIKEY");
+            keepsAlive = HttpUtil.isKeepAlive(request);
+        }
+
+        private void begin() {
+            attempt(() -> door.api().take(method + ' ' + read(), this));
+        }
+
+        /** Reads the parameters and returns the path. As at Binance, the query takes precedence over the body. */
+        private String read() {
+            usesMicros = Timestamp.isMicros(timeUnit);
+            try {
+                final QueryStringDecoder query = new QueryStringDecoder(uri, UTF_8, true, LENGTH_MAX, true);
+                final Map<String, List<String>> all =
+                    new HashMap<>(new QueryStringDecoder(body, UTF_8, false, LENGTH_MAX, true).parameters());
+                all.putAll(query.parameters());
+                all.forEach((name, values) -> values.forEach(value -> params.put(name, value)));
+                return query.path();
+            } catch (final IllegalArgumentException ex) {
+                throw ApiError.MALFORMED.of("The parameters aren't URL-encoded.");
+            }
+        }
+
+        @Override
+        String apiKey() {
+            return apiKey;
+        }
+
+        @Override
+        String signed() {
+            return unsigned(new QueryStringDecoder(uri).rawQuery()) + unsigned(body);
+        }
+
+        private String unsigned(final String parameters) {
+            return SIGNATURE.matcher(parameters).replaceFirst("").replaceFirst("^&", "");
+        }
+
+        @Override
+        WebSocketConnection socket() {
+            return null;
+        }
+
+        @Override
+        void answer(final int status, final JsonElement result) {
+            final FullHttpResponse response = response(status, result, usesMicros);
+            if (customer != null) {
+                response.headers().setInt("X-MBX-ORDER-COUNT-10S", door.api().orderLimit().used(customer.session()));
+            }
+            respond(response, keepsAlive);
+            waiting.removeFirst();
+            isServing = false;
+            if (!waiting.isEmpty() || lastError != null || isInputClosed) {
+                channel.eventLoop().execute(HttpConnection.this::serveNext);
+            }
+        }
+    }
+
+    /** Notes the arrival of a request's first byte, from which its timeout counts. */
+    private final class Arrivals extends ChannelInboundHandlerAdapter {
+        @Override
+        public void channelRead(final ChannelHandlerContext context, final Object bytes) {
+            heardNs = isBegun || isEnding ? heardNs : System.nanoTime();
+            isBegun = true;
+            context.fireChannelRead(bytes);
+        }
+    }
+
+    private final class Aggregator extends HttpObjectAggregator {
+        private Aggregator() {
+            super(LENGTH_MAX, true);
+        }
+
+        @Override
+        protected void handleOversizedMessage(final ChannelHandlerContext context, final HttpMessage oversized) {
+            end(ApiError.TOO_LARGE.of("A request's body has up to " + LENGTH_MAX + " bytes."));
+        }
+    }
+}

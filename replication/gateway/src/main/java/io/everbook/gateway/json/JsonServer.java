@@ -1,0 +1,151 @@
+package io.everbook.gateway.json;
+
+import io.everbook.api.JournalRecord;
+import io.everbook.api.ParticipantKey;
+import io.everbook.gateway.state.Decision;
+import io.everbook.gateway.state.ExchangeView;
+import io.everbook.gateway.state.LostRecords;
+import io.everbook.gateway.state.Market;
+import io.everbook.gateway.transport.GatewayContext;
+import io.everbook.gateway.transport.ProtocolServer;
+import io.everbook.protocol.Side;
+import io.netty.channel.Channel;
+import io.netty.handler.codec.http.websocketx.WebSocketCloseStatus;
+
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * The JSON endpoint: HTTP and WebSocket on one port.
+ */
+public final class JsonServer implements ProtocolServer {
+    private final Set<Peer<?>> peers = new LinkedHashSet<>();
+    private final Deque<WebSocketConnection> awake = new ArrayDeque<>();
+    private final GatewayContext lobby;
+    private final Streams streams;
+    private final OrderStatuses statuses;
+    private final OrderLists lists;
+    private final RecentNames names;
+    private final UserStreams users;
+    private final Api api;
+
+    /** With the weight that an address may use in a minute, and the orders of a session in ten seconds; 0: any. */
+    public JsonServer(final GatewayContext lobby, final int weightLimit, final int orderLimit) {
+        this.lobby = lobby;
+        final ExchangeView venue = lobby.venue();
+        streams = new Streams(venue);
+        statuses = new OrderStatuses(venue);
+        lists = new OrderLists(venue);
+        names = new RecentNames(statuses, RecentNames.SESSION_MAX);
+        venue.checkpointed("json.names", RecentNames.State.class, names::save, names::restore);
+        final OrderJsonEncoder shapes = new OrderJsonEncoder(venue, statuses);
+        final OrderChecks checks = new OrderChecks(lobby, names, lists, shapes);
+        users = new UserStreams(venue, shapes);
+        api = new Api(lobby, new TradingApi(lobby, checks, lists, shapes), new AccountApi(lobby, checks, lists, shapes),
+            users, weightLimit, orderLimit);
+    }
+
+    UserStreams users() {
+        return users;
+    }
+
+    Api api() {
+        return api;
+    }
+
+    Streams streams() {
+        return streams;
+    }
+
+    boolean holds(final ParticipantKey key) {
+        return lobby.customers().holds(key);
+    }
+
+    void complain(final String what) {
+        lobby.messages().accept(what);
+    }
+
+    void add(final Peer<?> peer) {
+        peers.add(peer);
+    }
+
+    void remove(final Peer<?> peer) {
+        peers.remove(peer);
+    }
+
+    void wake(final WebSocketConnection socket) {
+        awake.addLast(socket);
+    }
+
+    @Override
+    public void accept(final Channel channel) {
+        HttpConnection.accept(this, channel);
+    }
+
+    @Override
+    public int flush() {
+        streams.flush();
+        final int count = awake.size();
+        while (!awake.isEmpty()) {
+            awake.removeFirst().flush();
+        }
+        return count;
+    }
+
+    @Override
+    public void tick(final long nowNs) {
+        streams.tick();
+        List.copyOf(peers).forEach(peer -> peer.tick(nowNs));
+    }
+
+    @Override
+    public void dismiss(final String reason) {
+        List.copyOf(peers).forEach(peer -> peer.dismiss(reason));
+    }
+
+    @Override
+    public void onLoggedOut(final int participant) {
+        for (final Peer<?> peer : List.copyOf(peers)) {
+            if (peer instanceof WebSocketConnection socket && socket.isOf(participant)) {
+                socket.end(WebSocketCloseStatus.POLICY_VIOLATION,
+                    "the operator has ended the participant's connections");
+            }
+        }
+    }
+
+    @Override
+    public void onDecision(final Decision decision) {
+        statuses.onDecision(decision);
+        names.onDecision(decision);
+        users.onDecision(decision, lists.onDecision(decision));
+    }
+
+    @Override
+    public void onRecord(final JournalRecord record) {
+        users.onRecord(record);
+    }
+
+    @Override
+    public void onCaughtUp() {
+        lists.onCaughtUp();
+    }
+
+    @Override
+    public void onLoss(final LostRecords loss) {
+        users.onLoss();
+    }
+
+    @Override
+    public void onLevel(
+        final Market market, final Side side, final long price, final Market.Level level, final Market.Level before) {
+        streams.onLevel(market, side, price, level, before);
+    }
+
+    @Override
+    public void onTrade(final Market market, final Market.Trade trade) {
+        streams.onTrade(market, trade);
+    }
+}

@@ -1,0 +1,329 @@
+package io.everbook.gateway.json;
+
+import com.google.gson.JsonArray;
+import com.google.gson.JsonElement;
+import com.google.gson.JsonNull;
+import com.google.gson.JsonObject;
+import com.google.gson.JsonParseException;
+import com.google.gson.JsonParser;
+import com.google.gson.JsonPrimitive;
+import io.everbook.gateway.state.Memo;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.handler.codec.TooLongFrameException;
+import io.netty.handler.codec.http.FullHttpRequest;
+import io.netty.handler.codec.http.HttpResponseStatus;
+import io.netty.handler.codec.http.QueryStringDecoder;
+import io.netty.handler.codec.http.websocketx.CloseWebSocketFrame;
+import io.netty.handler.codec.http.websocketx.PingWebSocketFrame;
+import io.netty.handler.codec.http.websocketx.PongWebSocketFrame;
+import io.netty.handler.codec.http.websocketx.TextWebSocketFrame;
+import io.netty.handler.codec.http.websocketx.WebSocketCloseStatus;
+import io.netty.handler.codec.http.websocketx.WebSocketDecoderConfig;
+import io.netty.handler.codec.http.websocketx.WebSocketFrame;
+import io.netty.handler.codec.http.websocketx.WebSocketFrameAggregator;
+import io.netty.handler.codec.http.websocketx.WebSocketServerHandshaker;
+import io.netty.handler.codec.http.websocketx.WebSocketServerHandshaker13;
+import io.netty.handler.codec.http.websocketx.WebSocketServerHandshakerFactory;
+
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+/**
+ * A WebSocket: one of requests and answers, or one of streams. A reader that doesn't keep up is dropped.
+ */
+final class WebSocketConnection extends Peer<WebSocketFrame> {
+    private static final long PING_NS = TimeUnit.SECONDS.toNanos(20);
+    private static final long SILENCE_NS = TimeUnit.SECONDS.toNanos(60);
+    private static final int UNANSWERED_MAX = 1_024;
+
+    private final Map<String, Integer> streams = new TreeMap<>();
+    private final Map<Long, UserStreams.Subscription> subscriptions = new TreeMap<>();
+    private final Deque<String> held = new ArrayDeque<>();
+    private final long sinceMs = System.currentTimeMillis();
+    private final String path;
+    private ApiRequest.Customer customer;
+    private long authorisedMs;
+    private long heardNs = System.nanoTime();
+    private long pingedNs = heardNs;
+    private int unanswered;
+    private boolean returnsLimits = true;
+    private long nextSubscriptionId;
+    private boolean usesMicros;
+    private boolean isVerifying;
+    private boolean isAwake;
+    private boolean isEnding;
+    private boolean isDismissed;
+
+    WebSocketConnection(final JsonServer door, final Channel channel, final String path) {
+        super(door, channel);
+        this.path = path;
+    }
+
+    /** Takes the place of HTTP. */
+    void begin(final HttpConnection before, final FullHttpRequest request, final QueryStringDecoder uri) {
+        final WebSocketServerHandshaker handshaker = new WebSocketServerHandshakerFactory(path, null,
+            WebSocketDecoderConfig.newBuilder().maxFramePayloadLength(LENGTH_MAX).build()).newHandshaker(request);
+        ApiError.MALFORMED.unless(handshaker instanceof WebSocketServerHandshaker13, "WebSocket has the version 13.");
+        returnsLimits = !List.of("false").equals(uri.parameters().get("returnRateLimits"));
+        usesMicros = uri.parameters().getOrDefault("timeUnit", List.of()).stream().anyMatch(Timestamp::isMicros);
+        final String named = isCombined() ? String.join("/", uri.parameters().getOrDefault("streams", List.of()))
+            : path.replaceFirst("^/ws(-api/v3)?", "");
+        door.streams().subscribe(this, Stream.of(named.split("/")).filter(name -> name.contains("@")).toList());
+        channel.closeFuture().addListener(closed -> channel.eventLoop().execute(this::leave));
+        handshaker.handshake(channel, request);
+        channel.pipeline().remove("arrivals");
+        channel.pipeline().replace(before, "fragments", new WebSocketFrameAggregator(LENGTH_MAX));
+        channel.pipeline().addLast(this);
+    }
+
+    private void leave() {
+        door.streams().unsubscribe(this, streams.keySet());
+        door.users().end(this, subscription -> true);
+    }
+
+    private void serveHeld() {
+        while (!isVerifying && !held.isEmpty() && !isDismissed) {
+            final Request request = new Request();
+            request.attempt(() -> request.take(held.removeFirst()));
+        }
+    }
+
+    @Override
+    protected void channelRead0(final ChannelHandlerContext context, final WebSocketFrame frame) {
+        heardNs = System.nanoTime();
+        if (frame instanceof TextWebSocketFrame text) {
+            if (++unanswered == UNANSWERED_MAX) {
+                channel.config().setAutoRead(false);
+            }
+            held.addLast(text.text());
+            serveHeld();
+        } else if (frame instanceof PingWebSocketFrame) {
+            write(new PongWebSocketFrame(frame.content().retain()));
+        } else if (frame instanceof CloseWebSocketFrame) {
+            end(WebSocketCloseStatus.NORMAL_CLOSURE, "");
+        } else if (!(frame instanceof PongWebSocketFrame)) {
+            end(WebSocketCloseStatus.INVALID_MESSAGE_TYPE, "requests are text");
+        }
+    }
+
+    @Override
+    public void exceptionCaught(final ChannelHandlerContext context, final Throwable cause) {
+        if (cause instanceof TooLongFrameException) {
+            end(WebSocketCloseStatus.MESSAGE_TOO_BIG, "a request has up to " + LENGTH_MAX + " bytes");
+        } else {
+            super.exceptionCaught(context, cause);
+        }
+    }
+
+    void send(final String text) {
+        write(new TextWebSocketFrame(ByteBufUtil.writeUtf8(channel.alloc(), text)));
+    }
+
+    private void write(final WebSocketFrame frame) {
+        if (!channel.isWritable()) {
+            channel.flush();
+        }
+        if (!channel.isWritable()) {
+            end(WebSocketCloseStatus.POLICY_VIOLATION, "not read fast enough");
+        }
+        if (isEnding) {
+            frame.release();
+            return;
+        }
+        channel.write(frame);
+        if (!isAwake) {
+            isAwake = true;
+            door.wake(this);
+        }
+    }
+
+    void flush() {
+        isAwake = false;
+        channel.flush();
+    }
+
+    void end(final WebSocketCloseStatus status, final String reason) {
+        if (!isEnding) {
+            isEnding = true;
+            isDismissed = !WebSocketCloseStatus.NORMAL_CLOSURE.equals(status);
+            channel.writeAndFlush(new CloseWebSocketFrame(status, Memo.printable(reason)));
+            channel.close();
+        }
+    }
+
+    @Override
+    void tick(final long nowNs) {
+        if (subscriptions.values().stream().anyMatch(each -> !door.holds(each.customer().key()))) {
+            end(WebSocketCloseStatus.POLICY_VIOLATION, "the key is revoked or has expired");
+        } else if (nowNs - heardNs > SILENCE_NS) {
+            end(WebSocketCloseStatus.POLICY_VIOLATION, "neither a whole request nor a pong for a minute");
+        } else if (nowNs - pingedNs > PING_NS) {
+            pingedNs = nowNs;
+            write(new PingWebSocketFrame());
+        }
+    }
+
+    @Override
+    void dismiss(final String reason) {
+        end(WebSocketCloseStatus.TRY_AGAIN_LATER, reason);
+    }
+
+    boolean isOf(final int participant) {
+        return Stream.concat(Stream.of(customer), subscriptions.values().stream().map(each -> each.customer()))
+            .anyMatch(each -> each != null && each.key().participant() == participant);
+    }
+
+    boolean isCombined() {
+        return "/stream".equals(path);
+    }
+
+    /** The instrument of each subscribed market stream. */
+    Map<String, Integer> streams() {
+        return streams;
+    }
+
+    ApiRequest.Customer customer() {
+        return customer;
+    }
+
+    /** The active user stream subscriptions by id. */
+    Map<Long, UserStreams.Subscription> subscriptions() {
+        return subscriptions;
+    }
+
+    long nextSubscriptionId() {
+        return nextSubscriptionId++;
+    }
+
+    boolean usesMicros() {
+        return usesMicros;
+    }
+
+    /** Logs on, or out if the customer is null. A subscription ends with the logon that authorised it. */
+    JsonObject logOn(final ApiRequest.Customer next) {
+        door.users().end(this, subscription -> subscription.isByLogon() && !subscription.customer().equals(next));
+        customer = next;
+        authorisedMs = System.currentTimeMillis();
+        return status();
+    }
+
+    JsonObject status() {
+        return Json.object("apiKey", customer == null ? null : customer.apiKey(),
+            "authorizedSince", customer == null ? null : Json.timeMs(authorisedMs),
+            "connectedSince", Json.timeMs(sinceMs), "returnRateLimits", returnsLimits, "serverTime", Json.now(),
+            "userDataStream", !subscriptions.isEmpty());
+    }
+
+    private final class Request extends ApiRequest {
+        private final boolean isOfApi = path.startsWith("/ws-api");
+        private JsonElement id = JsonNull.INSTANCE;
+        private String signed;
+        private boolean wantsLimits = returnsLimits;
+
+        private Request() {
+            super(WebSocketConnection.this.address);
+        }
+
+        private void take(final String text) {
+            final JsonObject request = parse(text);
+            id = request.get("id") instanceof JsonPrimitive given ? given : id;
+            ApiError.MISSING.unless(request.get("method") instanceof JsonPrimitive, "A request has a 'method'.");
+            final String method = request.get("method").getAsString();
+            if (isOfApi) {
+                ApiError.UNSUPPORTED.unless(!method.contains(" "), "There is no such method.");
+                read(request.get("params"));
+                signed = params.has("signature") ? params.signed() : null;
+                wantsLimits = params.flag("returnRateLimits", wantsLimits);
+                door.api().take(method.startsWith("v3/") ? method.substring("v3/".length()) : method, this);
+            } else {
+                door.api().weigh(address, 1);
+                reply(stream(method, request.get("params") instanceof JsonArray names ? names : new JsonArray()));
+            }
+        }
+
+        private JsonObject parse(final String text) {
+            try {
+                if (JsonParser.parseString(text) instanceof JsonObject request) {
+                    return request;
+                }
+            } catch (final JsonParseException ex) {
+                door.api().weigh(address, 1);
+            }
+            throw ApiError.MALFORMED.of("A request is one JSON object.");
+        }
+
+        private void read(final JsonElement given) {
+            ApiError.MALFORMED.unless(given == null || given.isJsonObject() || given.isJsonNull(),
+                "'params' is an object.");
+            if (given instanceof JsonObject all) {
+                all.asMap().forEach((name, value) ->
+                    params.put(name, value.isJsonPrimitive() ? value.getAsString() : value.toString()));
+            }
+        }
+
+        private JsonElement stream(final String method, final JsonArray given) {
+            final List<String> names =
+                given.asList().stream().map(name -> name.isJsonPrimitive() ? name.getAsString() : "").toList();
+            switch (method) {
+                case "SUBSCRIBE" -> door.streams().subscribe(WebSocketConnection.this, names);
+                case "UNSUBSCRIBE" -> door.streams().unsubscribe(WebSocketConnection.this, names);
+                default -> ApiError.UNSUPPORTED.unless("LIST_SUBSCRIPTIONS".equals(method),
+                    "Methods here are SUBSCRIBE, UNSUBSCRIBE and LIST_SUBSCRIPTIONS.");
+            }
+            return "LIST_SUBSCRIPTIONS".equals(method) ? Json.array(streams.keySet().stream()) : JsonNull.INSTANCE;
+        }
+
+        @Override
+        String apiKey() {
+            return params.text("apiKey", null);
+        }
+
+        @Override
+        String signed() {
+            return signed;
+        }
+
+        @Override
+        void holdLaterRequests(final boolean holds) {
+            isVerifying = holds;
+            if (!holds && !held.isEmpty()) {
+                channel.eventLoop().execute(WebSocketConnection.this::serveHeld);
+            }
+        }
+
+        @Override
+        WebSocketConnection socket() {
+            return WebSocketConnection.this;
+        }
+
+        @Override
+        void answer(final int status, final JsonElement body) {
+            final JsonObject answer = isOfApi ? Json.object("id", id, "status", status) : Json.object("id", id);
+            answer.add(status == HttpResponseStatus.OK.code() ? "result" : "error", body);
+            if (isOfApi && wantsLimits) {
+                answer.add("rateLimits", limits());
+            }
+            send(Json.text(answer, usesMicros));
+            if (--unanswered == UNANSWERED_MAX / 2) {
+                channel.config().setAutoRead(true);
+            }
+        }
+
+        private JsonArray limits() {
+            final Api api = door.api();
+            final JsonArray limits =
+                Json.array(Json.with(api.weightLimit().terms(), "count", api.weightLimit().used(address)));
+            if (customer != null) {
+                limits.add(Json.with(api.orderLimit().terms(), "count", api.orderLimit().used(customer.session())));
+            }
+            return limits;
+        }
+    }
+}

@@ -1,0 +1,327 @@
+package io.everbook.gateway.state;
+
+import io.everbook.api.EventCursor;
+import io.everbook.api.EventDispatcher;
+import io.everbook.api.EventListener;
+import io.everbook.api.JournalRecord;
+import io.everbook.api.Memos;
+import io.everbook.engine.MatchingEngine;
+import io.everbook.engine.VenueView;
+import io.everbook.protocol.InstrumentStateChangedDecoder;
+import io.everbook.protocol.InstrumentTermsChangedDecoder;
+import io.everbook.protocol.LogOutParticipantDecoder;
+import io.everbook.protocol.MatchingPausedDecoder;
+import io.everbook.protocol.MatchingResumedDecoder;
+import io.everbook.protocol.MessageHeaderDecoder;
+import io.everbook.protocol.Reason;
+import org.agrona.collections.Int2ObjectHashMap;
+import org.agrona.collections.IntHashSet;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/**
+ * Takes every record, and tells its listeners what it means. The engine may begin with a snapshot that is newer than
+ * the first record: until there, orders and trades are followed by their events alone.
+ */
+public final class ExchangeView {
+    private static final Memo NO_MEMO = new Memo();
+
+    private final Int2ObjectHashMap<SessionOrderCache> seats = new Int2ObjectHashMap<>();
+    private final List<ExchangeViewListener> listeners = new ArrayList<>();
+    private final EventDispatcher dispatcher = new EventDispatcher();
+    private final EventCursor cursor = new EventCursor();
+    private final Executions executions = new Executions(this);
+    private final CommandResultReader answers = new CommandResultReader(this);
+    private final EventListener instruments = new Instruments();
+    private final Map<Integer, SymbolName> names;
+    private final IntHashSet paused = new IntHashSet();
+    private final List<StatePart<?>> parts = new ArrayList<>();
+    private final Promotions promotions = new Promotions();
+    private final Map<Integer, SessionOrderCache> salvagedSeats = new TreeMap<>();
+    private final Markets markets;
+    private MatchingEngine engine;
+    private VenueView view;
+    private ShadowEngine replica;
+    private Symbols symbols;
+    private long firstSequence;
+    private long firstExecutionId;
+    private long sequence;
+    private long chain;
+    private State salvaged;
+    private boolean isSettled;
+    private boolean isApplying;
+
+    record State(
+        long firstSequence, long firstExecutionId, long sequence, long chain, Set<Integer> paused,
+        Map<Integer, SessionOrderCache.State> sessions, List<Market.State> markets) {
+    }
+
+    /** Knows nothing before {@link #begin}. */
+    public ExchangeView(final Map<Integer, SymbolName> names, final int partition) {
+        this.names = names;
+        markets = new Markets(partition, listeners);
+        checkpointed(new StatePart<>("orders", State.class, this::save, this::restore, this::salvage));
+        checkpointed(new StatePart<>(
+            "promotions", Promotions.State.class, promotions::save, promotions::restore, promotions::salvage));
+    }
+
+    /** Listeners are told in the order in which they were added. */
+    public void add(final ExchangeViewListener listener) {
+        listeners.add(listener);
+    }
+
+    /** Begins with an engine of its own, at any sequence up to which, or from which on, records follow. */
+    public void begin(final MatchingEngine own) {
+        engine = own;
+        view = own.venue();
+        replica = new ShadowEngine(own);
+        symbols = new Symbols(names, view);
+    }
+
+    /** Registers state that is derived from records, so that checkpoints hold it. */
+    public <T> void checkpointed(
+        final String name, final Class<T> type, final Supplier<T> save, final Consumer<T> restore) {
+        checkpointed(new StatePart<>(name, type, save, restore, state -> { }));
+    }
+
+    /** Registers state that can also be salvaged. */
+    public void checkpointed(final StatePart<?> part) {
+        parts.add(part);
+    }
+
+    /** Returns the registered parts of the state. */
+    public List<StatePart<?>> parts() {
+        return parts;
+    }
+
+    /** Whether the engine and all other state are at the same record. They are not after a record has failed. */
+    public boolean canSave() {
+        return isSettled && !isApplying && sequence == engine.sequence();
+    }
+
+    private State save() {
+        final Map<Integer, SessionOrderCache.State> sessions = new HashMap<>();
+        seats.forEach((session, seat) -> sessions.put(session, seat.save()));
+        return new State(
+            firstSequence, firstExecutionId, sequence, chain, Set.copyOf(paused), sessions, markets.save());
+    }
+
+    private void restore(final State state) {
+        firstSequence = state.firstSequence();
+        firstExecutionId = state.firstExecutionId();
+        sequence = state.sequence();
+        chain = state.chain();
+        paused.addAll(state.paused());
+        state.sessions().forEach((session, saved) -> seat(session).restore(saved));
+        isSettled = true;
+        markets.beginBehind(sequence, view.instruments());
+        view.forEachOrder(markets::begunWith);
+        markets.restore(state.markets());
+    }
+
+    private void salvage(final State state) {
+        salvaged = state;
+        state.sessions().forEach((session, saved) ->
+            salvagedSeats.computeIfAbsent(session, id -> new SessionOrderCache(0)).restore(saved));
+    }
+
+    /** Returns a saved symbol under its configured name. */
+    public Symbol named(final Symbol saved) {
+        return Symbols.named(saved, names.get(saved.id()));
+    }
+
+    /** Returns the checksum of the last record. */
+    public long chain() {
+        return chain;
+    }
+
+    /** Returns the sessions that have had an event or have live orders, in ascending order. */
+    public List<Integer> sessions() {
+        return seats.keySet().stream().sorted().toList();
+    }
+
+    /** Called when the gateway has read the whole journal, and needs no salvaged state any more. */
+    public void onCaughtUp() {
+        settle();
+        salvaged = null;
+        salvagedSeats.clear();
+        listeners.forEach(ExchangeViewListener::onCaughtUp);
+    }
+
+    /** Returns the id that customers see for an event of the current record. A lost record's ids are not reused. */
+    public long executionId(final long engineId) {
+        return promotions.idOffset() + engineId;
+    }
+
+    /** Whether all live orders are known at the current record. */
+    public boolean isComplete() {
+        return isSettled || knowsAll();
+    }
+
+    /** Returns the most recent unplanned promotions, the oldest first. */
+    public List<LostRecords> losses() {
+        return promotions.losses();
+    }
+
+    /** Takes the next record. */
+    public void onRecord(final JournalRecord record) {
+        isApplying = true;
+        final LostRecords loss = promotions.onRecord(record, engine.logicVersion(), salvagedSeats.values());
+        if (firstSequence == 0) {
+            onFirstRecord(record);
+        }
+        sequence = record.sequence();
+        chain = record.checksum();
+        if (sequence > engine.sequence()) {
+            settle();
+            replica.apply(record);
+            markets.onRecord(record);
+        }
+        if (loss != null) {
+            listeners.forEach(listener -> listener.onLoss(loss));
+        }
+        final Decision decision = read(record);
+        decision.executions().forEach(execution -> markets.onExecution(execution, record.timeNs()));
+        for (final ExchangeViewListener listener : listeners) {
+            listener.onDecision(decision);
+            listener.onRecord(record);
+        }
+        if (decision.answer() != null && decision.answer().template() == LogOutParticipantDecoder.TEMPLATE_ID
+            && decision.answer().reason() == Reason.NONE) {
+            final int participant = new LogOutParticipantDecoder()
+                .wrapAndApplyHeader(record.buffer(), record.commandOffset(), new MessageHeaderDecoder()).participant();
+            listeners.forEach(listener -> listener.onLoggedOut(participant));
+        }
+        isApplying = false;
+    }
+
+    private void onFirstRecord(final JournalRecord record) {
+        firstSequence = record.sequence();
+        firstExecutionId = executionId(record.firstExecutionId());
+        if (salvaged != null && salvaged.sequence() < firstSequence) {
+            markets.restore(salvaged.markets());
+        }
+    }
+
+    private Decision read(final JournalRecord record) {
+        final byte[] bytes = Memos.of(record);
+        final Memo memo = bytes == null ? NO_MEMO : new Memo(bytes);
+        executions.begin(record, memo);
+        answers.begin(record, memo);
+        long answeredBy = 0;
+        long answerNumber = 0;
+        for (cursor.wrap(record); cursor.next();) {
+            if (cursor.header().eventNumber() != 0) {
+                dispatcher.dispatch(cursor.buffer(), cursor.offset(), executions);
+                dispatcher.dispatch(cursor.buffer(), cursor.offset(), answers);
+                dispatcher.dispatch(cursor.buffer(), cursor.offset(), instruments);
+                if (cursor.header().flags().terminal()) {
+                    answeredBy = executionId(cursor.header().executionId());
+                    answerNumber = cursor.header().eventNumber();
+                }
+                seat(cursor.header().session()).lastEvent(cursor.header().eventNumber());
+            }
+        }
+        return new Decision(record.sequence(), record.timeNs(), executions.end(),
+            answeredBy == 0 ? null : answers.end(answeredBy, answerNumber - 1));
+    }
+
+    /** Takes over what the engine began with, once the records before it are read. */
+    public void settle() {
+        if (!isSettled) {
+            isSettled = true;
+            markets.beginBehind(engine.sequence(), view.instruments());
+            view.forEachOrder(this::takeOver);
+        }
+    }
+
+    private void takeOver(final VenueView.LiveOrder live) {
+        markets.begunWith(live);
+        final SessionOrderCache seat = seat(live.session());
+        final Order known = seat.order(live.orderId());
+        if (known == null || known.enteredNs() == 0) {
+            final Order earlier = salvagedSeats.getOrDefault(live.session(), seat).order(live.orderId());
+            seat.keep(SnapshotOrders.of(view, symbols.of(live.instrument()), live, earlier == null ? known : earlier));
+        }
+    }
+
+    /** {@return the state of a session that the engine has} */
+    public SessionOrderCache seat(final int session) {
+        SessionOrderCache seat = seats.get(session);
+        if (seat == null) {
+            seat = new SessionOrderCache(engine.participantOf(session));
+            seats.put(session, seat);
+        }
+        return seat;
+    }
+
+    /** {@return book and trades of an instrument} */
+    public Market market(final Symbol symbol) {
+        return markets.of(symbol.id());
+    }
+
+    /** {@return the names of instruments} */
+    public Symbols symbols() {
+        return symbols;
+    }
+
+    /** {@return the engine, to be read alone} */
+    public MatchingEngine engine() {
+        return engine;
+    }
+
+    /** {@return its instruments, sessions and keys} */
+    public VenueView view() {
+        return view;
+    }
+
+    /** {@return that of the last record} */
+    public long sequence() {
+        return sequence;
+    }
+
+    /** {@return that of the first event that it has read} */
+    public long firstExecutionId() {
+        return firstExecutionId;
+    }
+
+    /** Whether it has read the journal from its very first record. */
+    public boolean knowsAll() {
+        return firstSequence == 1;
+    }
+
+    /** Whether matching in an instrument continues in a later record. */
+    public boolean isPaused(final int instrument) {
+        return paused.contains(instrument);
+    }
+
+    private final class Instruments implements EventListener {
+        @Override
+        public void onMatchingPaused(final MatchingPausedDecoder event) {
+            paused.add(event.instrument());
+        }
+
+        @Override
+        public void onMatchingResumed(final MatchingResumedDecoder event) {
+            paused.remove(event.instrument());
+        }
+
+        @Override
+        public void onInstrumentTermsChanged(final InstrumentTermsChangedDecoder event) {
+            symbols.forget(event.instrument());
+        }
+
+        @Override
+        public void onInstrumentStateChanged(final InstrumentStateChangedDecoder event) {
+            final Symbol symbol = symbols.of(event.instrument());
+            listeners.forEach(listener -> listener.onState(symbol, event.state(), event.reason()));
+        }
+    }
+}

@@ -1,0 +1,88 @@
+package io.everbook.gateway.state;
+
+import io.everbook.protocol.Side;
+
+import java.util.ArrayDeque;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+
+/**
+ * What everybody may know of an instrument: the orders that show, its last trades, and candles.
+ */
+public final class Market {
+    private static final int TRADES = 1_000;
+
+    private final NavigableMap<Long, Level> bids = new TreeMap<>(Comparator.reverseOrder());
+    private final NavigableMap<Long, Level> asks = new TreeMap<>();
+    private final Deque<Trade> trades = new ArrayDeque<>();
+    private final Candles candles = new Candles();
+    private final int instrument;
+    private long changedAt;
+
+    /** What shows at one price. */
+    public record Level(long quantity, int orders) {
+    }
+
+    /** One trade. */
+    public record Trade(long id, long timeNs, long price, long quantity, boolean isBuyerMaker) {
+    }
+
+    /** The book is not saved, because the engine has it. */
+    record State(int instrument, long changedAt, List<Trade> trades, List<List<Candles.Candle>> candles) {
+    }
+
+    Market(final int instrument) {
+        this.instrument = instrument;
+    }
+
+    /** {@return its id} */
+    public int instrument() {
+        return instrument;
+    }
+
+    /** {@return a view of the levels by price, the best first} */
+    public NavigableMap<Long, Level> side(final Side side) {
+        return side == Side.BUY ? bids : asks;
+    }
+
+    /** {@return the sequence of the record that last changed the book} */
+    public long changedAt() {
+        return changedAt;
+    }
+
+    /** {@return a view of the last thousand, the oldest first} */
+    public Deque<Trade> trades() {
+        return trades;
+    }
+
+    /** {@return of all trades that the gateway has read} */
+    public Candles candles() {
+        return candles;
+    }
+
+    State save() {
+        return new State(instrument, changedAt, List.copyOf(trades), candles.save());
+    }
+
+    void restore(final State state) {
+        changedAt = state.changedAt();
+        trades.addAll(state.trades());
+        candles.restore(state.candles());
+    }
+
+    Level set(final long sequence, final Side side, final long price, final Level level) {
+        changedAt = sequence;
+        return level == null ? side(side).remove(price) : side(side).put(price, level);
+    }
+
+    void add(final Trade trade, final Symbol symbol) {
+        if (trades.size() == TRADES) {
+            trades.removeFirst();
+        }
+        trades.addLast(trade);
+        candles.add(trade, symbol);
+    }
+}

@@ -1,0 +1,92 @@
+package io.everbook.gateway.state;
+
+import io.everbook.protocol.EndReason;
+import io.everbook.protocol.OrderType;
+
+import java.math.BigDecimal;
+import java.math.RoundingMode;
+
+/**
+ * An order at one moment. Its quantities are the engine's, which include busted trades.
+ *
+ * @param notional the sum of price times quantity of its trades, in decimal units.
+ * @param ended    why its remainder was cancelled; null while it is live, and if it has filled.
+ */
+public record Order(
+    long id, int session, Symbol symbol, OrderTerms terms, long leaves, long executed, BigDecimal notional,
+    Stage stage, EndReason ended, long enteredNs, long changedNs, Busts busts) {
+
+    private static final int EXTRA_PLACES = 6;
+
+    Order(
+        final long id, final int session, final Symbol symbol, final OrderTerms terms, final Stage stage,
+        final long timeNs) {
+        this(id, session, symbol, terms, terms.quantity(), 0, BigDecimal.ZERO, stage, null, timeNs, timeNs, Busts.NONE);
+    }
+
+    /** Whether an order is in the market, or what it waits for. */
+    public enum Stage {
+        PENDING_LEG, AWAITING_TRIGGER, WORKING;
+
+        static Stage of(final OrderType type) {
+            return type == OrderType.MARKET || type == OrderType.LIMIT || type == OrderType.PEGGED
+                ? WORKING : AWAITING_TRIGGER;
+        }
+    }
+
+    /**
+     * The totals of an order's busted trades.
+     *
+     * @param whileLive the part of the quantity that was busted before the order ended.
+     */
+    public record Busts(long quantity, BigDecimal notional, long whileLive) {
+        static final Busts NONE = new Busts(0, BigDecimal.ZERO, 0);
+    }
+
+    /** Whether it can still trade. */
+    public boolean isLive() {
+        return leaves > 0;
+    }
+
+    /** False while it waits for its stop price, or for another order of its list. */
+    public boolean isWorking() {
+        return stage == Stage.WORKING;
+    }
+
+    /** Whether it waits for the first order of its list to fill. */
+    public boolean isPendingLeg() {
+        return stage == Stage.PENDING_LEG;
+    }
+
+    /** {@return the executed quantity without busted trades} */
+    public long netExecuted() {
+        return executed - busts.quantity();
+    }
+
+    /** {@return the mean price without busted trades, to six places more than prices have; 0 without a trade} */
+    public BigDecimal averagePrice() {
+        return netExecuted() == 0 ? BigDecimal.ZERO : notional.subtract(busts.notional())
+            .divide(symbol.quantity().of(netExecuted()), symbol.price().places() + EXTRA_PLACES, RoundingMode.HALF_EVEN)
+            .stripTrailingZeros();
+    }
+
+    Order with(final OrderTerms newTerms, final long newLeaves, final Stage newStage, final long timeNs) {
+        return new Order(
+            id, session, symbol, newTerms, newLeaves, executed, notional, newStage, ended, enteredNs, timeNs, busts);
+    }
+
+    Order traded(final long newLeaves, final long newExecuted, final BigDecimal more, final long timeNs) {
+        return new Order(id, session, symbol, terms, newLeaves, newExecuted, notional.add(more), stage, ended,
+            enteredNs, timeNs, busts);
+    }
+
+    Order busted(final long price, final long quantity, final long timeNs) {
+        return new Order(id, session, symbol, terms, leaves, executed, notional, stage, ended, enteredNs, timeNs,
+            new Busts(busts.quantity() + quantity, busts.notional().add(symbol.notional(price, quantity)),
+                busts.whileLive() + (isLive() ? quantity : 0)));
+    }
+
+    Order end(final EndReason reason, final long timeNs) {
+        return new Order(id, session, symbol, terms, 0, executed, notional, stage, reason, enteredNs, timeNs, busts);
+    }
+}

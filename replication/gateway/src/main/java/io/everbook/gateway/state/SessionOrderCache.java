@@ -1,0 +1,225 @@
+package io.everbook.gateway.state;
+
+import java.util.ArrayDeque;
+import java.util.Collection;
+import java.util.Deque;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+
+/**
+ * A session's live orders, and its last ended orders and trades.
+ */
+public final class SessionOrderCache {
+    /** How many ended orders, earlier names and trades are kept. The engine keeps as many client order ids. */
+    public static final int KEPT = 1_024;
+
+    private final Map<Long, Order> live = new LinkedHashMap<>();
+    private final Map<Long, Order> ended = new LinkedHashMap<>();
+    private final Map<UUID, Alias> names = new LinkedHashMap<>();
+    private final Map<UUID, Alias> earlierNames = new LinkedHashMap<>();
+    private final Map<UUID, Alias> requestNames = new LinkedHashMap<>();
+    private final Deque<Execution> trades = new ArrayDeque<>();
+    private final int participant;
+    private long lastEvent = -1;
+    private boolean hasForgotten;
+    private String massCancel = "";
+    private long massCancelled;
+
+    /** A client order id and the order that has or had it. */
+    public record Alias(UUID clientId, long orderId) {
+    }
+
+    /** What a checkpoint holds of a session. */
+    public record State(
+        int participant, long lastEvent, boolean hasForgotten, List<Order> live, List<Order> ended, List<Alias> names,
+        List<Alias> earlierNames, List<Alias> requestNames, List<Execution> trades, String massCancel,
+        long massCancelled) {
+    }
+
+    SessionOrderCache(final int participant) {
+        this.participant = participant;
+    }
+
+    /** {@return the participant that owns the session} */
+    public int participant() {
+        return participant;
+    }
+
+    /** {@return the number of its last event; -1 if that is older than the journal} */
+    public long lastEvent() {
+        return lastEvent;
+    }
+
+    /** {@return null if there is none, or it is forgotten} */
+    public Order order(final long id) {
+        final Order order = live.get(id);
+        return order == null ? ended.get(id) : order;
+    }
+
+    /** {@return the newest order that has this name, or had it before an amend; null if none is known} */
+    public Order order(final String name) {
+        return name == null ? null : order(ClientIds.of(name));
+    }
+
+    /** {@return the newest order that has or had this client order id; null if none is known} */
+    public Order order(final UUID clientId) {
+        final Alias alias = names.getOrDefault(clientId, earlierNames.get(clientId));
+        return alias == null ? null : order(alias.orderId());
+    }
+
+    /**
+     * Finds the order that a FIX request means: by its name, else by its id, else by the ClOrdID of an earlier cancel
+     * or rejected replace. Returns null if none is known.
+     */
+    public Order named(final long id, final String name) {
+        final Order byName = order(name);
+        final Order byId = order(id);
+        if (byId != null && (byName == null || byId.terms().hasName(name))) {
+            return byId;
+        }
+        final Alias request = byName != null || id != 0 || name == null ? null : requestNames.get(ClientIds.of(name));
+        return request == null ? byName : order(request.orderId());
+    }
+
+    /** Whether an id is given, and the name belongs to another order. */
+    public boolean contradicts(final long id, final String name) {
+        final Order order = named(id, name);
+        return id != 0 && order != null && order.id() != id;
+    }
+
+    /** {@return how many orders the unfinished FIX mass cancel has cancelled, through any gateway} */
+    public long massCancelled() {
+        return massCancelled;
+    }
+
+    /** Whether an order that was entered at this time may have ended before all that are still kept. */
+    public boolean mayHaveForgotten(final long enteredNs) {
+        return ended.size() == KEPT && enteredNs <= ended.values().iterator().next().changedNs();
+    }
+
+    /** Whether an order or a name that is not found may nevertheless have existed. */
+    public boolean hasForgotten() {
+        return hasForgotten;
+    }
+
+    /** {@return a view, in the order of their entry} */
+    public Collection<Order> liveOrders() {
+        return live.values();
+    }
+
+    /** {@return a view, in the order of their ends} */
+    public Collection<Order> endedOrders() {
+        return ended.values();
+    }
+
+    /** {@return a view, the oldest first} */
+    public Collection<Execution> trades() {
+        return trades;
+    }
+
+    State save() {
+        return new State(participant, lastEvent, hasForgotten, List.copyOf(live.values()), List.copyOf(ended.values()),
+            List.copyOf(names.values()), List.copyOf(earlierNames.values()), List.copyOf(requestNames.values()),
+            List.copyOf(trades), massCancel, massCancelled);
+    }
+
+    void restore(final State state) {
+        lastEvent = state.lastEvent();
+        hasForgotten = state.hasForgotten();
+        massCancel = state.massCancel();
+        massCancelled = state.massCancelled();
+        List.of(live, ended, names, earlierNames, requestNames).forEach(Map::clear);
+        state.live().forEach(order -> live.put(order.id(), order));
+        state.ended().forEach(order -> ended.put(order.id(), order));
+        state.names().forEach(alias -> names.put(alias.clientId(), alias));
+        state.earlierNames().forEach(alias -> earlierNames.put(alias.clientId(), alias));
+        state.requestNames().forEach(alias -> requestNames.put(alias.clientId(), alias));
+        trades.clear();
+        trades.addAll(state.trades());
+    }
+
+    /** A gap in the numbers means that some of the session's records were not read. */
+    void lastEvent(final long number) {
+        hasForgotten |= number > Math.max(lastEvent, 0) + 1;
+        lastEvent = number;
+    }
+
+    void keep(final Order order) {
+        final Order before = order.isLive() ? live.put(order.id(), order) : live.remove(order.id());
+        final UUID clientId = order.terms().clientId();
+        if (before == null) {
+            names.put(clientId, new Alias(clientId, order.id()));
+        } else if (!before.terms().clientId().equals(clientId)) {
+            remember(earlierNames, removeName(before));
+            names.put(clientId, new Alias(clientId, order.id()));
+        }
+        if (!order.isLive() && ended.put(order.id(), order) == null && ended.size() > KEPT) {
+            removeName(forgetOldest(ended));
+        }
+    }
+
+    /** An order that is forgotten stays so. */
+    void correct(final Order order) {
+        (order.isLive() ? live : ended).replace(order.id(), order);
+    }
+
+    void massCancelled(final String request, final int count) {
+        massCancelled = (request.equals(massCancel) ? massCancelled : 0) + count;
+        massCancel = request;
+    }
+
+    /** Remembers the ClOrdID of a cancel or replace, unless it has become the name of an order. */
+    void requested(final String name, final Order order) {
+        if (name != null && order != null && order(name) == null) {
+            remember(requestNames, new Alias(ClientIds.of(name), order.id()));
+        }
+    }
+
+    private void remember(final Map<UUID, Alias> aliases, final Alias alias) {
+        aliases.remove(alias.clientId());
+        aliases.put(alias.clientId(), alias);
+        if (aliases.size() > KEPT) {
+            forgetOldest(aliases);
+        }
+    }
+
+    private Alias removeName(final Order order) {
+        final Alias alias = new Alias(order.terms().clientId(), order.id());
+        names.remove(alias.clientId(), alias);
+        return alias;
+    }
+
+    private <T> T forgetOldest(final Map<?, T> entries) {
+        hasForgotten = true;
+        return entries.remove(entries.keySet().iterator().next());
+    }
+
+    void traded(final Execution trade) {
+        if (trades.size() == KEPT) {
+            trades.removeFirst();
+        }
+        trades.addLast(trade);
+    }
+
+    /** Removes a busted trade or corrects its price. Returns the id of its last report; 0 if it is forgotten. */
+    long bust(final long orderId, final long tradeId, final long correctedPrice, final long reportId) {
+        long executionId = 0;
+        for (int left = trades.size(); left > 0; left--) {
+            final Execution trade = trades.removeFirst();
+            final Fill fill = trade.fill();
+            if (trade.order().id() != orderId || fill.tradeId() != tradeId) {
+                trades.addLast(trade);
+                continue;
+            }
+            executionId = fill.executionId();
+            if (correctedPrice != OrderTerms.NONE) {
+                trades.addLast(new Execution(trade.id(), trade.kind(), trade.order(), trade.before(),
+                    new Fill(reportId, tradeId, correctedPrice, fill.quantity(), fill.liquidity(), fill.fee()),
+                    false));
+            }
+        }
+        return executionId;
+    }
+}

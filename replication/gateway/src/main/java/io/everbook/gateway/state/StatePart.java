@@ -1,0 +1,28 @@
+package io.everbook.gateway.state;
+
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/**
+ * A named part of the state that a checkpoint holds.
+ *
+ * @param <T>     an immutable record, which another thread writes to the checkpoint.
+ * @param name    the part's key in the checkpoint.
+ * @param type    the class of the record.
+ * @param save    copies the current state.
+ * @param restore sets the state, before the first record is read.
+ * @param salvage receives the state of a checkpoint that cannot be resumed, before any other is restored.
+ */
+public record StatePart<T>(String name, Class<T> type, Supplier<T> save, Consumer<T> restore, Consumer<T> salvage) {
+    /** Restores this part from the parts of a checkpoint. */
+    public void restoreFrom(final Map<String, Object> parts) {
+        restore.accept(type.cast(parts.get(name)));
+    }
+
+    /** Offers this part of a checkpoint for salvage, if the checkpoint has it. */
+    public void salvageFrom(final Map<String, Object> parts) {
+        Optional.ofNullable(type.cast(parts.get(name))).ifPresent(salvage);
+    }
+}

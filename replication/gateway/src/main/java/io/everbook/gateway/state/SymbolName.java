@@ -1,0 +1,33 @@
+package io.everbook.gateway.state;
+
+import io.everbook.api.EverbookException;
+
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * What the configuration calls an instrument.
+ *
+ * @param base     what is traded.
+ * @param quote    what is paid.
+ * @param price    null: as the instrument's scale says.
+ * @param quantity the same.
+ */
+public record SymbolName(String base, String quote, Decimals price, Decimals quantity) {
+    private static final Pattern FORM =
+        Pattern.compile("([A-Z0-9._-]{1,16})/([A-Z0-9._-]{1,16})(?:\\s*,\\s*(1?\\d)\\s*,\\s*(1?\\d))?");
+
+    /** Reads {@code BTC/USDT}, or with the decimals of prices and quantities {@code BTC/USDT,2,8}. */
+    public static SymbolName parse(final String key, final String text) {
+        final Matcher form = FORM.matcher(text);
+        if (!form.matches()) {
+            throw new EverbookException(key + "=" + text + " is neither BASE/QUOTE in capitals, such as BTC/USDT, nor"
+                + " that with the decimals of prices and of quantities, such as BTC/USDT,2,8");
+        }
+        return new SymbolName(form.group(1), form.group(2), decimals(form.group(3)), decimals(form.group(4)));
+    }
+
+    private static Decimals decimals(final String places) {
+        return places == null ? null : new Decimals(Integer.parseInt(places));
+    }
+}

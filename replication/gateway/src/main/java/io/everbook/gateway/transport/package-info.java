@@ -1,0 +1,4 @@
+/**
+ * What both doors need: ports, limits of connections, TLS, and customers' keys.
+ */
+package io.everbook.gateway.transport;

@@ -1,0 +1,292 @@
+package io.everbook.gateway.upstream;
+
+import io.aeron.Aeron;
+import io.aeron.driver.MediaDriver;
+import io.aeron.driver.ThreadingMode;
+import io.everbook.api.EventCursor;
+import io.everbook.api.EverbookException;
+import io.everbook.api.Xxh64;
+import io.everbook.client.ClientConfig;
+import io.everbook.client.JournalClient;
+import io.everbook.client.JournalDiscontinuityException;
+import io.everbook.client.ResumingJournalListener;
+import io.everbook.embedded.SnapshotFile;
+import io.everbook.engine.EngineConfig;
+import io.everbook.engine.MatchingEngine;
+import io.everbook.gateway.checkpoint.Recovery;
+import io.everbook.gateway.state.ExchangeView;
+import io.everbook.journal.RecordLayout;
+import io.everbook.journal.RecordView;
+import io.everbook.protocol.CommandHeaderDecoder;
+import io.everbook.protocol.CommandRefusedDecoder;
+import io.everbook.protocol.LogonAcceptedDecoder;
+import io.everbook.protocol.LogonDecoder;
+import io.everbook.protocol.MessageHeaderDecoder;
+import io.everbook.site.IpOnlyResolver;
+import io.everbook.site.driver.DriverDirectory;
+import org.agrona.CloseHelper;
+import org.agrona.DirectBuffer;
+import org.agrona.IoUtil;
+import org.agrona.collections.Int2ObjectHashMap;
+
+import java.io.IOException;
+import java.net.StandardSocketOptions;
+import java.nio.channels.DatagramChannel;
+import java.nio.file.Path;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.IntFunction;
+
+/**
+ * The way to an exchange of several sites: one connection for all sessions. Its media driver runs within its polls, so
+ * that no command waits for another thread.
+ */
+public final class ClusterExchangeLink extends ExchangeLink implements ResumingJournalListener {
+    private static final int BLOCK = MessageHeaderDecoder.ENCODED_LENGTH;
+    private static final int WINDOW = 1 << 20;
+    private static final long PROGRESS_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(5);
+    private static final long CATCH_UP_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(60);
+    /** Driver and client share one thread, which restoring a large snapshot occupies for minutes. */
+    private static final long DRIVER_TIMEOUT_NS = TimeUnit.HOURS.toNanos(1);
+
+    private final Int2ObjectHashMap<SessionSendQueue> lanes = new Int2ObjectHashMap<>();
+    private final Set<SessionSendQueue> busy = new LinkedHashSet<>();
+    private final RecordView record = new RecordView();
+    private final EventCursor events = new EventCursor();
+    private final MessageHeaderDecoder header = new MessageHeaderDecoder();
+    private final CommandHeaderDecoder command = new CommandHeaderDecoder();
+    private final ExchangeView venue;
+    private final Consumer<String> messages;
+    private EngineConfig engine;
+    private Recovery recovery;
+    private DriverDirectory driverDirectory;
+    private volatile String driverLoss;
+    private MediaDriver driver;
+    private Aeron aeron;
+    private JournalClient client;
+    private Batch batch;
+    private long snapshotSequence;
+    private long snapshotChain;
+    private long polledNs = System.nanoTime();
+    private long caughtUpNs = polledNs - CATCH_UP_TIMEOUT_NS;
+    private long recordNs = polledNs;
+    private String trouble = "";
+
+    /** Keeps a snapshot in the directory until it has read it. */
+    public ClusterExchangeLink(
+        final ExchangeView venue, final ClientConfig config, final EngineConfig engine, final Path directory,
+        final Consumer<String> messages) {
+        super(new GatewayRemarks(venue, engine.partition(), messages));
+        this.venue = venue;
+        this.engine = engine.amongSites();
+        this.messages = messages;
+        try {
+            connect(config.partition(engine.partition()), directory);
+        } catch (final RuntimeException ex) {
+            close();
+            throw ex;
+        }
+    }
+
+    /** Returns the settings for a link that replaces this one, because client settings can be used only once. */
+    public ClientConfig successorConfig() {
+        return client.successorConfig();
+    }
+
+    private void connect(final ClientConfig config, final Path directory) {
+        final String name = directory.resolve("aeron").toString();
+        driverDirectory = DriverDirectory.claim("the gateway's driver directory", name);
+        driver = MediaDriver.launch(new MediaDriver.Context()
+            .aeronDirectoryName(name).dirDeleteOnStart(true).dirDeleteOnShutdown(false)
+            .threadingMode(ThreadingMode.INVOKER).termBufferSparseFile(true).nameResolver(new IpOnlyResolver())
+            .clientLivenessTimeoutNs(DRIVER_TIMEOUT_NS).publicationUnblockTimeoutNs(2 * DRIVER_TIMEOUT_NS)
+            .socketRcvbufLength(receiveBuffer()).initialWindowLength(receiveBuffer())
+            .errorHandler(error -> onTrouble(String.valueOf(error))));
+        driverDirectory.watch(cause -> driverLoss = cause);
+        aeron = Aeron.connect(new Aeron.Context().aeronDirectoryName(driver.aeronDirectoryName())
+            .driverTimeoutMs(TimeUnit.NANOSECONDS.toMillis(DRIVER_TIMEOUT_NS))
+            .useConductorAgentInvoker(true).driverAgentInvoker(driver.sharedAgentInvoker())
+            .errorHandler(error -> onTrouble(String.valueOf(error))));
+        client = new JournalClient(config.aeron(aeron), directory.resolve("copy" + SnapshotFile.UNFINISHED), this);
+        batch = new Batch(client, engine.partition());
+    }
+
+    /** As much as the machine gives to a socket. */
+    private static int receiveBuffer() {
+        try (DatagramChannel probe = DatagramChannel.open()) {
+            return Math.min(WINDOW,
+                probe.setOption(StandardSocketOptions.SO_RCVBUF, WINDOW).getOption(StandardSocketOptions.SO_RCVBUF));
+        } catch (final IOException ex) {
+            throw new EverbookException("no UDP socket can be opened: " + ex, ex);
+        }
+    }
+
+    @Override
+    public int poll() {
+        if (driverLoss != null) {
+            throw new EverbookException(driverLoss + ": start the gateway again");
+        }
+        if (aeron.isClosed()) {
+            throw new EverbookException("the gateway stood still for so long that its media driver gave it up");
+        }
+        polledNs = System.nanoTime();
+        caughtUpNs = client.isLevel() ? polledNs : caughtUpNs;
+        final boolean hasCommands = !busy.isEmpty() || !remarks().isIdle();
+        final int sent = hasCommands && (client.isLevel() || isCatchingUp()) ? send(polledNs) : 0;
+        return sent + driver.sharedAgentInvoker().invoke() + aeron.conductorAgentInvoker().invoke() + client.poll();
+    }
+
+    /** A lane that had its turn goes to the end, so that none waits for a busy neighbour. */
+    private int send(final long nowNs) {
+        int work = remarks().send(batch::add, nowNs, client.isLevel());
+        for (final SessionSendQueue lane : List.copyOf(busy)) {
+            final int sent = lane.send(batch, nowNs, client.isLevel());
+            if ((sent > 0 || lane.isIdle()) && busy.remove(lane) && !lane.isIdle()) {
+                busy.add(lane);
+            }
+            work += sent;
+        }
+        batch.flush();
+        return work;
+    }
+
+    @Override
+    public boolean isLevel() {
+        return client.isLevel();
+    }
+
+    @Override
+    public boolean isCatchingUp() {
+        return client.hasLeader() && polledNs - recordNs < PROGRESS_TIMEOUT_NS
+            && polledNs - caughtUpNs < CATCH_UP_TIMEOUT_NS;
+    }
+
+    @Override
+    void send(final Request request, final BiConsumer<Request, String> back) {
+        final SessionSendQueue lane = lanes.computeIfAbsent(
+            request.session(), (IntFunction<SessionSendQueue>) id -> new SessionSendQueue(id, back));
+        lane.add(request);
+        busy.add(lane);
+    }
+
+    @Override
+    void decided(final Request request) {
+        lanes.get(request.session()).decided(request, System.nanoTime());
+    }
+
+    @Override
+    public void start(final Recovery from) {
+        recovery = from;
+    }
+
+    @Override
+    public void onSettings(final String settings) {
+        if (settings.isEmpty()) {
+            messages.accept("the site's build does not send its engine settings, so the gateway uses its own. Balances"
+                + " are wrong unless engine.* is the same as at the sites");
+        } else {
+            engine = EngineConfig.ofCanonical(settings).withCodeOf(engine).amongSites();
+            batch = new Batch(client, engine.partition());
+        }
+        engine.requirePolicies();
+    }
+
+    @Override
+    public long savedSequence() {
+        return recovery.sequence();
+    }
+
+    @Override
+    public boolean tryResume(final DirectBuffer buffer, final int length) {
+        if (length > 0) {
+            record.wrap(buffer, 0, length);
+        }
+        return recovery.tryResume(length > 0 && follows(recovery.chain()), engine);
+    }
+
+    @Override
+    public void onBeginning(final Path copy) {
+        if (copy == null) {
+            recovery.begin(new MatchingEngine(engine), engine);
+            return;
+        }
+        final SnapshotFile snapshot = SnapshotFile.load(copy);
+        snapshotSequence = snapshot.sequence();
+        snapshotChain = snapshot.chain();
+        recovery.begin(snapshot.restore(engine), engine);
+        IoUtil.delete(snapshot.path().toFile(), true);
+    }
+
+    @Override
+    public void onRecord(final DirectBuffer buffer, final int offset, final int length) {
+        record.wrap(buffer, offset, length);
+        verify();
+        recordNs = polledNs;
+        venue.onRecord(record);
+        remarks().onRecord(record);
+        if (record.commandLength() >= BLOCK + LogonDecoder.BLOCK_LENGTH
+            && header.wrap(record.buffer(), record.commandOffset()).templateId() == LogonDecoder.TEMPLATE_ID) {
+            onLogon(lanes.get(command.wrap(record.buffer(), record.commandOffset() + BLOCK).session()));
+        }
+    }
+
+    /** The chain before the oldest record that a site has is unknown; from the snapshot on it is the snapshot's. */
+    private void verify() {
+        final boolean isFirst = venue.sequence() == 0;
+        if (isFirst && record.sequence() > snapshotSequence + 1) {
+            throw new JournalDiscontinuityException("the sites' journals begin after their snapshot");
+        }
+        if (!isFirst && !follows(venue.chain())
+            || record.sequence() == snapshotSequence + 1 && !follows(snapshotChain)) {
+            throw new JournalDiscontinuityException("record " + record.sequence()
+                + " does not follow from those that the gateway has read, so a promotion has lost some of them");
+        }
+    }
+
+    private boolean follows(final long chain) {
+        return Xxh64.hash(record.buffer(), record.offset(), record.length() - RecordLayout.CHECKSUM_LENGTH, chain)
+            == record.checksum();
+    }
+
+    private void onLogon(final SessionSendQueue lane) {
+        for (events.wrap(record); lane != null && events.next();) {
+            if (events.templateId() == LogonAcceptedDecoder.TEMPLATE_ID) {
+                lane.onLogon(command.sendTimeNs(), record.connection(), new LogonAcceptedDecoder()
+                    .wrapAndApplyHeader(events.buffer(), events.offset(), header).lastCommandNumber());
+            } else if (events.templateId() == CommandRefusedDecoder.TEMPLATE_ID) {
+                lane.onLogonRefused(command.sendTimeNs(),
+                    new CommandRefusedDecoder().wrapAndApplyHeader(events.buffer(), events.offset(), header).reason());
+            }
+        }
+    }
+
+    @Override
+    public void onLeader() {
+        trouble = "";
+        batch.clear();
+        remarks().onLeader();
+        lanes.values().forEach(SessionSendQueue::unbind);
+    }
+
+    @Override
+    public void onTrouble(final String reason) {
+        final String kind = reason.replaceAll("\\d", "");
+        if (!kind.equals(trouble)) {
+            trouble = kind;
+            messages.accept(reason);
+        }
+    }
+
+    @Override
+    public void close() {
+        CloseHelper.quietClose(client);
+        if (driver != null) {
+            driver.sharedAgentInvoker().invoke();
+        }
+        CloseHelper.quietCloseAll(aeron, driver, driverDirectory);
+    }
+}

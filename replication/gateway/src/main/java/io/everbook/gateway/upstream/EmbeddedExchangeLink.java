@@ -1,0 +1,218 @@
+package io.everbook.gateway.upstream;
+
+import io.everbook.api.Command;
+import io.everbook.api.EventListener;
+import io.everbook.api.EverbookException;
+import io.everbook.api.TradingSession;
+import io.everbook.embedded.EmbeddedExchange;
+import io.everbook.embedded.EngineStart;
+import io.everbook.embedded.GatewayAccess;
+import io.everbook.gateway.checkpoint.Recovery;
+import io.everbook.gateway.state.ExchangeView;
+import io.everbook.gateway.state.ExchangeViewListener;
+import io.everbook.journal.JournalReader;
+import io.everbook.journal.RecordView;
+import org.agrona.CloseHelper;
+import org.agrona.collections.Int2ObjectHashMap;
+import org.agrona.collections.IntHashSet;
+import org.agrona.concurrent.Agent;
+import org.agrona.concurrent.AgentTerminationException;
+import org.agrona.concurrent.UnsafeBuffer;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+
+/**
+ * The way to an exchange in the same process, whose duty cycle runs within its polls. Records are read only once the
+ * exchange has made them as durable as it promises.
+ */
+public final class EmbeddedExchangeLink extends ExchangeLink implements ExchangeViewListener {
+    private static final int RECORDS_A_POLL = 2_048;
+    private static final EventListener NOBODY = new EventListener() {
+    };
+
+    private final Int2ObjectHashMap<TradingSession> sessions = new Int2ObjectHashMap<>();
+    private final Deque<Unsent> unsent = new ArrayDeque<>();
+    private final RecordView record = new RecordView();
+    private final ExchangeView venue;
+    private final EmbeddedExchange exchange;
+    private final Consumer<String> messages;
+    private final Agent agent;
+    private final JournalReader journal;
+    private boolean isLevel;
+
+    private record Unsent(Request request, BiConsumer<Request, String> back) {
+    }
+
+    /** The calling thread is the exchange's from now on. */
+    public EmbeddedExchangeLink(
+        final ExchangeView venue, final EmbeddedExchange exchange, final Consumer<String> messages) {
+        super(new GatewayRemarks(venue, exchange.config().engine().partition(), messages));
+        this.venue = venue;
+        this.messages = messages;
+        this.exchange = exchange;
+        agent = exchange.agent();
+        journal = JournalReader.open(exchange.config().directory().resolve("journal"));
+        try {
+            venue.add(this);
+            agent.onStart();
+        } catch (final RuntimeException ex) {
+            journal.close();
+            throw ex;
+        }
+    }
+
+    @Override
+    public void start(final Recovery recovery) {
+        final EngineStart start =
+            new EngineStart(exchange.config().engine(), exchange.config().directory().resolve("snapshots"));
+        while (recovery.sequence() > 0) {
+            if (recovery.tryResume(seekAfter(recovery.sequence(), recovery.chain()), start.config())) {
+                return;
+            }
+        }
+        recovery.begin(start.earliest(journal), start.config());
+        start.passedOver().forEach(reason -> messages.accept("the gateway skips a snapshot: " + reason));
+        if (journal.lastSequence() > 0) {
+            journal.seek(journal.firstSequence());
+        }
+    }
+
+    private boolean seekAfter(final long sequence, final long chain) {
+        if (sequence + 1 < journal.firstSequence() || sequence > journal.lastSequence()) {
+            return false;
+        }
+        journal.seek(sequence + 1);
+        return journal.chain() == chain;
+    }
+
+    /** What others have decided is read first: it may have ended a session's connection. */
+    @Override
+    public int poll() {
+        int work = guarded(agent::doWork) + read();
+        work += remarks().isIdle() ? 0 : remarks().send(this::remark, System.nanoTime(), false);
+        return work + (isAtEnd() && !unsent.isEmpty() ? submitAll() : 0) + read();
+    }
+
+    /** A request that has to wait for the records of earlier ones holds back its own session until the next poll. */
+    private int submitAll() {
+        final Map<Integer, List<Request>> inFlight = new HashMap<>();
+        final IntHashSet heldSessions = new IntHashSet();
+        final Deque<Unsent> held = new ArrayDeque<>();
+        final int count = unsent.size();
+        for (int i = 0; i < count; i++) {
+            final Unsent next = unsent.removeFirst();
+            final int session = next.request().session();
+            if (heldSessions.contains(session)
+                || guarded(() -> offer(next, inFlight.computeIfAbsent(session, id -> new ArrayList<>()))) == 0) {
+                heldSessions.add(session);
+                held.addFirst(next);
+            }
+        }
+        held.forEach(unsent::addFirst);
+        return count;
+    }
+
+    private boolean remark(final UnsafeBuffer command) {
+        guarded(() -> {
+            GatewayAccess.remark(exchange, command);
+            return 1;
+        });
+        return true;
+    }
+
+    private int read() {
+        guarded(() -> {
+            exchange.commit();
+            return 0;
+        });
+        int count = 0;
+        for (; count < RECORDS_A_POLL && !isAtEnd() && journal.next(record); count++) {
+            venue.onRecord(record);
+            remarks().onRecord(record);
+        }
+        isLevel |= isAtEnd();
+        return count;
+    }
+
+    private boolean isAtEnd() {
+        return journal.nextSequence() > exchange.sequence();
+    }
+
+    /** What the embedder's listeners throw is no reason to end; that the exchange has ended is. */
+    private int guarded(final Callable<Integer> step) {
+        try {
+            return step.call();
+        } catch (final Exception ex) {
+            if (ex instanceof AgentTerminationException || !exchange.isAlive()) {
+                throw new EverbookException("the exchange has ended: " + (ex.getCause() == null ? ex : ex.getCause()),
+                    ex);
+            }
+            messages.accept("a listener threw on the gateway's thread, which goes on: " + ex);
+            return 1;
+        }
+    }
+
+    @Override
+    public void onLoggedOut(final int participant) {
+        sessions.keySet().removeIf(session -> venue.seat(session).participant() == participant);
+    }
+
+    @Override
+    public boolean isLevel() {
+        return isLevel;
+    }
+
+    @Override
+    void send(final Request request, final BiConsumer<Request, String> back) {
+        unsent.addLast(new Unsent(request, back));
+    }
+
+    /** Returns 0 if the request has to wait, otherwise 1. */
+    private int offer(final Unsent next, final List<Request> inFlight) {
+        final Request request = next.request();
+        String refusal = "it was withdrawn";
+        if (request.isWanted().getAsBoolean()) {
+            final Command<?> command = request.checkedCommand(inFlight);
+            if (command == null) {
+                return 0;
+            }
+            inFlight.add(request);
+            refusal = submit(request, command);
+        }
+        if (refusal != null) {
+            next.back().accept(request, refusal);
+        }
+        return 1;
+    }
+
+    private String submit(final Request request, final Command<?> command) {
+        final TradingSession known = sessions.get(request.session());
+        long result = known == null ? TradingSession.CLOSED : known.submit(command);
+        if (result == TradingSession.CLOSED) {
+            try {
+                sessions.put(request.session(), exchange.logon(request.session(), NOBODY));
+            } catch (final EverbookException ex) {
+                return ex.getMessage();
+            }
+            result = sessions.get(request.session()).submit(command);
+        }
+        return result > 0 ? null : "the exchange is short of disk space, and takes cancels alone";
+    }
+
+    @Override
+    void decided(final Request request) {
+    }
+
+    @Override
+    public void close() {
+        CloseHelper.closeAll(journal, agent::onClose);
+    }
+}

@@ -1,0 +1,39 @@
+package io.everbook.gateway.upstream;
+
+import io.everbook.gateway.state.Decision;
+
+/**
+ * The submitter of a command. It receives exactly one outcome, on the gateway's thread.
+ */
+public interface RequestCallback {
+    /** What is to happen to a command that is next in its session. */
+    enum Verdict {
+        SEND,
+        /** The command and those after it wait. Allowed only while other commands are in flight. */
+        WAIT,
+        /** A remark is sent in its place. The remark's decision proves that the check saw the current state. */
+        REFUSE
+    }
+
+    /**
+     * Called before each attempt to send the command, with the submitters of the session's commands in flight. If this
+     * attempt is decided, the venue had read all other commands of the session by the time of the call.
+     */
+    default Verdict check(final Iterable<RequestCallback> inFlight) {
+        return Verdict.SEND;
+    }
+
+    /** Called when the command's record has been read. */
+    void onDecided(Decision decision);
+
+    /**
+     * Whether the decision of a new order waits until the order has finished matching. It then also holds the order's
+     * executions from later records.
+     */
+    default boolean awaitsMatching() {
+        return false;
+    }
+
+    /** Called when the gateway gives the command up. If it is in doubt, it may still be decided. */
+    void onFailed(String reason, boolean isInDoubt);
+}

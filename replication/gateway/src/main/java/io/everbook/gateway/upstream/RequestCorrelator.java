@@ -1,0 +1,141 @@
+package io.everbook.gateway.upstream;
+
+import io.everbook.api.Command;
+import io.everbook.api.SetClientIdWindow;
+import io.everbook.gateway.state.CommandResult;
+import io.everbook.gateway.state.Decision;
+import io.everbook.gateway.state.ExchangeView;
+import io.everbook.gateway.state.ExchangeViewListener;
+import io.everbook.gateway.state.Execution;
+import io.everbook.gateway.state.Memo;
+import io.everbook.gateway.state.SessionOrderCache;
+import org.agrona.collections.IntHashSet;
+
+import java.security.SecureRandom;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
+
+/**
+ * Takes the doors' commands, and tells each asker its record. The last of the venue's listeners, so that everything
+ * else knows of a record by then.
+ */
+public final class RequestCorrelator implements ExchangeViewListener {
+    private static final long TICKETS = 100_000_000_000_000_000L;
+    private static final int MEMOS_SINCE = 5;
+    private static final RequestCallback NOBODY = new RequestCallback() {
+        @Override
+        public void onDecided(final Decision decision) {
+        }
+
+        @Override
+        public void onFailed(final String reason, final boolean isInDoubt) {
+        }
+    };
+
+    private final Map<Long, Request> waiting = new LinkedHashMap<>();
+    private final Deque<PausedEntry> paused = new ArrayDeque<>();
+    private final IntHashSet equipped = new IntHashSet();
+    private final BiConsumer<Request, String> back = this::onHandedBack;
+    private final ExchangeView venue;
+    private final ExchangeLink link;
+    private long nextTicket = 1 + new SecureRandom().nextLong(TICKETS);
+    private long decided;
+
+    /** Of a venue that the link feeds. */
+    public RequestCorrelator(final ExchangeView venue, final ExchangeLink link) {
+        this.venue = venue;
+        this.link = link;
+    }
+
+    /** {@return why no command can be submitted now; null if one can} */
+    public String obstacle() {
+        if (!link.isLevel()) {
+            return "the gateway has no leader, or is reading the journal";
+        }
+        return venue.engine().logicVersion() >= MEMOS_SINCE ? null
+            : "gateways need logic version " + MEMOS_SINCE + ": run './everbook upgrade commit'";
+    }
+
+    /** Submits a command of a session that the engine has; gives its ticket. */
+    public long submit(
+        final int session, final Command<?> command, final Memo memo, final BooleanSupplier isWanted,
+        final RequestCallback asker) {
+        if (equipped.add(session) && !venue.view().session(session).keepsClientIds()) {
+            submit(session, new SetClientIdWindow().orders(SessionOrderCache.KEPT));
+        }
+        final long ticket = nextTicket++;
+        final Request request = new Request(ticket, session, command.memo(memo.add(Memo.TICKET, ticket).bytes()),
+            () -> waiting.containsKey(ticket) && isWanted.getAsBoolean(), asker);
+        waiting.put(ticket, request);
+        link.send(request, back);
+        return ticket;
+    }
+
+    /** Submits one whose answer concerns nobody. */
+    public void submit(final int session, final Command<?> command) {
+        submit(session, command, new Memo(), () -> true, NOBODY);
+    }
+
+    /** {@return how many aren't decided yet} */
+    public int waiting() {
+        return waiting.size();
+    }
+
+    /** {@return how many were} */
+    public long decided() {
+        return decided;
+    }
+
+    /** Gives up all that wait. */
+    public void abandon(final String reason) {
+        final List<Request> all = List.copyOf(waiting.values());
+        waiting.clear();
+        equipped.clear();
+        all.forEach(request -> request.asker().onFailed(reason, true));
+        while (!paused.isEmpty()) {
+            paused.remove().abandon(reason);
+        }
+    }
+
+    @Override
+    public void onDecision(final Decision decision) {
+        for (int left = paused.size(); left > 0; left--) {
+            final PausedEntry entry = paused.remove();
+            entry.onDecision(decision);
+            respondOrKeep(entry);
+        }
+        final CommandResult answer = decision.answer();
+        final Request request = answer == null ? null : waiting.get(answer.memo().number(Memo.TICKET));
+        if (request != null && request.session() == answer.session()) {
+            waiting.remove(request.ticket());
+            link.decided(request);
+            decided++;
+            if (request.asker().awaitsMatching() && venue.isPaused(answer.instrument())
+                && decision.executions().stream().anyMatch(each -> each.kind() == Execution.Kind.ACCEPTED)) {
+                respondOrKeep(new PausedEntry(request.asker(), decision));
+            } else {
+                request.asker().onDecided(decision);
+            }
+        }
+    }
+
+    private void respondOrKeep(final PausedEntry entry) {
+        if (entry.isFinished(venue)) {
+            entry.respond();
+        } else {
+            paused.add(entry);
+        }
+    }
+
+    private void onHandedBack(final Request request, final String reason) {
+        if (waiting.remove(request.ticket()) != null) {
+            equipped.remove(request.session());
+            request.asker().onFailed(reason, false);
+        }
+    }
+}

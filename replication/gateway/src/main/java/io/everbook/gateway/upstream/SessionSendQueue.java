@@ -1,0 +1,134 @@
+package io.everbook.gateway.upstream;
+
+import io.everbook.api.Command;
+import io.everbook.protocol.Reason;
+
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
+import java.util.stream.Stream;
+
+/**
+ * One session's commands on their way to the sites. Whenever anything is in doubt it logs the session on: the record of
+ * that logon comes after the records of all that was decided, and what is left is sent again under new numbers.
+ */
+final class SessionSendQueue {
+    private static final long TIMEOUT_NS = TimeUnit.MILLISECONDS.toNanos(500);
+    private static final long LOGON_TIMEOUT_MAX_NS = TimeUnit.SECONDS.toNanos(8);
+    private static final int IN_FLIGHT_MAX = 1_024;
+
+    private final Deque<Request> unsent = new ArrayDeque<>();
+    private final Deque<Request> sent = new ArrayDeque<>();
+    private final int session;
+    private final BiConsumer<Request, String> back;
+    private State state = State.UNBOUND;
+    private long logonMark;
+    private long connection;
+    private long nextNumber;
+    private long sinceNs;
+    private long logonTimeoutNs;
+
+    private enum State {
+        UNBOUND, LOGGING_ON, BOUND
+    }
+
+    SessionSendQueue(final int session, final BiConsumer<Request, String> back) {
+        this.session = session;
+        this.back = back;
+    }
+
+    boolean isIdle() {
+        return unsent.isEmpty() && sent.isEmpty();
+    }
+
+    void add(final Request request) {
+        unsent.addLast(request);
+    }
+
+    void decided(final Request request, final long nowNs) {
+        sent.removeFirstOccurrence(request);
+        sinceNs = nowNs;
+    }
+
+    void unbind() {
+        state = State.UNBOUND;
+    }
+
+    /**
+     * Adds as many commands as the batch has room for, and returns their number. While the gateway is behind, a session
+     * that is logged on keeps sending, so that cancels and renewals of the dead man's switch arrive in time. A logon
+     * waits, because the unread records may hold the missing responses or another gateway's logon.
+     */
+    int send(final Batch batch, final long nowNs, final boolean isCaughtUp) {
+        final boolean isLate = nowNs - sinceNs >= (state == State.LOGGING_ON ? logonTimeoutNs : TIMEOUT_NS);
+        if (isCaughtUp && (state == State.UNBOUND || isLate && (state == State.LOGGING_ON || !sent.isEmpty()))) {
+            return logOn(batch, nowNs);
+        }
+        int count = 0;
+        while (state == State.BOUND && !unsent.isEmpty() && sent.size() < IN_FLIGHT_MAX) {
+            if (!unsent.getFirst().isWanted().getAsBoolean()) {
+                back.accept(unsent.removeFirst(), "it was withdrawn");
+                continue;
+            }
+            final Command<?> command = unsent.getFirst().checkedCommand(sent);
+            if (command != null && batch.add(command, session, nextNumber)) {
+                sinceNs = sent.isEmpty() ? nowNs : sinceNs;
+                sent.addLast(unsent.removeFirst());
+                nextNumber++;
+                count++;
+            } else {
+                break;
+            }
+        }
+        return count;
+    }
+
+    /**
+     * Only the newest logon binds the lane. Another gateway may get commands in between two logons, and commands sent
+     * after the first would then be decided without knowledge of those. The timeout doubles, so a slow link binds too.
+     */
+    private int logOn(final Batch batch, final long nowNs) {
+        if (Stream.concat(sent.stream(), unsent.stream()).noneMatch(request -> request.isWanted().getAsBoolean())) {
+            handBack("it was withdrawn");
+            return 0;
+        }
+        final long mark = batch.nextMark();
+        if (!batch.addLogon(session, mark)) {
+            return 0;
+        }
+        logonTimeoutNs = state == State.LOGGING_ON ? Math.min(2 * logonTimeoutNs, LOGON_TIMEOUT_MAX_NS) : TIMEOUT_NS;
+        state = State.LOGGING_ON;
+        logonMark = mark;
+        sinceNs = nowNs;
+        return 1;
+    }
+
+    void onLogon(final long mark, final long from, final long lastCommandNumber) {
+        if (state == State.LOGGING_ON && mark == logonMark) {
+            state = State.BOUND;
+            connection = from;
+            nextNumber = lastCommandNumber + 1;
+            while (!sent.isEmpty()) {
+                unsent.addFirst(sent.removeLast());
+            }
+        } else if (state == State.BOUND && from != connection) {
+            state = State.UNBOUND;
+        }
+    }
+
+    void onLogonRefused(final long mark, final Reason reason) {
+        if (state == State.LOGGING_ON && mark == logonMark) {
+            handBack("the gateway's key doesn't open session " + session + ": " + reason);
+        }
+    }
+
+    private void handBack(final String reason) {
+        final List<Request> all = Stream.concat(sent.stream(), unsent.stream()).toList();
+        sent.clear();
+        unsent.clear();
+        state = State.UNBOUND;
+        all.forEach(request -> back.accept(request, reason));
+    }
+}

@@ -1,0 +1,86 @@
+package io.everbook.cli.admin;
+
+import io.everbook.api.Command;
+import io.everbook.cli.support.ExitCode;
+import io.everbook.cli.support.Report;
+import io.everbook.protocol.Reason;
+import io.everbook.site.PeerStatus;
+import picocli.CommandLine.Mixin;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * A mixin of commands that a person sends to the log: logs on, sends them one by one, and tells what came of each.
+ */
+public final class AdminCommandRunner {
+    @Mixin
+    private SiteOptions sites;
+
+    @Mixin
+    private OperatorOptions person;
+
+    @Mixin
+    private Report report;
+
+    private final Map<String, Command<?>> steps = new LinkedHashMap<>();
+
+    /** Creates an instance for the command-line parser. */
+    public AdminCommandRunner() {
+    }
+
+    /**
+     * Adds a command with its description.
+     *
+     * @param what the description for the output.
+     * @param command the command to send.
+     * @return this runner.
+     */
+    public AdminCommandRunner step(final String what, final Command<?> command) {
+        steps.put(what, command);
+        return this;
+    }
+
+    /** {@return the output, for commands that only query} */
+    public Report report() {
+        return report;
+    }
+
+    /**
+     * Queries the status of all sites.
+     *
+     * @param timeoutMs how long to wait for responses.
+     * @return the statuses by site id.
+     */
+    public Map<Integer, PeerStatus> statuses(final long timeoutMs) {
+        return sites.statuses(person.credentials(), timeoutMs);
+    }
+
+    /**
+     * Sends the commands until one is rejected, and returns the exit code. A pending approval does not stop it.
+     *
+     * @return the exit code.
+     */
+    public int run() {
+        final List<Map<String, String>> results = new ArrayList<>();
+        boolean done = true;
+        try (OperatorSession session = person.logOn(sites.client())) {
+            for (final Map.Entry<String, Command<?>> step : steps.entrySet()) {
+                final Reason outcome = session.send(step.getValue());
+                report.line("%s: %s", step.getKey(), OperatorSession.explain(outcome));
+                results.add(Map.of("step", step.getKey(), "outcome", outcome == Reason.NONE ? "DONE" : outcome.name()));
+                done &= outcome == Reason.NONE;
+                if (outcome != Reason.NONE && outcome != Reason.AWAITS_APPROVAL) {
+                    break;
+                }
+            }
+        }
+        if (steps.isEmpty()) {
+            report.line("nothing to do");
+        }
+        report.field("done", done).field("steps", results).end();
+        return done ? ExitCode.DONE : ExitCode.CHECK_FAILED;
+    }
+}

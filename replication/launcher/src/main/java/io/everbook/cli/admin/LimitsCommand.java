@@ -1,0 +1,129 @@
+package io.everbook.cli.admin;
+
+import io.everbook.api.EverbookException;
+import io.everbook.api.RaiseLimits;
+import io.everbook.cli.support.ExitCode;
+import io.everbook.cli.support.Report;
+import io.everbook.engine.EngineConfig;
+import io.everbook.site.PeerStatus;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.function.ObjIntConsumer;
+import java.util.stream.Collectors;
+
+/**
+ * {@code everbook limits}: shows how much the engine may hold, or raises that.
+ */
+@Command(name = "limits", description = "Shows the engine's limits in force, or raises those named. None shrinks.")
+public final class LimitsCommand implements Callable<Integer> {
+    private static final long TIMEOUT_MS = 5_000;
+
+    @Mixin
+    private AdminCommandRunner errand;
+
+    private final Map<Limit, Integer> wanted = new EnumMap<>(Limit.class);
+
+    private enum Limit {
+        ORDERS("Orders", RaiseLimits::maxOrders),
+        PARTICIPANTS("Participants", RaiseLimits::maxParticipants),
+        SESSIONS("Sessions", RaiseLimits::maxSessions),
+        CONNECTIONS("Connections", RaiseLimits::maxConnections),
+        INSTRUMENTS("Instruments", RaiseLimits::maxInstruments),
+        ACCOUNTS("Accounts", RaiseLimits::maxAccounts);
+
+        private final String title;
+        private final ObjIntConsumer<RaiseLimits> field;
+
+        Limit(final String title, final ObjIntConsumer<RaiseLimits> field) {
+            this.title = title;
+            this.field = field;
+        }
+
+        String word() {
+            return title.toLowerCase(Locale.ROOT);
+        }
+
+        /** Null where the site has no engine yet, or an older build. */
+        Long of(final PeerStatus status) {
+            return status.figures().get("limit" + title);
+        }
+    }
+
+    /**
+     * Creates the command.
+     */
+    public LimitsCommand() {
+    }
+
+    @Option(names = "--orders", paramLabel = "N", description = "Orders that may be live at once.")
+    void orders(final int most) {
+        wanted.put(Limit.ORDERS, most);
+    }
+
+    @Option(names = "--participants", paramLabel = "N", description = "Participants, the operator included.")
+    void participants(final int most) {
+        wanted.put(Limit.PARTICIPANTS, most);
+    }
+
+    @Option(names = "--sessions", paramLabel = "N", description = "Sessions, the operator's included.")
+    void sessions(final int most) {
+        wanted.put(Limit.SESSIONS, most);
+    }
+
+    @Option(names = "--connections", paramLabel = "N", description = "Open connections, the sites' own included.")
+    void connections(final int most) {
+        wanted.put(Limit.CONNECTIONS, most);
+    }
+
+    @Option(names = "--instruments", paramLabel = "N", description = "Instruments, removed ones included.")
+    void instruments(final int most) {
+        wanted.put(Limit.INSTRUMENTS, most);
+    }
+
+    @Option(names = "--accounts", paramLabel = "N", description = "Accounts.")
+    void accounts(final int most) {
+        wanted.put(Limit.ACCOUNTS, most);
+    }
+
+    @Override
+    public Integer call() {
+        final PeerStatus newest = errand.statuses(TIMEOUT_MS).values().stream()
+            .filter(status -> Limit.ORDERS.of(status) != null).max(Comparator.comparingLong(PeerStatus::sequence))
+            .orElseThrow(() -> new EverbookException(
+                "no site tells its limits: none answers, the key lacks the right STATUS, or their build is older"));
+        return wanted.isEmpty() ? show(newest, errand.report()) : raise(newest);
+    }
+
+    private static int show(final PeerStatus status, final Report report) {
+        for (final Limit limit : Limit.values()) {
+            report.line("%-12s %8d", limit.word(), limit.of(status));
+            report.field(limit.word(), limit.of(status));
+        }
+        report.end();
+        return ExitCode.DONE;
+    }
+
+    private int raise(final PeerStatus status) {
+        final RaiseLimits command = new RaiseLimits();
+        wanted.forEach((limit, most) -> limit.field.accept(command, checked(limit, most, limit.of(status))));
+        return errand.step(wanted.entrySet().stream().map(each -> each.getKey().word() + " " + each.getValue())
+            .collect(Collectors.joining(", ")), command).run();
+    }
+
+    /** The engine would say INVALID_FIELD and no more, and that only to the second person where it takes two. */
+    private static int checked(final Limit limit, final int most, final long inForce) {
+        if (most < inForce) {
+            throw new EverbookException(
+                "--" + limit.word() + " " + most + ": a limit can't shrink, and " + inForce + " is in force");
+        }
+        EngineConfig.ofCanonical("max" + limit.title + "=" + most); // throws above the most, and names that
+        return most;
+    }
+}

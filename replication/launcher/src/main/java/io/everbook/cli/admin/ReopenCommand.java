@@ -1,0 +1,54 @@
+package io.everbook.cli.admin;
+
+import io.everbook.api.SteerReopening;
+import io.everbook.protocol.Steering;
+import picocli.CommandLine.ArgGroup;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.Callable;
+
+/**
+ * {@code everbook reopen}: puts a plan into the log that takes instruments back to trading, or steers one.
+ */
+@Command(name = "reopen", description = "Takes instruments to trading step by step, after an outage or in the morning.")
+public final class ReopenCommand implements Callable<Integer> {
+    @ArgGroup(multiplicity = "1")
+    private What what;
+
+    @Option(names = "--instruments", paramLabel = "LIST", defaultValue = "all", description = "As in 1-20,35; or all.")
+    private String instruments;
+
+    @Mixin
+    private AdminCommandRunner errand;
+
+    private static final class What {
+        @Option(names = "--plan", paramLabel = "FILE|PRESET", description = "A file of steps, crypto or securities.")
+        private String plan;
+
+        @Option(names = "--steer", paramLabel = "HOW",
+            description = "hold, resume, back or next; or outage, which halts what trades.")
+        private Steering steering;
+    }
+
+    /**
+     * Creates the command.
+     */
+    public ReopenCommand() {
+    }
+
+    @Override
+    public Integer call() {
+        final List<InstrumentRange> ranges = InstrumentRange.parseAll(instruments);
+        if (what.plan != null) {
+            ReopenPlan.read(what.plan, ranges).forEach((range, plan) -> errand.step("re-open " + range, plan));
+        } else {
+            ranges.forEach(range -> errand.step(what.steering.name().toLowerCase(Locale.ROOT) + ", " + range,
+                new SteerReopening().instruments(range.first(), range.last()).steering(what.steering)));
+        }
+        return errand.run();
+    }
+}

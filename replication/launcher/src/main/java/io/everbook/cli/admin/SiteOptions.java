@@ -1,0 +1,96 @@
+package io.everbook.cli.admin;
+
+import io.everbook.api.EverbookException;
+import io.everbook.cli.support.OwnCredentials;
+import io.everbook.client.ClientConfig;
+import io.everbook.site.PeerStatus;
+import io.everbook.site.SiteConfig;
+import io.everbook.site.SiteList;
+import io.everbook.site.SiteMember;
+import io.everbook.site.SiteStatuses;
+import picocli.CommandLine.Option;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * A mixin that says where the sites are: by the configuration of one, or, for who isn't to have their secret, by their
+ * addresses alone.
+ */
+public final class SiteOptions {
+    @Option(names = "--config", paramLabel = "FILE", description = "Any site's properties file.")
+    private Path config;
+
+    @Option(names = "--members", paramLabel = "TEXT",
+        description = "In place of that, its cluster.members, and behind a ; its cluster.standbys.")
+    private String members;
+
+    @Option(names = "--host", paramLabel = "IP",
+        description = "This machine's address, for the answers; default: that of the configuration's site.")
+    private String host;
+
+    @Option(names = "--partition", paramLabel = "N", defaultValue = "1",
+        description = "With --members: their engine.partition; default ${DEFAULT-VALUE}.")
+    private int partition;
+
+    /** Creates an instance for the command-line parser. */
+    public SiteOptions() {
+    }
+
+    /** {@return the newest known list of sites} */
+    public SiteList list() {
+        return isConfigured() ? SiteList.newest(SiteConfig.load(config), List.of()) : new SiteList(0, members());
+    }
+
+    /** {@return the members and standbys} */
+    public List<SiteMember> members() {
+        return isConfigured() ? SiteConfig.load(config).sites() : SiteMember.parseAll(members);
+    }
+
+    /** {@return a client configuration with the addresses of the sites} */
+    public ClientConfig client() {
+        return isConfigured() ? client(SiteConfig.load(config), host) : client(members(), host).partition(partition);
+    }
+
+    /**
+     * Returns a client configuration. A null host stands for the site's own address.
+     *
+     * @param site a site's configuration.
+     * @param host this machine's address.
+     * @return a new configuration.
+     */
+    public static ClientConfig client(final SiteConfig site, final String host) {
+        return client(site.sites(), host == null ? site.host() : host).partition(site.engine().partition());
+    }
+
+    private static ClientConfig client(final List<SiteMember> sites, final String host) {
+        final ClientConfig client = new ClientConfig().localAddress(host);
+        sites.forEach(site -> client.member(site.id(), site.ingress(), site.inquiry()));
+        return client;
+    }
+
+    /**
+     * Queries all sites, with the cluster secret if a configuration is given and otherwise with a key.
+     *
+     * @param credentials the operator's key.
+     * @param timeoutMs how long to wait for responses.
+     * @return the statuses by site id.
+     */
+    public Map<Integer, PeerStatus> statuses(final OwnCredentials credentials, final long timeoutMs) {
+        final long timeoutNs = TimeUnit.MILLISECONDS.toNanos(timeoutMs);
+        if (isConfigured()) {
+            final SiteConfig site = SiteConfig.load(config);
+            return SiteStatuses.ask(site, host == null ? site.host() : host, timeoutNs);
+        }
+        return SiteStatuses.ask(members(), credentials.read(), host, timeoutNs);
+    }
+
+    private boolean isConfigured() {
+        if (config == null ? members == null || host == null : members != null) {
+            throw new EverbookException("where are the sites? Name a --config, or else --members and --host");
+        }
+        return config != null;
+    }
+}

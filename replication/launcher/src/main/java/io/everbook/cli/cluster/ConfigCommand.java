@@ -1,0 +1,64 @@
+package io.everbook.cli.cluster;
+
+import io.everbook.cli.support.ExitCode;
+import io.everbook.cli.support.Report;
+import io.everbook.cli.support.Table;
+import io.everbook.cli.support.Table.Tone;
+import io.everbook.site.Difference;
+import io.everbook.site.SiteConfig;
+import io.everbook.site.SiteStatuses;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * {@code everbook config check}: what would happen if a site were restarted with a file.
+ */
+@Command(name = "config", description = "Tells what a configuration would do.")
+public final class ConfigCommand {
+    private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(3);
+
+    /**
+     * Creates the command.
+     */
+    public ConfigCommand() {
+    }
+
+    @Command(description = "Holds a file against the sites that run, before its site is restarted with it."
+        + " Exit 1: the site would be refused, or the exchange would stop.")
+    int check(
+        @Option(names = "--config", paramLabel = "FILE", required = true,
+            description = "The site's properties file, as it is to be.") final Path file,
+        @Option(names = "--host", paramLabel = "IP",
+            description =
+                "This machine's address, for the answers; default: that of the file's site.") final String host,
+        @Mixin final Report report) {
+        final SiteConfig config = SiteConfig.load(file);
+        final RestartPreview restart =
+            new RestartPreview(config, SiteStatuses.ask(config, host == null ? config.host() : host, TIMEOUT_NS));
+        tell(restart.differences(), report);
+        restart.notes().forEach(note -> report.line("%s", note));
+        restart.obstacles().forEach(obstacle -> report.line("NO: %s", obstacle));
+        final boolean isSafe = restart.obstacles().isEmpty();
+        report.line(isSafe ? "%s can be restarted with this file" : "don't restart %s with this file", config.name());
+        report.field("site", config.name()).field("notes", restart.notes()).field("obstacles", restart.obstacles())
+            .field("safe", isSafe).end();
+        return isSafe ? ExitCode.DONE : ExitCode.CHECK_FAILED;
+    }
+
+    private static void tell(final List<Difference> differences, final Report report) {
+        report.field("differences", differences);
+        if (!differences.isEmpty()) {
+            final Table table = new Table("key", "in the file", "running at", "with", "may differ");
+            differences.forEach(each -> table.row(each.isAllowed() ? Tone.GOOD : Tone.BAD, each.key(),
+                Objects.toString(each.here(), "-"), each.site(), Objects.toString(each.there(), "-"),
+                each.isAllowed() ? "while sites restart" : "no"));
+            table.print(report);
+        }
+    }
+}

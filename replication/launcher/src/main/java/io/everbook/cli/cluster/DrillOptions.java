@@ -1,0 +1,59 @@
+package io.everbook.cli.cluster;
+
+import io.everbook.cli.support.ExitCode;
+import io.everbook.cli.support.Report;
+import picocli.CommandLine.Option;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.ToIntFunction;
+
+/**
+ * A mixin of commands that can be run as a drill, again and again, with a record of every time.
+ */
+final class DrillOptions {
+    @Option(names = "--every", defaultValue = "PT1H", paramLabel = "DURATION",
+        description = "From drill to drill, as in PT30S or PT24H (${DEFAULT-VALUE}).")
+    private Duration every;
+
+    @Option(names = "--times", defaultValue = "1", description = "How many drills (${DEFAULT-VALUE}).")
+    private int times;
+
+    @Option(names = "--record", defaultValue = "drills.jsonl", paramLabel = "FILE",
+        description = "Gets a line for every drill (${DEFAULT-VALUE}).")
+    private Path record;
+
+    private final List<Map<String, Object>> told = new ArrayList<>();
+
+    /** Each drill fills in its line, and gives an exit code; gives the worst. */
+    int run(final ToIntFunction<Map<String, Object>> drill) throws IOException {
+        int exitCode = ExitCode.DONE;
+        for (int i = 0; i < times; i++) {
+            if (i > 0) {
+                LockSupport.parkNanos(every.toNanos());
+            }
+            exitCode = Math.max(exitCode, drill.applyAsInt(nextLine()));
+            Files.writeString(record, Report.toJson(told.get(i)) + System.lineSeparator(),
+                StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+        }
+        return exitCode;
+    }
+
+    Map<String, Object> nextLine() {
+        told.add(new LinkedHashMap<>(Map.of("time", Instant.now().toString())));
+        return told.get(told.size() - 1);
+    }
+
+    List<Map<String, Object>> told() {
+        return told;
+    }
+}

@@ -1,0 +1,131 @@
+package io.everbook.cli.cluster;
+
+import io.everbook.api.EverbookException;
+import io.everbook.cli.support.ExitCode;
+import io.everbook.cli.support.Report;
+import io.everbook.site.generation.PromotionBlocker;
+import io.everbook.standby.Drill;
+import io.everbook.standby.Promotion;
+import io.everbook.standby.PromotionReport;
+import io.everbook.standby.Standby;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
+
+/**
+ * {@code everbook promote}: makes a standby the exchange, when the quorum is gone or on purpose; as a drill, a copy of
+ * it.
+ */
+@Command(name = "promote", description = "Makes a standby the exchange. Exit 1: it refused, and says why.")
+public final class PromoteCommand implements Callable<Integer> {
+    private static final String ROW = "%10s %12s %14s %14s %14s";
+
+    @Mixin
+    private StandbyOptions options;
+
+    @Option(names = "--planned", description = "The members run, and hand over: nothing is lost, nothing halts.")
+    private boolean planned;
+
+    @Option(names = "--members", paramLabel = "NAME", split = ",",
+        description = "The sites that vote from now on; default: the promoted one alone.")
+    private List<String> members = List.of();
+
+    @Option(names = "--force", description = "Without the right to be promoted: " + PromotionBlocker.RISK
+        + ". On a site that reports a FORK, keeps its history and drops the other.")
+    private boolean force;
+
+    @Option(names = "--keep-trading", description = "Instruments don't halt to wait for 'everbook reopen'.")
+    private boolean keepTrading;
+
+    @Option(names = "--drill", description = "Promote a copy, in isolation, while the standby goes on following.")
+    private boolean drill;
+
+    @Option(names = "--as-session", paramLabel = "ID", defaultValue = "${env:EVERBOOK_SESSION:-1}",
+        description = "In a drill with credentials: the operator's session that they open.")
+    private int session;
+
+    @Mixin
+    private DrillOptions drills;
+
+    @Mixin
+    private Report report;
+
+    /**
+     * Creates the command.
+     */
+    public PromoteCommand() {
+    }
+
+    @Override
+    public Integer call() throws IOException {
+        if (drill ? planned || force || keepTrading || !members.isEmpty() : planned && force) {
+            throw new EverbookException(drill ? "a --drill takes none of --planned, --members, --force, --keep-trading"
+                : "a --planned move needs no --force");
+        }
+        if (drill) {
+            final Drill each = options.drill(session);
+            final int exitCode = drills.run(told -> drillOnce(each, told));
+            report.field("drills", drills.told()).end();
+            return exitCode;
+        }
+        final Promotion promotion =
+            new Promotion(options.reason()).planned(planned).members(members).force(force).keepTrading(keepTrading);
+        final Standby standby = options.standby();
+        if (force) {
+            report.field("risk", PromotionBlocker.RISK).line("--force: %s", PromotionBlocker.RISK);
+        }
+        return StandbyOptions.attempt(report, () -> tell(standby.promote(promotion)));
+    }
+
+    private void tell(final PromotionReport done) {
+        report.field("site", done.site()).field("generation", done.generation()).field("members", done.members())
+            .field("received", done.received().toString()).field("leaderMs", done.leaderMs())
+            .field("lastSequence", done.lastSequence()).field("behind", done.behind()).field("outage", done.outage())
+            .field("sessions", done.sessions()).field("cut", done.cut()).field("file", done.file());
+        report.line("generation %d: %s, with a leader after %d ms", done.generation(),
+            String.join(", ", done.members()), done.leaderMs());
+        if (planned) {
+            report.line("handed over at sequence %d; nothing was lost", done.lastSequence());
+        } else {
+            tellLoss(done);
+        }
+        report.line("kept on %s in %s", done.site(), done.file());
+    }
+
+    private void tellLoss(final PromotionReport done) {
+        report.line("kept up to sequence %d, %d behind the members' last known commit", done.lastSequence(),
+            done.behind());
+        report.line("what a session was told above its kept numbers is lost; its client says what that is:");
+        report.line(ROW, "session", "participant", "kept command", "known above", "kept event");
+        done.sessions().stream().filter(each -> each.loggedOn() || each.knownCommand() > each.keptCommand())
+            .forEach(each -> report.line(ROW, each.session(), each.participant(), each.keptCommand(),
+                each.knownCommand() - each.keptCommand(), each.keptEvent()));
+        if (done.cut()) {
+            report.line("more sessions stand in the file");
+        }
+        report.line(done.outage() ? "instruments are halted: 'everbook reopen --plan' opens them"
+            : "instruments trade on as they were");
+    }
+
+    private int drillOnce(final Drill each, final Map<String, Object> told) {
+        try {
+            final Drill.Proof proof = each.run();
+            told.putAll(new TreeMap<>(Map.of("proven", true, "sequence", proof.sequence(),
+                "leaderMs", proof.leaderMs(), "notTraded", proof.notTraded())));
+            report.line("proven: a copy at sequence %d led after %d ms, and %s", proof.sequence(), proof.leaderMs(),
+                proof.notTraded().isEmpty() ? "two test sessions traded" : "decided commands; " + proof.notTraded());
+            return ExitCode.DONE;
+        } catch (final EverbookException failed) {
+            told.put("proven", false);
+            told.put("refused", failed.getMessage());
+            report.line("not proven: %s", failed.getMessage());
+            return ExitCode.CHECK_FAILED;
+        }
+    }
+}

@@ -1,0 +1,87 @@
+package io.everbook.cli.cluster;
+
+import io.aeron.CommonContext;
+import io.everbook.api.EverbookException;
+import io.everbook.api.KeyRight;
+import io.everbook.api.ParticipantKey;
+import io.everbook.cli.support.ExitCode;
+import io.everbook.cli.support.OwnCredentials;
+import io.everbook.cli.support.Report;
+import io.everbook.site.SiteConfig;
+import io.everbook.site.SiteRepair;
+import io.everbook.site.access.Claim;
+import io.everbook.site.access.KeyFile;
+import io.everbook.site.access.Keyring;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * {@code everbook quarantine}: has a site skip a command that broke an invariant and halted every site. To be run on
+ * every site, while none runs; the sites compare their lists before they vote.
+ */
+@Command(
+    name = "quarantine",
+    description = "Has a site skip a command that halted every site; run it for every site, then start them.")
+public final class QuarantineCommand implements Callable<Integer> {
+    @Option(names = "--config", paramLabel = "FILE", required = true, description = "The site's properties file.")
+    private Path config;
+
+    @Option(names = "--sequence", paramLabel = "N", required = true,
+        description = "The command's sequence, as the failure says.")
+    private long sequence;
+
+    @Option(names = "--reason", paramLabel = "TEXT", required = true, description = "Why; kept with the entry.")
+    private String reason;
+
+    @Mixin
+    private OwnCredentials credentials;
+
+    @Mixin
+    private Report report;
+
+    /**
+     * Creates the command.
+     */
+    public QuarantineCommand() {
+    }
+
+    @Override
+    public Integer call() {
+        final SiteConfig site = SiteConfig.load(config);
+        final SiteRepair.Quarantined done = SiteRepair.quarantine(site, sequence, signature(site) + reason);
+        report.line("%s skips sequence %d from its next start on; it skips %s, digest %s.",
+            site.name(), sequence, done.list().sequences(), done.list().digest());
+        if (!done.wasFailure()) {
+            report.line("Note: no failure at sequence %d is recorded in its directory.", sequence);
+        }
+        report.line("Do the same for every site, then start them: they compare the digest before they vote. The"
+            + " command's session gets CommandRejected QUARANTINED.");
+        report.field("site", site.name()).field("sequence", sequence).field("sequences", done.list().sequences())
+            .field("digest", done.list().digest()).field("failureRecorded", done.wasFailure()).end();
+        return ExitCode.DONE;
+    }
+
+    /** The log can't take it while every site stands, so the name goes into the site's list. */
+    private String signature(final SiteConfig site) {
+        final Keyring keyring = new KeyFile(site.directory()).read();
+        if (keyring == Keyring.NONE) {
+            return "";
+        }
+        if (!credentials.areGiven()) {
+            return "[no key] ";
+        }
+        final ParticipantKey key = keyring.find(
+            Claim.of(credentials.read().forRequest(CommonContext.IPC_CHANNEL.getBytes(StandardCharsets.US_ASCII))));
+        if (key == null || !key.has(KeyRight.SYSTEM)
+            || key.isExpired(TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis()))) {
+            throw new EverbookException("the credentials are of no person's key with the right SYSTEM");
+        }
+        return "[" + key.name() + "] ";
+    }
+}

@@ -1,0 +1,88 @@
+package io.everbook.cli.cluster;
+
+import io.everbook.api.MissingPolicyException;
+import io.everbook.site.Difference;
+import io.everbook.site.PeerStatus;
+import io.everbook.site.SiteConfig;
+import io.everbook.site.SiteList;
+import io.everbook.site.SiteMember;
+import io.everbook.site.SiteRules;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * What a restart of a site with a configuration would come to, by what the sites have answered.
+ */
+record RestartPreview(SiteConfig config, Map<Integer, PeerStatus> answers) {
+    /** From the others, and from what the site itself runs with. */
+    List<Difference> differences() {
+        return answers.values().stream().flatMap(status -> SiteRules.differences(config, status).stream()
+            .map(each -> status.member() == config.member() && !each.key().startsWith("engine.")
+                ? new Difference(each.key(), each.here(), each.site(), each.there(), "") : each)).toList();
+    }
+
+    /** Empty if it would be let in, and nothing would stop. */
+    List<String> obstacles() {
+        final List<String> obstacles = new ArrayList<>();
+        try {
+            config.engine().requirePolicies();
+        } catch (final MissingPolicyException ex) {
+            obstacles.add(ex.getMessage());
+        }
+        final Set<String> told = new HashSet<>();
+        differences().stream().filter(each -> !each.isAllowed() && told.add(each.refusal()))
+            .forEach(each -> obstacles.add(each.what() + ". " + each.refusal()));
+        if (answers.isEmpty()) {
+            obstacles.add("no site answers, so nothing was compared; 'everbook doctor' checks before a first start");
+        } else if (list().find(config.name()).isEmpty()) {
+            obstacles.add("the others don't list " + config.name() + ": 'everbook replace' adds a site");
+        } else if (isRunning() && members().stream().anyMatch(this::isSelf) && spare() < 0) {
+            obstacles.add("without " + config.name()
+                + " no majority is ready: the exchange would stop until it is back");
+        }
+        return obstacles;
+    }
+
+    List<String> notes() {
+        final List<String> notes = new ArrayList<>();
+        if (isRunning() && answers.get(config.member()).leads() && members().size() > 1) {
+            notes.add(config.name() + " leads: 'everbook switchover' first makes the pause shorter");
+        }
+        list().sites().stream().filter(site -> !answers.containsKey(site.id()) && !isSelf(site))
+            .forEach(site -> notes.add(site.name() + " doesn't answer, and wasn't compared"));
+        Stream.concat(config.members().stream(), config.standbys().sites().stream())
+            .filter(site -> !list().sites().contains(site)).forEach(site -> notes.add("the file names " + site.name()
+                + " otherwise than the list that 'everbook replace' has left, which counts: "
+                + SiteMember.renderAll(list().sites())));
+        return notes;
+    }
+
+    private SiteList list() {
+        return SiteList.newest(config, answers.values());
+    }
+
+    private List<SiteMember> members() {
+        return answers.values().stream().max(Comparator.comparingInt(PeerStatus::generation))
+            .map(status -> status.members(config)).orElse(config.members());
+    }
+
+    /** Ready members beyond a majority, this site not counted. */
+    private long spare() {
+        return members().stream().filter(site -> !isSelf(site)).map(site -> answers.get(site.id()))
+            .filter(status -> status != null && status.caughtUp()).count() - (members().size() / 2 + 1);
+    }
+
+    private boolean isRunning() {
+        return answers.containsKey(config.member());
+    }
+
+    private boolean isSelf(final SiteMember site) {
+        return site.id() == config.member();
+    }
+}

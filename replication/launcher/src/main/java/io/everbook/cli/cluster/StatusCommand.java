@@ -1,0 +1,147 @@
+package io.everbook.cli.cluster;
+
+import io.everbook.api.Epoch;
+import io.everbook.cli.admin.SiteOptions;
+import io.everbook.cli.support.ExitCode;
+import io.everbook.cli.support.OwnCredentials;
+import io.everbook.cli.support.Report;
+import io.everbook.cli.support.Table;
+import io.everbook.cli.support.Table.Tone;
+import io.everbook.site.PeerStatus;
+import io.everbook.site.SiteList;
+import io.everbook.site.SiteMember;
+import io.everbook.site.StandbyStatus;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.Callable;
+import java.util.stream.Stream;
+
+/**
+ * {@code everbook status}: role, epoch, positions and lag of every site, and whether it is ready, or why not.
+ */
+@Command(
+    name = "status",
+    description = "Shows every site's role, epoch, positions, lag and readiness. Exit 1: one is silent or not ready.")
+public final class StatusCommand implements Callable<Integer> {
+    private final Table table = new Table("site", "role", ">epoch", ">sequence", ">lag", ">chain", "ready");
+
+    @Mixin
+    private SiteOptions where;
+
+    @Mixin
+    private OwnCredentials credentials;
+
+    @Option(names = "--timeout", paramLabel = "MS", defaultValue = "3000",
+        description = "How long to wait for an answer; default ${DEFAULT-VALUE}.")
+    private long timeoutMs;
+
+    @Mixin
+    private Report report;
+
+    private List<SiteMember> listed;
+
+    /**
+     * Creates the command.
+     */
+    public StatusCommand() {
+    }
+
+    @Override
+    public Integer call() {
+        final Map<Integer, PeerStatus> answers = where.statuses(credentials, timeoutMs);
+        final PeerStatus leader = answers.values().stream().filter(PeerStatus::leads)
+            .max(Comparator.comparingLong(PeerStatus::epoch)).orElse(null);
+        final List<Map<String, Object>> sites = new ArrayList<>();
+        listed = SiteList.newest(where.list(), answers.values()).sites();
+        for (final SiteMember member : listed) {
+            sites.add(describe(member, answers.get(member.id()), leader));
+            tell(sites.get(sites.size() - 1));
+        }
+        table.print(report);
+        answers.values().stream().filter(each -> each.standby() != null).forEach(this::tellStandby);
+        if (leader != null && !leader.reopening().isEmpty()) {
+            report.field("reopening", leader.reopening()).line("instruments that re-open: %s", leader.reopening());
+        }
+        final boolean ready = leader != null && sites.stream().allMatch(each -> Boolean.TRUE.equals(each.get("ready")));
+        report.field("leader", leader == null ? null : leader.name()).field("ready", ready).field("sites", sites).end();
+        return ready ? ExitCode.DONE : ExitCode.CHECK_FAILED;
+    }
+
+    private Map<String, Object> describe(final SiteMember member, final PeerStatus status, final PeerStatus leader) {
+        final Map<String, Object> fields = new LinkedHashMap<>();
+        fields.put("name", member.name());
+        fields.put("member", member.id());
+        fields.put("answered", status != null);
+        fields.put("ready", status != null && status.notReady().isEmpty());
+        fields.put("reason", status == null ? "no answer" : status.notReady());
+        if (status != null) {
+            put(fields, status, leader);
+        }
+        return fields;
+    }
+
+    private void tell(final Map<String, Object> site) {
+        final boolean isReady = Boolean.TRUE.equals(site.get("ready"));
+        final String ready = isReady ? "yes" : "no: " + site.get("reason");
+        table.row(isReady ? Tone.GOOD : site.containsKey("role") ? Tone.DOUBTFUL : Tone.BAD, Stream.concat(
+            Stream.of("name", "role", "epoch", "sequence", "lag", "chain")
+                .map(key -> site.get(key) == null ? "-" : key.equals("epoch") ? epoch(site.get(key)) : site.get(key)),
+            Stream.of(ready)).toArray());
+    }
+
+    /** Generation and term, once there is more than one generation. */
+    private static String epoch(final Object told) {
+        final long epoch = (Long) told;
+        return (Epoch.generation(epoch) == 0 ? "" : Epoch.generation(epoch) + ".") + Epoch.term(epoch);
+    }
+
+    private void tellStandby(final PeerStatus status) {
+        final StandbyStatus standby = status.standby();
+        report.line("%s follows %s, %d commands, %d bytes and %d ms behind; %s; promotion %s", status.name(),
+            Objects.requireNonNullElse(source(standby), "nobody"), standby.lagCommands(), standby.lagBytes(),
+            standby.lagMs(),
+            standby.notPromotable().isEmpty() ? "could be promoted" : "can't be promoted: " + standby.notPromotable(),
+            standby.proven() == null ? "never proven" : "last proven " + standby.proven());
+    }
+
+    private String source(final StandbyStatus standby) {
+        return listed.stream().filter(each -> each.id() == standby.source()).map(SiteMember::name)
+            .findFirst().orElse(null);
+    }
+
+    private void put(final Map<String, Object> fields, final StandbyStatus standby) {
+        fields.put("source", source(standby));
+        fields.put("lagCommands", standby.lagCommands());
+        fields.put("lagBytes", standby.lagBytes());
+        fields.put("lagMs", standby.lagMs());
+        fields.put("promotable", standby.notPromotable().isEmpty());
+        fields.put("notPromotable", standby.notPromotable());
+        fields.put("promotionProven", Objects.toString(standby.proven(), null));
+    }
+
+    private void put(final Map<String, Object> fields, final PeerStatus status, final PeerStatus leader) {
+        fields.put("role", status.roleName());
+        fields.put("epoch", status.epoch());
+        fields.put("sequence", status.sequence());
+        fields.put("chain", Long.toHexString(status.chain()));
+        fields.put("lag", leader == null ? null : Math.max(0, leader.sequence() - status.sequence()));
+        fields.put("logPosition", status.logPosition());
+        fields.put("commitPosition", status.commitPosition());
+        fields.put("caughtUp", status.caughtUp());
+        fields.put("logicVersion", status.logicVersion());
+        fields.put("maxLogicVersion", status.maxLogicVersion());
+        fields.put("generation", status.generation());
+        if (status.standby() != null) {
+            put(fields, status.standby());
+        }
+        fields.put("figures", status.figures());
+    }
+}

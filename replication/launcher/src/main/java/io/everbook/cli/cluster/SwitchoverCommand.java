@@ -1,0 +1,126 @@
+package io.everbook.cli.cluster;
+
+import io.aeron.driver.MediaDriver;
+import io.aeron.driver.ThreadingMode;
+import io.everbook.api.EverbookException;
+import io.everbook.api.MoveLeader;
+import io.everbook.cli.admin.OperatorOptions;
+import io.everbook.cli.admin.OperatorSession;
+import io.everbook.cli.admin.SiteOptions;
+import io.everbook.cli.support.ExitCode;
+import io.everbook.cli.support.Report;
+import io.everbook.protocol.Reason;
+import io.everbook.site.SiteConfig;
+import io.everbook.site.Switchover;
+import io.everbook.site.driver.PrivateDrivers;
+import org.agrona.concurrent.SleepingMillisIdleStrategy;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.concurrent.Callable;
+
+/**
+ * {@code everbook switchover}: moves the leadership to a named site on purpose; as a drill, to the next site again and
+ * again, with a record of every one.
+ */
+@Command(
+    name = "switchover",
+    description = "Moves the leadership to a site on purpose, with nothing in doubt to a client.")
+public final class SwitchoverCommand implements Callable<Integer> {
+    @Spec
+    private CommandSpec spec;
+
+    @Mixin
+    private Report report;
+
+    @Mixin
+    private OperatorOptions person;
+
+    @Option(names = "--config", paramLabel = "FILE", required = true,
+        description = "The properties file of any of the sites: names the members and holds their secret.")
+    private Path config;
+
+    @Option(names = "--to", paramLabel = "SITE", description = "That is to lead; the next one in a drill.")
+    private String target;
+
+    @Option(names = "--host", paramLabel = "ADDRESS",
+        description = "This machine's IP address, as the sites can reach it; that of the file's site if not given.")
+    private String host;
+
+    @Option(names = "--drill", description = "Move on and on, and keep a record.")
+    private boolean drill;
+
+    @Mixin
+    private DrillOptions drills;
+
+    /**
+     * Creates the command.
+     */
+    public SwitchoverCommand() {
+    }
+
+    @Override
+    public Integer call() throws IOException {
+        if (drill == (target != null)) {
+            throw new ParameterException(spec.commandLine(), "Name a site with --to, or ask for a --drill.");
+        }
+        try {
+            return drill ? drills.run(this::moveOnce) : moveOnce(drills.nextLine());
+        } finally {
+            report.field("moves", drills.told()).end();
+        }
+    }
+
+    private int moveOnce(final Map<String, Object> told) {
+        try {
+            final Switchover.Moved moved = move();
+            told.put("from", moved.from());
+            told.put("to", moved.to());
+            told.put("moved", moved.moved());
+            told.put("gapMs", moved.gapMs());
+            told.put("epoch", moved.epoch());
+            report.line("%s led, %s leads; connections held for %.0f ms", moved.from(), moved.to(), moved.gapMs());
+            return moved.moved() ? ExitCode.DONE : ExitCode.CHECK_FAILED;
+        } catch (final EverbookException refused) {
+            told.put("moved", false);
+            told.put("refused", refused.getMessage());
+            report.line("not moved: %s", refused.getMessage());
+            return ExitCode.CHECK_FAILED;
+        }
+    }
+
+    /** Everything is opened for one move: hours may pass until the next. */
+    private Switchover.Moved move() {
+        final SiteConfig site = SiteConfig.load(config);
+        try (OperatorSession session = person.isNamed() ? person.logOn(SiteOptions.client(site, host)) : null;
+            MediaDriver driver = PrivateDrivers.launchEmbedded(driver());
+            Switchover switchover = new Switchover(site, host, driver.aeronDirectoryName())) {
+            return session == null ? switchover.move(target) : switchover.move(target, member -> ask(session, member));
+        }
+    }
+
+    private static void ask(final OperatorSession session, final int member) {
+        final Reason outcome = session.send(new MoveLeader().target(member));
+        if (outcome != Reason.NONE) {
+            throw new EverbookException(OperatorSession.explain(outcome));
+        }
+    }
+
+    /** It sleeps: the command often runs beside a site, which needs its processors most during the election. */
+    private static MediaDriver.Context driver() {
+        return new MediaDriver.Context()
+            .dirDeleteOnShutdown(true)
+            .threadingMode(ThreadingMode.SHARED)
+            .sharedIdleStrategy(new SleepingMillisIdleStrategy(1))
+            .termBufferSparseFile(true)
+            .publicationTermBufferLength(1 << 16)
+            .ipcTermBufferLength(1 << 16);
+    }
+}

@@ -1,0 +1,42 @@
+package io.everbook.cli.init;
+
+import io.everbook.cli.support.SystemCommand;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+
+/**
+ * Where a user's sites keep their files, unless told otherwise.
+ *
+ * @param configurations the directory of their properties files.
+ * @param data           the directory above their own.
+ * @param driverPrefix   what the name of a media driver's directory begins with: all users share its place.
+ */
+record DefaultDirectories(Path configurations, Path data, String driverPrefix) {
+    static final DefaultDirectories SYSTEM =
+        new DefaultDirectories(Path.of("/etc/everbook"), Path.of("/var/lib/everbook"), "everbook-");
+    private static final Path MEMORY = Path.of("/dev/shm");
+
+    static DefaultDirectories ofThisUser() {
+        return SystemCommand.isRoot() ? SYSTEM : of(System.getenv(), System.getProperty("user.name"));
+    }
+
+    static DefaultDirectories of(final Map<String, String> environment, final String user) {
+        final Path home = named(environment, "HOME", Path.of(System.getProperty("user.home")));
+        return new DefaultDirectories(
+            named(environment, "XDG_CONFIG_HOME", home.resolve(".config")).resolve("everbook"),
+            named(environment, "XDG_DATA_HOME", home.resolve(".local/share")).resolve("everbook"),
+            "everbook-" + user.replaceAll("[^\\w.-]", "_") + "-");
+    }
+
+    Path driver(final String site) {
+        return (Files.isDirectory(MEMORY) ? MEMORY : Path.of(System.getProperty("java.io.tmpdir")))
+            .resolve(driverPrefix + site);
+    }
+
+    private static Path named(final Map<String, String> environment, final String name, final Path otherwise) {
+        final Path path = Path.of(environment.getOrDefault(name, ""));
+        return path.isAbsolute() ? path : otherwise;
+    }
+}

@@ -1,0 +1,112 @@
+package io.everbook.cli.participants;
+
+import io.everbook.api.EverbookException;
+import io.everbook.api.KeyRight;
+import io.everbook.api.ParticipantKey;
+import io.everbook.api.Quota;
+import io.everbook.cli.journal.AdminCommands;
+import io.everbook.cli.support.ExitCode;
+import io.everbook.cli.support.Report;
+import io.everbook.cli.support.Table;
+import io.everbook.cli.support.Table.Tone;
+import io.everbook.client.Credentials;
+import io.everbook.engine.AccessView;
+import io.everbook.site.SiteConfig;
+import io.everbook.site.access.KeyFile;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * {@code everbook participants list}: who may come in, as a site has written it down.
+ */
+@Command(name = "list", description = "Shows participants with their sessions, keys and quotas; on a site's machine.")
+final class ParticipantListCommand implements Callable<Integer> {
+    @Option(names = "--config", paramLabel = "FILE", required = true, description = "The site's properties file.")
+    private Path config;
+
+    @Mixin
+    private Report report;
+
+    private final Table table = new Table(">participant", "has", "may", "limits");
+    private SiteConfig site;
+    private AccessView view;
+
+    @Override
+    public Integer call() {
+        site = SiteConfig.load(config);
+        view = new KeyFile(site.directory()).read().view();
+        if (view == AccessView.NONE) {
+            throw new EverbookException(site.directory() + " has no list of keys. A running site writes one from logic"
+                + " version 3 on: 'everbook upgrade commit'");
+        }
+        report.field("participants", view.firms().stream().map(this::tell).toList());
+        table.print(report);
+        final List<String> approvals = view.approvals().stream().map(AdminCommands::name).toList();
+        if (!approvals.isEmpty()) {
+            report.line("two persons for: %s", String.join(", ", approvals));
+        }
+        report.field("approvals", approvals).end();
+        return ExitCode.DONE;
+    }
+
+    private Map<String, Object> tell(final AccessView.Firm firm) {
+        final int id = firm.participant();
+        final Quota quota = firm.quota();
+        table.row(Tone.STRONG, id, "", "", limits(limit(quota.connections(), "connections"),
+            limit(quota.messages(), "messages/s"), limit(quota.questions(), "questions/s")));
+        final boolean isConfigured = !firm.isConfiguredRevoked() && site.participants().ids().contains(id);
+        final Map<String, Object> fields = new LinkedHashMap<>(Map.of("participant", id));
+        fields.put("quota", quota);
+        fields.put("sessions", view.seats().stream().filter(seat -> seat.participant() == id).map(this::tell).toList());
+        fields.put("keys", Stream.concat(Stream.ofNullable(isConfigured ? ParticipantKey.configured(id) : null),
+            view.keys().stream().filter(key -> key.participant() == id)).map(this::tell).toList());
+        return fields;
+    }
+
+    private Map<String, Object> tell(final AccessView.Seat seat) {
+        table.row(Tone.PLAIN, "", "session " + seat.session(), words(rights(seat.roles())), "");
+        return new TreeMap<>(Map.of("session", seat.session(), "roles", rights(seat.roles())));
+    }
+
+    private Map<String, Object> tell(final ParticipantKey key) {
+        final boolean isExpired = key.isExpired(TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis()));
+        final String expires = key.expireTimeNs() == 0 ? null : Instant.ofEpochSecond(0, key.expireTimeNs()).toString();
+        table.row(isExpired ? Tone.BAD : Tone.PLAIN, "", "key " + key.name(), words(rights(key.rights())), limits(
+            key.sessions().isEmpty() ? "" : "sessions " + key.sessions(),
+            key.networks().isEmpty() ? "" : "from " + key.networks(),
+            expires == null ? "" : (isExpired ? "EXPIRED " : "expires ") + expires));
+        final Map<String, Object> fields = new TreeMap<>(Map.of("name", key.name(), "rights", rights(key.rights()),
+            "sessions", key.sessions(), "networks", key.networks(), "expired", isExpired));
+        fields.put("expires", expires);
+        fields.put("publicKey", key.proof().startsWith(Credentials.KEY) ? key.proof() : null);
+        return fields;
+    }
+
+    private static String limit(final int value, final String unit) {
+        return value == 0 ? "" : value + " " + unit;
+    }
+
+    private static String limits(final String... each) {
+        return Stream.of(each).filter(limit -> !limit.isEmpty()).collect(Collectors.joining(", "));
+    }
+
+    private static String words(final List<KeyRight> rights) {
+        return rights.stream().map(KeyRight::name).collect(Collectors.joining(" "));
+    }
+
+    private static List<KeyRight> rights(final int bits) {
+        return Stream.of(KeyRight.values()).filter(right -> (bits & right.bit()) != 0).toList();
+    }
+}

@@ -1,0 +1,4 @@
+/**
+ * The commands that manage participants and their keys.
+ */
+package io.everbook.cli.participants;

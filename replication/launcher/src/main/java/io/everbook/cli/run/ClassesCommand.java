@@ -1,0 +1,90 @@
+package io.everbook.cli.run;
+
+import io.everbook.api.EverbookException;
+import io.everbook.api.JvmFlags;
+import io.everbook.cli.support.ExitCode;
+import io.everbook.cli.support.Report;
+import io.everbook.cli.support.SystemCommand;
+import org.agrona.IoUtil;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+
+/**
+ * {@code everbook classes}: writes the JVM's shared class data beside the jar, where the launchers look for it. One
+ * process makes the {@link ClassPreloader} and lists what it loads, another writes those classes out, parsed and
+ * verified.
+ */
+@Command(name = "classes", description = "Prepares the classes of a site and of its commands, so that they start"
+    + " sooner. Run it again after an upgrade of Everbook or of Java.")
+public final class ClassesCommand implements Callable<Integer> {
+    private static final String ARCHIVE_FLAG = "-XX:SharedArchiveFile=";
+
+    private final Path jar = Path.of(System.getProperty("java.class.path")).toAbsolutePath();
+
+    @Mixin
+    private Report report;
+
+    /**
+     * Creates the command.
+     */
+    public ClassesCommand() {
+    }
+
+    @Override
+    public Integer call() {
+        if (!Files.isRegularFile(jar) || !jar.toString().endsWith(".jar")) {
+            throw new EverbookException("that takes the launcher, or java -jar: the class path is not one jar");
+        }
+        final Path archive = Path.of(jar.toString().replaceFirst("jar$", "jsa"));
+        if (!Files.isWritable(jar.getParent())) {
+            throw new EverbookException("can't write " + archive + ": run it as the owner of that directory");
+        }
+        try {
+            write(archive);
+            report.line("%s is written: from now on sites and commands start with it", archive);
+            report.field("archive", archive.toString()).field("bytes", Files.size(archive)).end();
+            return ExitCode.DONE;
+        } catch (final IOException ex) {
+            throw new EverbookException("can't write " + archive + ": " + ex, ex);
+        }
+    }
+
+    /** Sites that run have the old file mapped: it is replaced, never written to. */
+    private void write(final Path archive) throws IOException {
+        final Path work = Files.createTempDirectory(jar.getParent(), "classes-");
+        try {
+            final Path list = work.resolve("list");
+            final Path draft = work.resolve("draft.jsa");
+            final List<String> tour = new ArrayList<>(JvmFlags.required());
+            tour.addAll(List.of("-XX:DumpLoadedClassList=" + list, ClassPreloader.class.getName(), work.toString()));
+            java(tour);
+            java(List.of("-Xshare:dump", "-XX:SharedClassListFile=" + list, ARCHIVE_FLAG + draft));
+            Files.setPosixFilePermissions(draft, PosixFilePermissions.fromString("r--r--r--"));
+            Files.move(draft, archive, StandardCopyOption.ATOMIC_MOVE);
+        } finally {
+            IoUtil.delete(work.toFile(), true);
+        }
+    }
+
+    /** With this process's flags, since the data fits only a JVM with the same layout of objects. */
+    private void java(final List<String> more) {
+        final List<String> command = new ArrayList<>();
+        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
+            .filter(flag -> flag.matches("-(D|X|-enable-native|-sun-misc).*") && !flag.startsWith(ARCHIVE_FLAG))
+            .forEach(command::add);
+        command.addAll(List.of("-cp", jar.toString()));
+        command.addAll(more);
+        SystemCommand.run(command.toArray(String[]::new));
+    }
+}

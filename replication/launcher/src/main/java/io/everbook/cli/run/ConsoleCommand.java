@@ -1,0 +1,53 @@
+package io.everbook.cli.run;
+
+import io.everbook.cli.support.ExitCode;
+import io.everbook.cli.support.ListenAddress;
+import io.everbook.cli.support.Report;
+import io.everbook.console.Console;
+import io.everbook.console.ConsoleConfig;
+import io.everbook.site.SiteConfig;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CountDownLatch;
+
+/** {@code everbook console}. */
+@Command(name = "console", description = "Serves metrics, health and a page about the sites, until it is told to end.")
+public final class ConsoleCommand implements Callable<Integer> {
+    @Option(names = "--config", paramLabel = "FILE", required = true,
+        description = "The properties file of the site on this machine; once for each, if there are several.")
+    private List<Path> configs;
+
+    @Option(names = "--listen", paramLabel = "[IP:]PORT", defaultValue = "127.0.0.1:" + ConsoleConfig.PORT,
+        converter = ListenAddress.class, description = "It asks for no password; default ${DEFAULT-VALUE}.")
+    private InetSocketAddress listen;
+
+    @Option(names = "--host", paramLabel = "IP",
+        description = "This machine's address, for the sites' answers; default: that of the configuration's site.")
+    private String host;
+
+    @Mixin
+    private Report report;
+
+    /** Creates an instance for the command-line parser. */
+    public ConsoleCommand() {
+    }
+
+    @Override
+    public Integer call() throws InterruptedException {
+        final ConsoleConfig config = new ConsoleConfig().listen(listen).host(host);
+        configs.forEach(file -> config.site(SiteConfig.load(file)));
+        try (Console console = Console.launch(config)) {
+            Runtime.getRuntime().addShutdownHook(new Thread(console::close, "console-close"));
+            report.line("READY http://%s:%d/", listen.getHostString(), console.port());
+            report.field("port", console.port()).end();
+            new CountDownLatch(1).await();
+            return ExitCode.DONE;
+        }
+    }
+}

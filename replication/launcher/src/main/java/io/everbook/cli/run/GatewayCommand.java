@@ -1,0 +1,54 @@
+package io.everbook.cli.run;
+
+import io.everbook.cli.support.ExitCode;
+import io.everbook.cli.support.ListenAddress;
+import io.everbook.cli.support.Report;
+import io.everbook.console.MetricsServer;
+import io.everbook.gateway.Gateway;
+import io.everbook.gateway.GatewayConfig;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.util.concurrent.Callable;
+
+/**
+ * {@code everbook gateway}: doors for FIX and JSON in front of the sites.
+ */
+@Command(name = "gateway", description = "Serves FIX and JSON in front of the sites, until it is told to end.")
+public final class GatewayCommand implements Callable<Integer> {
+    @Option(names = "--config", paramLabel = "FILE", required = true, description = "The gateway's properties file.")
+    private Path config;
+
+    @Option(names = "--metrics", paramLabel = "[IP:]PORT", converter = ListenAddress.class,
+        description = "Serves /metrics, /health/live and /health/ready there.")
+    private InetSocketAddress metrics;
+
+    @Mixin
+    private Report report;
+
+    /**
+     * For picocli.
+     */
+    public GatewayCommand() {
+    }
+
+    @Override
+    public Integer call() {
+        try (Gateway gateway = Gateway.launch(GatewayConfig.load(config));
+            MetricsServer server = metrics == null ? null : GatewayMetrics.serve(metrics, gateway::status)) {
+            Runtime.getRuntime().addShutdownHook(new Thread(gateway::close, "gateway-close"));
+            if (server != null) {
+                report.line("METRICS port=%d", server.port());
+            }
+            gateway.awaitReady();
+            report.line("READY fix=%d json=%d sequence=%d", gateway.fixPort(), gateway.jsonPort(),
+                gateway.status().sequence());
+            gateway.awaitEnd();
+            report.field("config", config.toString()).field("sequence", gateway.status().sequence()).end();
+            return ExitCode.DONE;
+        }
+    }
+}

@@ -1,0 +1,42 @@
+package io.everbook.cli.run;
+
+import io.everbook.console.MetricsServer;
+import io.everbook.gateway.GatewayStatus;
+import io.prometheus.metrics.core.metrics.CounterWithCallback;
+import io.prometheus.metrics.core.metrics.GaugeWithCallback;
+import io.prometheus.metrics.model.registry.PrometheusRegistry;
+
+import java.net.InetSocketAddress;
+import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
+
+/** The metrics and the health of a gateway's process. */
+final class GatewayMetrics {
+    private final PrometheusRegistry registry = new PrometheusRegistry();
+    private final Supplier<GatewayStatus> status;
+
+    private GatewayMetrics(final Supplier<GatewayStatus> status) {
+        this.status = status;
+    }
+
+    static MetricsServer serve(final InetSocketAddress address, final Supplier<GatewayStatus> status) {
+        final GatewayMetrics metrics = new GatewayMetrics(status);
+        metrics.gauge("ready", "1 if it serves customers.", now -> now.isReady() ? 1 : 0);
+        metrics.gauge("connections", "Customers' connections.", GatewayStatus::connections);
+        metrics.gauge("commands_waiting", "Commands that aren't decided yet.", GatewayStatus::commandsWaiting);
+        metrics.counter("commands_total", "Its commands that were decided.", GatewayStatus::commandsDecided);
+        metrics.counter("records_total", "The sequence that it has read up to.", GatewayStatus::sequence);
+        metrics.counter("connections_refused_total", "Connections over a limit.", GatewayStatus::connectionsRefused);
+        return new MetricsServer(address, metrics.registry, () -> status.get().notReady());
+    }
+
+    private void gauge(final String name, final String help, final ToLongFunction<GatewayStatus> value) {
+        GaugeWithCallback.builder().name("everbook_gateway_" + name).help(help)
+            .callback(to -> to.call(value.applyAsLong(status.get()))).register(registry);
+    }
+
+    private void counter(final String name, final String help, final ToLongFunction<GatewayStatus> value) {
+        CounterWithCallback.builder().name("everbook_gateway_" + name).help(help)
+            .callback(to -> to.call(value.applyAsLong(status.get()))).register(registry);
+    }
+}

@@ -1,0 +1,75 @@
+package io.everbook.cli.run;
+
+import io.everbook.api.EverbookException;
+import io.everbook.cli.support.Report;
+import io.everbook.site.Site;
+import io.everbook.site.SiteBeginning;
+import io.everbook.site.SiteConfig;
+import io.everbook.site.SiteSeed;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+import java.nio.file.Path;
+import java.util.concurrent.Callable;
+
+/**
+ * {@code everbook site}: runs one site until it is told to end. Prints a line at every change of its state.
+ */
+@Command(
+    name = "site",
+    description = "Runs one site until it is told to end.")
+public final class SiteCommand implements Callable<Integer> {
+    @Option(names = "--config", paramLabel = "FILE", required = true, description = "The site's properties file.")
+    private Path config;
+
+    @Option(names = "--seed-from", paramLabel = "PEER",
+        description = "After the loss of its disk, or when superseded: the name of a site that is ready. The directory"
+            + " must be empty, or of a generation that is over, which is kept as evidence.")
+    private String peer;
+
+    @Option(names = "--begin-with", paramLabel = "DIR",
+        description = "At the very first start: what 'serve' has stored becomes the sites' first state. Give every"
+            + " member a copy of the same directory.")
+    private Path beginning;
+
+    @Mixin
+    private Report report;
+
+    /**
+     * Creates the command.
+     */
+    public SiteCommand() {
+    }
+
+    @Override
+    public Integer call() {
+        if (beginning != null) {
+            SiteBeginning.prepare(SiteConfig.load(config), beginning);
+        }
+        if (peer != null) {
+            SiteSeed.prepare(SiteConfig.load(config), peer);
+        }
+        int exitCode = run();
+        while (peer != null) {
+            seedAfterFork();
+            exitCode = run();
+        }
+        report.field("config", config.toString()).field("exitCode", exitCode).end();
+        return exitCode;
+    }
+
+    /** Sets {@link #peer} if the site has ended because an operator has chosen another branch of the history. */
+    private int run() {
+        peer = null;
+        return Site.runUntilAbandoned(config, chosen -> peer = chosen);
+    }
+
+    private void seedAfterFork() {
+        try {
+            SiteSeed.prepare(SiteConfig.load(config), peer);
+        } catch (final EverbookException ex) {
+            System.err.println("WARN the site stays superseded: " + ex.getMessage());
+        }
+    }
+}

@@ -1,0 +1,37 @@
+package io.everbook.cli.support;
+
+import com.google.gson.Gson;
+import com.google.gson.GsonBuilder;
+import com.google.gson.JsonPrimitive;
+import com.google.gson.JsonSerializer;
+import io.everbook.site.validation.PlainText;
+
+/**
+ * Writes JSON that every reader takes for what was meant: most read numbers as doubles, so a whole number that 53 bits
+ * don't hold is a string; and no text in it acts on a terminal.
+ */
+public final class Json {
+    private static final long EXACT_MAX = (1L << 53) - 1;
+    private static final JsonSerializer<Long> EXACT = (number, type, context) ->
+        number >= -EXACT_MAX && number <= EXACT_MAX ? new JsonPrimitive(number) : new JsonPrimitive(number.toString());
+    private static final Gson WITHOUT_NULLS = new GsonBuilder().disableHtmlEscaping()
+        .registerTypeAdapter(Long.class, EXACT).registerTypeAdapter(long.class, EXACT).create();
+    private static final Gson WITH_NULLS = WITHOUT_NULLS.newBuilder().serializeNulls().create();
+
+    private Json() {
+    }
+
+    static String of(final Object value) {
+        return PlainText.of(WITHOUT_NULLS.toJson(value));
+    }
+
+    /**
+     * Encodes a value with all its fields, also those that are null.
+     *
+     * @param value of maps, lists, records, texts and numbers.
+     * @return one line.
+     */
+    public static String withNulls(final Object value) {
+        return PlainText.of(WITH_NULLS.toJson(value));
+    }
+}

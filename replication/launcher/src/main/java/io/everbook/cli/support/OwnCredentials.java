@@ -1,0 +1,56 @@
+package io.everbook.cli.support;
+
+import io.everbook.api.EverbookException;
+import io.everbook.client.Credentials;
+import io.everbook.site.access.SavedText;
+import picocli.CommandLine.Option;
+
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+
+/**
+ * A mixin of commands that show credentials: from a file or the environment, where other users don't see them.
+ */
+public final class OwnCredentials {
+    @Option(names = "--credentials-file", paramLabel = "FILE",
+        description = "Holds PARTICIPANT:SECRET, as 'everbook key --to' writes it; default: EVERBOOK_CREDENTIALS does.")
+    private Path file;
+
+    /**
+     * Creates the mixin.
+     */
+    public OwnCredentials() {
+    }
+
+    /** {@return whether there are any} */
+    public boolean areGiven() {
+        return file != null || !ofEnvironment().isEmpty();
+    }
+
+    /**
+     * Reads them.
+     *
+     * @return a participant's number, a colon, and its secret or private key.
+     * @throws EverbookException if there are none, or they look otherwise.
+     */
+    public String text() {
+        if (!areGiven()) {
+            throw new EverbookException("as whom? Name a --credentials-file, or set EVERBOOK_CREDENTIALS");
+        }
+        final String text = file == null ? ofEnvironment() : SavedText.secret("--credentials-file", file);
+        if (!text.matches("[0-9]{1,10}:.+")) {
+            throw new EverbookException((file == null ? "EVERBOOK_CREDENTIALS" : file)
+                + " must hold a participant's number, a colon and the secret: 2:SECRET");
+        }
+        return text;
+    }
+
+    /** {@return the same, ready to sign} */
+    public Credentials read() {
+        return Credentials.of(text().getBytes(StandardCharsets.US_ASCII));
+    }
+
+    private static String ofEnvironment() {
+        return System.getenv().getOrDefault("EVERBOOK_CREDENTIALS", "").strip();
+    }
+}

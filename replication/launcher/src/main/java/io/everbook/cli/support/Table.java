@@ -1,0 +1,102 @@
+package io.everbook.cli.support;
+
+import picocli.CommandLine.Help.Ansi;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.StringJoiner;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Aligned columns for people, in colour on a terminal. */
+public final class Table {
+    private final List<List<String>> rows = new ArrayList<>();
+    private final List<Tone> tones = new ArrayList<>();
+    private final List<Boolean> isRight = new ArrayList<>();
+    private final int[] widths;
+
+    /** What a row's colour says. */
+    public enum Tone {
+        /** Nothing. */
+        PLAIN(""),
+        /** A heading. */
+        STRONG("1"),
+        /** All is well. */
+        GOOD("32"),
+        /** Worth a look. */
+        DOUBTFUL("33"),
+        /** Needs a hand. */
+        BAD("31");
+
+        private final String code;
+
+        Tone(final String code) {
+            this.code = code;
+        }
+    }
+
+    /**
+     * Begins with its headings.
+     *
+     * @param headings one that begins with {@code >} has its column aligned to the right.
+     */
+    public Table(final String... headings) {
+        widths = new int[headings.length];
+        Stream.of(headings).forEach(heading -> isRight.add(heading.startsWith(">")));
+        row(Tone.STRONG, Stream.of(headings).map(heading -> heading.replace(">", "")).toArray());
+    }
+
+    /** {@return whether the output is a terminal that may be coloured} */
+    public static boolean isTerminal() {
+        return Ansi.AUTO.enabled();
+    }
+
+    /**
+     * Adds a row. Control characters in it are shown as U+FFFD, so that nobody's text steers a terminal.
+     *
+     * @param tone its colour.
+     * @param cells one for each column; null is a dash.
+     */
+    public void row(final Tone tone, final Object... cells) {
+        final List<String> row = Stream.of(cells)
+            .map(cell -> Objects.toString(cell, "-").replaceAll("[\\p{Cc}\\p{Cf}]", "\ufffd")).toList();
+        for (int i = 0; i < widths.length; i++) {
+            widths[i] = Math.max(widths[i], row.get(i).length());
+        }
+        rows.add(row);
+        tones.add(tone);
+    }
+
+    /**
+     * {@return the rows added since the last call; columns only ever widen}
+     *
+     * @param isColoured whether with the codes of a terminal.
+     */
+    public List<String> take(final boolean isColoured) {
+        final List<String> lines =
+            IntStream.range(0, rows.size()).mapToObj(i -> isColoured && tones.get(i) != Tone.PLAIN
+            ? "\u001b[" + tones.get(i).code + 'm' + line(rows.get(i)) + "\u001b[0m" : line(rows.get(i))).toList();
+        rows.clear();
+        tones.clear();
+        return lines;
+    }
+
+    /**
+     * Prints the same.
+     *
+     * @param report where to.
+     */
+    public void print(final Report report) {
+        take(isTerminal()).forEach(line -> report.line("%s", line));
+    }
+
+    private String line(final List<String> row) {
+        final StringJoiner line = new StringJoiner("  ");
+        for (int i = 0; i < widths.length; i++) {
+            final String gap = " ".repeat(widths[i] - row.get(i).length());
+            line.add(isRight.get(i) ? gap + row.get(i) : row.get(i) + gap);
+        }
+        return line.toString().stripTrailing();
+    }
+}

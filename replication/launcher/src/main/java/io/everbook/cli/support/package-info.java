@@ -1,0 +1,4 @@
+/**
+ * Output, exit codes and option types that all commands share.
+ */
+package io.everbook.cli.support;

@@ -1,0 +1,150 @@
+package io.everbook.cli.cluster;
+
+import io.aeron.driver.MediaDriver;
+import io.aeron.driver.ThreadingMode;
+import io.everbook.api.DefineParticipant;
+import io.everbook.api.EventListener;
+import io.everbook.cli.Commands;
+import io.everbook.client.ClientConfig;
+import io.everbook.client.ExchangeClient;
+import io.everbook.site.Journals;
+import io.everbook.site.SiteConfig;
+import io.everbook.site.SiteMember;
+import io.everbook.site.TestCluster;
+import io.everbook.testing.Suite;
+import org.agrona.CloseHelper;
+import org.agrona.IoUtil;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * An operator's way through change.md, on real sites, with a client that knows the first three alone.
+ */
+@Tag(Suite.SYSTEM)
+class ReplaceCommandTest {
+    private static final int DELTA = 3;
+
+    @TempDir
+    private Path directory;
+    private final TestCluster sites = new TestCluster("replace", "delta").set("cluster.standbys", "")
+        .set("timers.profile", "METRO").set("site.idleUs", "6000").set("divergence.interval", "500");
+    private final String withDelta = "replace --site alpha --with delta@" + sites.ingressEndpoint(DELTA);
+    private final String deltaAsStandby = "delta=3@" + sites.ingressEndpoint(DELTA);
+    private final Deque<AutoCloseable> open = new ArrayDeque<>(List.of(sites));
+    private MediaDriver driver;
+    private ExchangeClient trader;
+    private int defined = 1;
+
+    @AfterEach
+    void close() {
+        CloseHelper.quietCloseAll(open);
+    }
+
+    @Test
+    void shouldReplaceASiteThatIsGone() throws IOException {
+        start();
+        aFileIsCheckedBeforeItsRestart();
+        nothingChangesUntilTheNewSiteRuns();
+        theNewSiteVotes();
+        theOldSiteStaysOut();
+        aMemberReturnsWithItsOldFileAndNoDisk();
+
+        Journals.assertEqual(Stream.of(1, 2, DELTA).map(sites::directory).toList(), 1);
+        assertThat(run("audit " + sites.directory(DELTA).resolve("journal"))).contains("reason: bankrupt");
+        sites.succeeded("was taken off the list");
+    }
+
+    private void start() throws IOException {
+        IntStream.range(0, DELTA).forEach(sites::start);
+        IntStream.range(0, DELTA).forEach(sites::awaitReady);
+        assertThat(at(1, withDelta)).contains("upgrade commit", "exit 1");
+        Files.writeString(directory.resolve("auth"), "1:" + TestCluster.OPERATOR_SECRET);
+        sites.await(() -> "the newest rules", () -> at(1,
+            "upgrade commit --as-session 1 --reason routine --credentials-file " + directory.resolve("auth"))
+            .endsWith("exit 0"));
+        driver = MediaDriver.launch(new MediaDriver.Context().aeronDirectoryName(sites.aeronDirectory("clients"))
+            .threadingMode(ThreadingMode.SHARED).termBufferSparseFile(true).dirDeleteOnShutdown(true));
+        open.push(driver);
+        trader = new ExchangeClient(new ClientConfig().participant(1).session(1).secret(TestCluster.OPERATOR_SECRET)
+            .members(SiteMember.renderAll(SiteConfig.load(sites.writeConfig(0)).members()))
+            .aeronDirectory(driver.aeronDirectoryName()).resumeFromEvent(ClientConfig.NEW_EVENTS)
+            .listener(new EventListener() { }));
+        open.push(trader);
+        aCommandIsDecided();
+    }
+
+    private void aFileIsCheckedBeforeItsRestart() {
+        sites.set("durability", "DISK_QUORUM");
+        assertThat(at(1, "config check")).contains("durability", "while sites restart", "can be restarted", "exit 0");
+        assertThat(at(1, withDelta)).contains("durability is DISK_QUORUM here", "exit 1");
+        sites.set("durability", "MEMORY_QUORUM").set("engine.maxOrders", "70000");
+        assertThat(at(1, "config check --json")).contains("everbook limits", "\"safe\":false", "exit 1");
+        sites.set("engine.maxOrders", "65536");
+
+        sites.process(0).kill();
+        aCommandIsDecided();
+        assertThat(at(1, "config check")).contains("alpha doesn't answer", "no majority is ready", "exit 1");
+    }
+
+    private void nothingChangesUntilTheNewSiteRuns() {
+        assertThat(at(1, withDelta + " --wait 1")).contains(
+            "everbook init --site delta", "--standbys \"" + deltaAsStandby + '"', "delta doesn't answer", "exit 1");
+        assertThat(sites.directory(1).resolve("sites")).doesNotExist();
+    }
+
+    private void theNewSiteVotes() {
+        sites.set("cluster.standbys", deltaAsStandby).start(DELTA);
+        sites.set("cluster.standbys", "");
+
+        assertThat(at(1, withDelta + " --reason bankrupt")).containsSubsequence(
+            "delta listed", "beta,gamma,delta vote from sequence", "alpha taken off the list", "exit 0");
+        aCommandIsDecided();
+        assertThat(at(0, "status")).contains("delta", "exit 0").doesNotContain("alpha");
+        sites.await(() -> "the members to watch delta", () -> at(1, "status --json").contains("roundTripUsTo" + DELTA));
+    }
+
+    private void theOldSiteStaysOut() {
+        assertThat(sites.start(0).awaitExit(30)).isEqualTo(2);
+        assertThat(sites.process(0).err()).contains("alpha, was taken off the list of sites");
+    }
+
+    private void aMemberReturnsWithItsOldFileAndNoDisk() {
+        sites.process(2).kill();
+        IoUtil.delete(sites.directory(2).toFile(), false);
+        aCommandIsDecided();
+        sites.start(2, "seed", "beta");
+        sites.await(() -> "gamma to vote", () -> sites.process(2).out().contains("CAUGHT_UP gamma member=2 role=FOL"));
+
+        sites.process(1).kill();
+        aCommandIsDecided();
+        sites.start(1);
+        sites.awaitReady(1);
+    }
+
+    private void aCommandIsDecided() {
+        final DefineParticipant command = new DefineParticipant().participant(++defined);
+        sites.await(() -> "a logon", () -> trader.poll() >= 0 && trader.submit(command) > 0);
+        sites.await(() -> "an answer", () -> trader.poll() >= 0 && trader.unanswered() == 0);
+    }
+
+    private String at(final int site, final String words) {
+        return run(words + " --config " + sites.writeConfig(site));
+    }
+
+    private static String run(final String words) {
+        return Commands.run(words);
+    }
+}

@@ -1,4 +1,0 @@
-/**
- * Gateways at work: an exchange to practise on, customers as they come, failovers under them, and their figures.
- */
-package io.everbook.cli.doors;

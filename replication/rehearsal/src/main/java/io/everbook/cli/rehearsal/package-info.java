@@ -1,4 +1,0 @@
-/**
- * Brings the commands that rehearse, measure and check an exchange into the launcher.
- */
-package io.everbook.cli.rehearsal;

@@ -1,0 +1,46 @@
+package io.everbook.publish;
+
+import io.everbook.api.EverbookException;
+import io.everbook.site.generation.Generation;
+
+import java.nio.file.Path;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+
+/**
+ * A reader that ends when the exchange has left its site's last records behind: what they tell isn't so.
+ */
+final class SupersessionGuard implements ReaderPart {
+    private static final long LOOK_NS = TimeUnit.MILLISECONDS.toNanos(250);
+
+    private final Path site;
+    private final ReaderPart part;
+    private long lookedNs = System.nanoTime();
+
+    SupersessionGuard(final Path site, final Supplier<ReaderPart> opening) {
+        this.site = site;
+        look();
+        part = opening.get();
+    }
+
+    @Override
+    public int doWork(final long nowNs) {
+        if (nowNs - lookedNs > LOOK_NS) {
+            lookedNs = nowNs;
+            look();
+        }
+        return part.doWork(nowNs);
+    }
+
+    @Override
+    public void close() {
+        part.close();
+    }
+
+    private void look() {
+        final String superseded = Generation.superseded(site);
+        if (!superseded.isEmpty()) {
+            throw new EverbookException("the site is " + superseded);
+        }
+    }
+}

@@ -1,0 +1,41 @@
+package io.everbook.site.access;
+
+import io.everbook.site.validation.TokenBucket;
+
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/**
+ * Slows down an address from which logons fail. The addresses that failed last are remembered. Thread safe.
+ */
+public final class LogonThrottle {
+    private static final int ADDRESSES = 1_024;
+
+    private final int atOnce;
+    private final int perSecond;
+    private final Map<String, TokenBucket> failures = new LinkedHashMap<>(16, 0.75f, true) {
+        private static final long serialVersionUID = 1;
+
+        @Override
+        protected boolean removeEldestEntry(final Map.Entry<String, TokenBucket> eldest) {
+            return size() > ADDRESSES;
+        }
+    };
+
+    /** So many may fail at once, and so many a second from then on. */
+    public LogonThrottle(final int atOnce, final int perSecond) {
+        this.atOnce = atOnce;
+        this.perSecond = perSecond;
+    }
+
+    /** Whether a logon from address:port may be looked at now; if not, later. */
+    public synchronized boolean allows(final String source, final long nowNs) {
+        final TokenBucket left = failures.get(Networks.address(source));
+        return left == null || left.isLeft(nowNs);
+    }
+
+    /** Counts a failure. */
+    public synchronized void failed(final String source, final long nowNs) {
+        failures.computeIfAbsent(Networks.address(source), first -> new TokenBucket(atOnce, perSecond)).take(nowNs);
+    }
+}

@@ -1,0 +1,45 @@
+package io.everbook.site.driver;
+
+import io.aeron.AeronCounters;
+import io.aeron.driver.MediaDriver;
+import io.aeron.driver.status.SystemCounterDescriptor;
+import io.everbook.site.state.CounterIds;
+import io.everbook.site.state.JvmMetrics;
+import io.everbook.site.state.StatusMetrics;
+import org.agrona.concurrent.status.CountersManager;
+
+import java.util.concurrent.TimeUnit;
+
+/**
+ * What a site's media driver and archive count, for {@link StatusMetrics}: data asked for again and sent again, packets
+ * that didn't leave at once or were refused, and the longest time for which the archive was busy with one thing.
+ */
+public final class DriverMetrics {
+    private DriverMetrics() {
+    }
+
+    /**
+     * Adds them; they are read while the driver runs.
+     */
+    public static void add(final StatusMetrics figures, final MediaDriver driver) {
+        JvmMetrics.add(figures);
+        add(figures, "naksSent", driver, SystemCounterDescriptor.NAK_MESSAGES_SENT);
+        add(figures, "naksReceived", driver, SystemCounterDescriptor.NAK_MESSAGES_RECEIVED);
+        add(figures, "resentBytes", driver, SystemCounterDescriptor.RETRANSMITTED_BYTES);
+        add(figures, "shortSends", driver, SystemCounterDescriptor.SHORT_SENDS);
+        add(figures, "packetsRefused", driver, SystemCounterDescriptor.INVALID_PACKETS);
+        final CountersManager counters = driver.context().countersManager();
+        figures.add("archiveLongestTurnUs", () -> TimeUnit.NANOSECONDS.toMicros(
+            largest(counters, AeronCounters.ARCHIVE_MAX_CYCLE_TIME_TYPE_ID)));
+    }
+
+    private static void add(
+        final StatusMetrics figures, final String name, final MediaDriver driver,
+        final SystemCounterDescriptor counter) {
+        figures.add(name, driver.context().systemCounters().get(counter)::get);
+    }
+
+    private static long largest(final CountersManager counters, final int type) {
+        return CounterIds.ofType(counters, type).mapToLong(counters::getCounterValue).max().orElse(0);
+    }
+}

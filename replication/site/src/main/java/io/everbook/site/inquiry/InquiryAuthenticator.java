@@ -1,0 +1,150 @@
+package io.everbook.site.inquiry;
+
+import io.everbook.api.EverbookException;
+import io.everbook.api.KeyRight;
+import io.everbook.api.ParticipantKey;
+import io.everbook.engine.Genesis;
+import io.everbook.protocol.MessageHeaderDecoder;
+import io.everbook.protocol.ReturnAddressDecoder;
+import io.everbook.site.Agreement;
+import io.everbook.site.SiteClock;
+import io.everbook.site.SiteConfig;
+import io.everbook.site.access.Claim;
+import io.everbook.site.access.CredentialVerifier;
+import io.everbook.site.access.Keyring;
+import io.everbook.site.state.SiteState;
+import io.everbook.site.validation.MessageShape;
+import io.everbook.site.validation.Refusals;
+import org.agrona.DirectBuffer;
+
+import java.nio.charset.StandardCharsets;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.Supplier;
+
+/**
+ * Decides who is answered at the inquiry port. Credentials are checked on a thread of their own, since the one that
+ * asks here also watches the site.
+ */
+final class InquiryAuthenticator {
+    private static final MessageShape ADDRESS = MessageShape.of(ReturnAddressDecoder.class);
+
+    private final Queue<Runnable> checked = new ConcurrentLinkedQueue<>();
+    private final SiteConfig config;
+    private final SiteClock clock;
+    private final Refusals refusals;
+    private final CredentialVerifier keeper;
+
+    InquiryAuthenticator(
+        final SiteConfig config, final SiteState state, final SiteClock clock, final Refusals refusals) {
+        this.config = config;
+        this.clock = clock;
+        this.refusals = refusals;
+        keeper =
+            new CredentialVerifier(config.participants()::authenticate, state::keyring,
+                CredentialVerifier.thread("inquirers"));
+    }
+
+    /** Goes on with those whose checks have ended. */
+    int poll() {
+        final Runnable next = checked.poll();
+        if (next != null) {
+            try {
+                next.run();
+            } catch (final Throwable ex) {
+                refusals.add(ex);
+            }
+        }
+        return next == null ? 0 : 1;
+    }
+
+    /** What stands behind a request for the status; nothing if that is no ReturnAddress. */
+    static byte[] credentials(final DirectBuffer buffer, final int offset, final int length) {
+        if (ADDRESS.measure(buffer, offset, length) == MessageShape.REFUSED) {
+            return new byte[0];
+        }
+        final ReturnAddressDecoder address =
+            new ReturnAddressDecoder().wrapAndApplyHeader(buffer, offset, new MessageHeaderDecoder());
+        address.skipResponseChannel();
+        final byte[] credentials = new byte[address.credentialsLength()];
+        address.getCredentials(credentials, 0, credentials.length);
+        return credentials;
+    }
+
+    /** The generation that stands behind a request for events; the first if none does. */
+    static int generation(final DirectBuffer buffer, final int offset, final int length) {
+        return ADDRESS.measure(buffer, offset, length) == MessageShape.REFUSED ? 0
+            : new ReturnAddressDecoder().wrapAndApplyHeader(buffer, offset, new MessageHeaderDecoder()).pad1();
+    }
+
+    /** The name of the operator's key that an order shows; empty where it shows none of a person's. */
+    CompletableFuture<String> person(final String source, final String channel, final byte[] credentials) {
+        return credentials.length == 0 ? CompletableFuture.completedFuture("")
+            : keeper.request(Claim.of(credentials), source, channel, clock.readNs())
+                .thenApply(InquiryAuthenticator::nameOf);
+    }
+
+    private static String nameOf(final CredentialVerifier.Verdict verdict) {
+        final ParticipantKey key = verdict.key();
+        if (key == null || key.participant() != Genesis.OPERATOR_PARTICIPANT || !key.has(KeyRight.SYSTEM)) {
+            throw new EverbookException(key == null ? verdict.refusal() : "that takes a SYSTEM key of the operator");
+        }
+        return key.id() == 0 ? "" : key.name();
+    }
+
+    /** Has the status told, now or once a key is checked. Before logic version 3 everybody is told. */
+    void status(final String source, final String channel, final byte[] credentials, final Runnable tell) {
+        final Claim claim = Claim.of(credentials);
+        if (keeper.keyring() == Keyring.NONE || Agreement.isAtSite(config, channel)
+            || keeper.allows(claim, source, clock.readNs()) && isOfSites(credentials, channel)) {
+            tell.run();
+        } else {
+            keeper.request(claim, source, channel, clock.readNs())
+                .thenAccept(verdict -> checked.add(() -> status(source, verdict, tell)));
+        }
+    }
+
+    private boolean isOfSites(final byte[] credentials, final String channel) {
+        return config.clusterSecret().proves(channel.getBytes(StandardCharsets.US_ASCII), credentials);
+    }
+
+    private void status(final String source, final CredentialVerifier.Verdict verdict, final Runnable tell) {
+        if (verdict.key() != null && verdict.key().has(KeyRight.STATUS)) {
+            tell.run();
+        } else {
+            refusals.add(verdict.key() == null ? verdict.refusal() : "its key doesn't show the status", source);
+        }
+    }
+
+    /** Has a copy begun once its key is known to read the journal. */
+    void copy(final String source, final CopyRequest request, final Runnable begin) {
+        keeper.request(Claim.of(request.credentials()), source, request.responseChannel(), clock.readNs())
+            .thenAccept(verdict -> checked.add(verdict.key() != null && verdict.key().has(KeyRight.JOURNAL) ? begin
+                : () -> refusals.add(verdict.key() == null ? verdict.refusal() : "its key reads no journal", source)));
+    }
+
+    /** Whether a request for events is looked at now; it is counted as refused if not. */
+    boolean hears(final String source, final ReplayRequest request) {
+        final boolean hears = keeper.allows(Claim.of(request.credentials()), source, clock.readNs());
+        if (!hears) {
+            refusals.add(CredentialVerifier.Verdict.LATER.refusal(), source);
+        }
+        return hears;
+    }
+
+    /** Begins to check a request for events. What it returns says null until that is done and the quota allows it. */
+    Supplier<CredentialVerifier.Verdict> replay(final String source, final ReplayRequest request) {
+        final CompletableFuture<CredentialVerifier.Verdict> check =
+            keeper.request(Claim.of(request.credentials()), source, request.responseChannel(), clock.readNs());
+        return () -> check.isDone() ? counted(source, check.join()) : null;
+    }
+
+    private CredentialVerifier.Verdict counted(final String source, final CredentialVerifier.Verdict verdict) {
+        if (verdict.key() == null) {
+            refusals.add(verdict.refusal(), source);
+            return verdict;
+        }
+        return keeper.mayAsk(verdict.key().participant(), System.nanoTime()) ? verdict : null;
+    }
+}

@@ -1,0 +1,130 @@
+package io.everbook.site.promotion;
+
+import io.everbook.api.EverbookException;
+import io.everbook.api.EverbookException.Category;
+import io.everbook.journal.JournalWriter;
+import io.everbook.site.SiteMember;
+import io.everbook.site.access.Keyring;
+import io.everbook.site.generation.SyncedFile;
+import io.everbook.site.log.LogSnapshots;
+import io.everbook.site.recovery.MissingRecords;
+import io.everbook.site.replication.StandbyFeedReceiver;
+import io.everbook.site.service.SiteRecords;
+import io.everbook.site.service.SiteResources;
+import io.everbook.site.service.SiteStateUpdater;
+import io.everbook.site.state.SiteState;
+import org.agrona.DirectBuffer;
+import org.agrona.LangUtil;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.List;
+
+/**
+ * A standby's records: decides each command that is fed to it, holds the result to the source's checksum, and keeps
+ * snapshots and keys as a member does. One thread.
+ */
+final class StandbyReplica implements StandbyFeedReceiver.Sink {
+    private final SiteResources ground;
+    private final SiteState state;
+    private final LogSnapshots snapshots;
+    private final long limit;
+    private SiteRecords records;
+    private SiteStateUpdater outlook;
+    private Throwable failure;
+    private boolean hasAgreed;
+    private long logPosition;
+    private long accessChanges = -1;
+
+    /** Takes nothing beyond a sequence: from there on a member has the log. */
+    StandbyReplica(final SiteResources ground, final long limit) {
+        this.ground = ground;
+        this.limit = limit;
+        state = ground.state;
+        snapshots = new LogSnapshots(ground.config.snapshots(), ground.directory.cluster(), ground.directory.journal());
+        open();
+        if (records.sequence() == 0) {
+            state.keyring(Keyring.UNKNOWN);
+        }
+    }
+
+    SiteRecords records() {
+        return records;
+    }
+
+    @Override
+    public boolean onRecord(
+        final long timeNs,
+        final long position,
+        final long connection,
+        final long checksum,
+        final DirectBuffer command,
+        final int offset,
+        final int length) {
+        if (records.sequence() >= limit || state.standing().isEnding() || failure != null) {
+            return false;
+        }
+        try {
+            records.process(timeNs, position, connection, command, offset, length);
+            compare(checksum);
+        } catch (final Throwable ex) {
+            failure = ex;
+            return false;
+        }
+        logPosition = position;
+        outlook.onApplied(command, offset);
+        if (state.caughtUp() && snapshots.isDue(timeNs)) {
+            records.snapshotBeside(position, 0);
+        }
+        return true;
+    }
+
+    /** Aeron goes on behind a handler that throws, so that what a record threw is thrown here (design rule 4). */
+    void rethrow() {
+        if (failure != null) {
+            LangUtil.rethrowUnchecked(failure);
+        }
+    }
+
+    /** After records that came together. */
+    void applied() {
+        outlook.tell(logPosition);
+    }
+
+    /** For when it holds what the others do: on the way there, revoked keys would come back. */
+    void tellKeys() {
+        if (accessChanges != records.engine().accessChanges() && records.sequence() > 0) {
+            accessChanges = records.engine().accessChanges();
+            state.keyring(state.keyring().next(records.engine().access()));
+        }
+    }
+
+    /** Begins an empty journal behind the newest snapshot of a site that has deleted its first records. */
+    void beginBehind(final SiteMember peer) {
+        records.close();
+        try (JournalWriter journal = SiteRecords.journal(ground.config, ground.directory, ground.parts)) {
+            new MissingRecords(ground.config, List.of(peer), journal, ground.directory.snapshots()).begin();
+        }
+        open();
+    }
+
+    /** The source may have been the wrong one: a record that agrees after the next start clears this site. */
+    private void compare(final long checksum) throws IOException {
+        if (records.chain() != checksum) {
+            SyncedFile.write(ground.directory.differs(), records.sequence() + "\n");
+            throw new EverbookException(Category.FATAL, "this standby differs from its source at sequence "
+                + records.sequence() + ". Keep its directory as evidence, see where with ./everbook journal diff, and"
+                + " start it on an empty one");
+        }
+        if (!hasAgreed) {
+            hasAgreed = true;
+            Files.deleteIfExists(ground.directory.differs());
+        }
+    }
+
+    private void open() {
+        records = ground.records();
+        outlook = new SiteStateUpdater(records, state);
+        outlook.tell(logPosition);
+    }
+}

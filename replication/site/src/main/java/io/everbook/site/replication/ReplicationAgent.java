@@ -1,0 +1,239 @@
+package io.everbook.site.replication;
+
+import io.aeron.Aeron;
+import io.aeron.ExclusivePublication;
+import io.aeron.Image;
+import io.aeron.Publication;
+import io.aeron.Subscription;
+import io.aeron.logbuffer.FragmentHandler;
+import io.aeron.logbuffer.Header;
+import io.everbook.logging.Log;
+import io.everbook.protocol.MessageHeaderDecoder;
+import io.everbook.protocol.SiteBeaconDecoder;
+import io.everbook.protocol.SiteBeaconEncoder;
+import io.everbook.site.generation.MessageAuthenticator;
+import io.everbook.site.protocol.Beacon;
+import io.everbook.site.protocol.Peers;
+import io.everbook.site.protocol.SiteProtocol;
+import io.everbook.site.validation.MessageShape;
+import io.everbook.site.validation.Refusals;
+import org.agrona.CloseHelper;
+import org.agrona.DirectBuffer;
+import org.agrona.ExpandableArrayBuffer;
+import org.agrona.concurrent.Agent;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+
+/**
+ * Tells the other sites where this one stands, hears where they do, and feeds those that want it. It reads the journal
+ * and nothing else of the site, on a thread of its own, so that no standby holds anybody up.
+ */
+public final class ReplicationAgent implements Agent {
+    /** The stream of beacons, to a site's consensus port. */
+    public static final int BEACONS = 26;
+    /** The stream of feeds, to the same. */
+    public static final int RECORDS = 27;
+    /** How many bytes of a feed may be under way: 25 MB a second where a round trip takes 80 ms. */
+    public static final int WINDOW = 1 << 21;
+    /** Bounds each reader of the journal, so that a series of large records does not delay the beacons. */
+    static final int JOURNAL_BYTES_A_TURN = 8 << 20;
+
+    private static final Log LOGGER = Log.of(ReplicationAgent.class);
+    private static final MessageShape SHAPE = MessageShape.of(SiteBeaconDecoder.class);
+    private static final long INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(100);
+    private static final long LOOK_NS = TimeUnit.MILLISECONDS.toNanos(5);
+    private static final long GONE_NS = TimeUnit.SECONDS.toNanos(2);
+    private static final int FRAGMENT_LIMIT = 16;
+
+    private final Refusals refusals = new Refusals("beacons and feeds", LOGGER::warn);
+    private final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer();
+    private final List<Way> ways = new ArrayList<>();
+    private final FragmentHandler onFragment = this::onFragment;
+    private final Aeron aeron;
+    private final SiteListSource listing;
+    private final Path journal;
+    private final int catchUp;
+    private final MessageAuthenticator stamp;
+    private final Peers peers;
+    private final SiteProtocol protocol;
+    private final LongSupplier applied;
+    private final SessionMarks marks;
+    private final Subscription subscription;
+    private Beacon now;
+    private Beacon told;
+    private long lookedNs = System.nanoTime();
+    private long toldNs = lookedNs;
+    private long fedNs = lookedNs - GONE_NS;
+    private long round;
+    private long sequence;
+    private int feeds;
+    private boolean hasStandbys;
+
+    /** The way to one other site. */
+    private final class Way {
+        private final int site;
+        private final String endpoint;
+        private final ExclusivePublication beacons;
+        private StandbyFeedSender feed;
+
+        Way(final int site, final String endpoint) {
+            this.site = site;
+            this.endpoint = endpoint;
+            beacons = aeron.addExclusivePublication("aeron:udp?term-length=64k|endpoint=" + endpoint, BEACONS);
+        }
+    }
+
+    /** Takes for its own an Aeron client that has a thread, and hears beacons at an endpoint. */
+    public ReplicationAgent(
+        final Aeron aeron,
+        final String endpoint,
+        final SiteListSource listing,
+        final Path journal,
+        final int catchUp,
+        final MessageAuthenticator stamp,
+        final Peers peers,
+        final SiteProtocol protocol, final LongSupplier applied) {
+        this.aeron = aeron;
+        this.listing = listing;
+        this.journal = journal;
+        this.catchUp = catchUp;
+        this.stamp = stamp;
+        this.peers = peers;
+        this.protocol = protocol;
+        this.applied = applied;
+        marks = new SessionMarks(journal);
+        now = protocol.beacon();
+        subscription = aeron.addSubscription("aeron:udp?reliable=false|endpoint=" + endpoint, BEACONS);
+    }
+
+    /** Whether records have left lately and are still wanted, so that the next are worth looking for often. */
+    public boolean isFeeding() {
+        return lookedNs - fedNs < GONE_NS && feeds > 0;
+    }
+
+    @Override
+    public int doWork() {
+        final long nowNs = System.nanoTime();
+        int workCount = 0;
+        try {
+            workCount += subscription.poll(onFragment, FRAGMENT_LIMIT);
+            workCount += nowNs - lookedNs >= LOOK_NS || protocol.beacon().isNewsAfter(told) ? look(nowNs) : 0;
+            feeds = 0;
+            for (int i = 0; i < ways.size(); i++) {
+                workCount += feed(ways.get(i), nowNs);
+                feeds += ways.get(i).feed == null ? 0 : 1;
+            }
+        } catch (final RuntimeException | InternalError ex) {
+            marks.close();
+            refusals.add(ex);
+        }
+        return workCount;
+    }
+
+    private int look(final long nowNs) {
+        lookedNs = nowNs;
+        now = protocol.beacon();
+        sequence = Math.max(now.sequence(), applied.getAsLong());
+        final boolean isDue = now.isNewsAfter(told) || nowNs - toldNs >= INTERVAL_NS;
+        if (isDue) {
+            if (told != null && told.history().number() != now.history().number()) {
+                peers.commands().clear();
+                marks.close();
+            }
+            told = now;
+            toldNs = nowNs;
+            round++;
+            relist(nowNs);
+            ways.forEach(way -> tell(way, nowNs));
+        }
+        // Before the first record the writer may still be making the journal.
+        if (now.hops() == 0 && sequence > 0 && hasStandbys) {
+            marks.follow(sequence);
+        }
+        return isDue ? 1 : 0;
+    }
+
+    private void relist(final long nowNs) {
+        final List<Integer> listed = listing.current().ids();
+        final Map<Integer, String> endpoints = new HashMap<>(listing.endpoints());
+        endpoints.keySet().removeIf(site -> !protocol.contacts(site, listed.contains(site), nowNs));
+        for (final Way way : List.copyOf(ways)) {
+            if (!endpoints.remove(way.site, way.endpoint)) {
+                CloseHelper.quietCloseAll(way.feed, way.beacons);
+                ways.remove(way);
+            }
+        }
+        endpoints.forEach((site, endpoint) -> ways.add(new Way(site, endpoint)));
+    }
+
+    private void tell(final Way way, final long nowNs) {
+        final Peers.Heard heard = peers.of(way.site);
+        if (now.list().number() > 0 && (heard == null || nowNs - heard.atNs() > 2 * INTERVAL_NS)) {
+            send(way, listing.encode(buffer));
+        }
+        final SiteBeaconEncoder beacon = BeaconCodec.encode(now, buffer)
+            .sentNs(nowNs).echoNs(heard == null ? 0 : heard.sentNs() + nowNs - heard.atNs());
+        marks.encode(beacon, heard == null ? Long.MAX_VALUE : heard.beacon().sequence(), round);
+        send(way, beacon.limit());
+    }
+
+    private void send(final Way way, final int unstamped) {
+        final int length = stamp.put(buffer, unstamped);
+        if (way.beacons.offer(buffer, 0, length) == Publication.ADMIN_ACTION) {
+            way.beacons.offer(buffer, 0, length);
+        }
+    }
+
+    private int feed(final Way way, final long nowNs) {
+        final Peers.Heard heard = peers.of(way.site);
+        final boolean isWanted = heard != null && nowNs - heard.atNs() < GONE_NS && now.feeds(heard.beacon());
+        if (way.feed != null && (!isWanted || way.feed.id() != heard.beacon().want().id())) {
+            way.feed.close();
+            way.feed = null;
+        }
+        if (isWanted && way.feed == null) {
+            way.feed = new StandbyFeedSender(aeron, way.endpoint, journal, heard.beacon().want(), catchUp);
+            fedNs = nowNs;
+            return 1;
+        }
+        final int sent = isWanted ? way.feed.doWork(sequence) : 0;
+        fedNs = sent > 0 ? nowNs : fedNs;
+        return sent;
+    }
+
+    private void onFragment(final DirectBuffer message, final int offset, final int length, final Header header) {
+        if (!stamp.isOn(SHAPE, message, offset, length)) {
+            if (!listing.hear(message, offset, length)) {
+                refusals.add("it isn't by the sites' secret", ((Image) header.context()).sourceIdentity());
+            }
+            return;
+        }
+        final SiteBeaconDecoder from =
+            new SiteBeaconDecoder().wrapAndApplyHeader(message, offset, new MessageHeaderDecoder());
+        final Beacon beacon = BeaconCodec.decode(from);
+        final boolean isListed =
+            beacon.list().matches(listing.current().version()) && listing.endpoints().containsKey(beacon.site());
+        peers.put(beacon, isListed, from.sentNs(), from.echoNs(), System.nanoTime());
+        hasStandbys |= beacon.role() == Beacon.STANDBY;
+        if (beacon.isOf(now.history())) {
+            SessionMarks.decode(from, peers.commands());
+        }
+    }
+
+    @Override
+    public String roleName() {
+        return "courier";
+    }
+
+    @Override
+    public void onClose() {
+        ways.forEach(way -> CloseHelper.quietClose(way.feed));
+        CloseHelper.quietCloseAll(marks, aeron);
+    }
+}

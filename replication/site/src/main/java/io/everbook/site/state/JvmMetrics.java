@@ -1,0 +1,25 @@
+package io.everbook.site.state;
+
+import java.lang.management.GarbageCollectorMXBean;
+import java.lang.management.ManagementFactory;
+import java.util.List;
+
+/** What a site tells of its JVM. */
+public final class JvmMetrics {
+    private JvmMetrics() {
+    }
+
+    /** Registers the JVM's memory and garbage collection metrics. */
+    public static void add(final StatusMetrics figures) {
+        final Runtime runtime = Runtime.getRuntime();
+        final List<GarbageCollectorMXBean> collectors = ManagementFactory.getGarbageCollectorMXBeans();
+        final long startedMs = ManagementFactory.getRuntimeMXBean().getStartTime();
+        figures.add("startedMs", () -> startedMs);
+        figures.add("heapBytes", () -> runtime.totalMemory() - runtime.freeMemory());
+        figures.add("heapMaxBytes", runtime::maxMemory);
+        figures.add("collections",
+            () -> collectors.stream().mapToLong(GarbageCollectorMXBean::getCollectionCount).sum());
+        figures.add("collectionsMs",
+            () -> collectors.stream().mapToLong(GarbageCollectorMXBean::getCollectionTime).sum());
+    }
+}

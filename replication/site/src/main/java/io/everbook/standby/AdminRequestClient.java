@@ -1,0 +1,169 @@
+package io.everbook.standby;
+
+import io.aeron.Aeron;
+import io.aeron.ExclusivePublication;
+import io.aeron.FragmentAssembler;
+import io.aeron.Subscription;
+import io.aeron.driver.MediaDriver;
+import io.aeron.driver.ThreadingMode;
+import io.aeron.logbuffer.Header;
+import io.everbook.client.Credentials;
+import io.everbook.logging.Log;
+import io.everbook.protocol.MessageHeaderDecoder;
+import io.everbook.protocol.MessageHeaderEncoder;
+import io.everbook.protocol.StandbyAction;
+import io.everbook.protocol.StandbyAnswerDecoder;
+import io.everbook.protocol.StandbyOrderEncoder;
+import io.everbook.site.ClusterSecret;
+import io.everbook.site.IpOnlyResolver;
+import io.everbook.site.SiteConfig;
+import io.everbook.site.SiteList;
+import io.everbook.site.SiteMember;
+import io.everbook.site.driver.PrivateDrivers;
+import io.everbook.site.generation.AdminRequest;
+import io.everbook.site.generation.Attribution;
+import io.everbook.site.generation.MessageAuthenticator;
+import io.everbook.site.state.KnownSites;
+import io.everbook.site.validation.MessageShape;
+import org.agrona.CloseHelper;
+import org.agrona.DirectBuffer;
+import org.agrona.ExpandableArrayBuffer;
+import org.agrona.concurrent.SleepingMillisIdleStrategy;
+import org.agrona.concurrent.SystemEpochNanoClock;
+
+import java.security.SecureRandom;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+/**
+ * Brings an operator's order to sites, over a media driver of its own.
+ */
+final class AdminRequestClient implements AutoCloseable {
+    private static final MessageShape ANSWER = MessageShape.of(StandbyAnswerDecoder.class);
+    private static final int INQUIRY_STREAM = 20;
+    private static final int RESPONSE_STREAM = 28;
+    private static final long REACH_NS = TimeUnit.SECONDS.toNanos(3);
+    private static final long ANSWER_NS = TimeUnit.SECONDS.toNanos(60);
+    /** It runs beside sites that need the processors just then. */
+    private static final long POLL_MS = 5;
+
+    private final FragmentAssembler assembler = new FragmentAssembler(this::onFragment);
+    private final MediaDriver driver = PrivateDrivers.launchEmbedded(new MediaDriver.Context()
+        .threadingMode(ThreadingMode.SHARED).sharedIdleStrategy(new SleepingMillisIdleStrategy(POLL_MS))
+        .dirDeleteOnShutdown(true).termBufferSparseFile(true).publicationTermBufferLength(1 << 16)
+        .asyncExecutorEnabled(false).nameResolver(new IpOnlyResolver()));
+    private final Aeron aeron = Aeron.connect(new Aeron.Context().aeronDirectoryName(driver.aeronDirectoryName())
+        .errorHandler(error -> Log.of(AdminRequestClient.class).warn("admin request: " + error)));
+    private final SiteConfig config;
+    private final String host;
+    private final Credentials person;
+    private AdminRequest.Answer answer;
+    private long correlationId;
+
+    /** The person is null where the log is to name none. */
+    AdminRequestClient(final SiteConfig config, final String host, final Credentials person) {
+        this.config = config;
+        this.host = host;
+        this.person = person;
+    }
+
+    /** Waits for what comes of it; where no answer does, says what is known. */
+    AdminRequest.Answer ask(final SiteMember site, final AdminRequest order) {
+        return ask(site, order, to -> true);
+    }
+
+    /** Sends a site a list, and then the request to put that list in force. */
+    AdminRequest.Answer changeList(final SiteMember site, final SiteList list, final Attribution mandate) {
+        final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer();
+        final int length = stamp().put(buffer, list.encode(buffer));
+        return ask(site, new AdminRequest(StandbyAction.CHANGE_LIST, KnownSites.hash(list), false, false, mandate),
+            to -> to.offer(buffer, 0, length) > 0);
+    }
+
+    private AdminRequest.Answer ask(
+        final SiteMember site, final AdminRequest order, final Predicate<ExclusivePublication> preamble) {
+        answer = null;
+        correlationId = new SecureRandom().nextLong();
+        try (Subscription answers = aeron.addSubscription("aeron:udp?endpoint=" + host + ":0", RESPONSE_STREAM);
+            ExclusivePublication to = toward(site)) {
+            if (!holds(() -> preamble.test(to), REACH_NS)
+                || !holds(() -> send(to, answers.tryResolveChannelEndpointPort(), site, order), REACH_NS)) {
+                return new AdminRequest.Answer(false, site.name() + " can't be reached: nothing was done");
+            }
+            final boolean isAnswered = holds(answers::isConnected, 2 * REACH_NS)
+                && holds(() -> answers.poll(assembler, Byte.MAX_VALUE) > 0 && answer != null, ANSWER_NS);
+            return isAnswered ? answer : new AdminRequest.Answer(false, site.name() + " doesn't answer: it has another"
+                + " secret, can't reach " + host + ", or has ended. It may have acted: see status");
+        }
+    }
+
+    /** Sends a list, which sites of older builds adopt at once. Returns whether a condition then holds in time. */
+    boolean tell(final List<SiteMember> sites, final SiteList list, final BooleanSupplier until) {
+        final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer();
+        final int length = stamp().put(buffer, list.encode(buffer));
+        final List<ExclusivePublication> untold = new ArrayList<>(sites.stream().map(this::toward).toList());
+        return holds(() -> {
+            untold.removeIf(to -> to.offer(buffer, 0, length) > 0);
+            return until.getAsBoolean();
+        }, 2 * REACH_NS);
+    }
+
+    @Override
+    public void close() {
+        CloseHelper.quietCloseAll(aeron, driver);
+    }
+
+    private boolean send(
+        final ExclusivePublication to, final String answerAt, final SiteMember site, final AdminRequest order) {
+        if (answerAt == null || !to.isConnected()) {
+            return false;
+        }
+        final byte[] channel = answerAt.getBytes(US_ASCII);
+        final byte[] shown = person == null ? new byte[0] : person.forRequest(channel);
+        final byte[] reason = order.mandate().reason().getBytes(UTF_8);
+        final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer();
+        final int length = new StandbyOrderEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder())
+            .correlationId(correlationId).sentNs(SystemEpochNanoClock.INSTANCE.nanoTime()).site(site.id())
+            .sites(order.sites()).responseStream(RESPONSE_STREAM).action(order.action())
+            .force((short) (order.isForced() ? 1 : 0)).keepTrading((short) (order.keepsTrading() ? 1 : 0))
+            .putResponseChannel(channel, 0, channel.length).putCredentials(shown, 0, shown.length)
+            .putReason(reason, 0, reason.length).limit();
+        return to.offer(buffer, 0, stamp().put(buffer, length)) > 0;
+    }
+
+    private ExclusivePublication toward(final SiteMember site) {
+        return aeron.addExclusivePublication("aeron:udp?endpoint=" + site.inquiry(), INQUIRY_STREAM);
+    }
+
+    private MessageAuthenticator stamp() {
+        return new MessageAuthenticator(bytes -> ClusterSecret.sign(config, bytes));
+    }
+
+    private void onFragment(final DirectBuffer buffer, final int offset, final int length, final Header header) {
+        final StandbyAnswerDecoder message = new StandbyAnswerDecoder();
+        if (ANSWER.measure(buffer, offset, length) != MessageShape.REFUSED
+            && message.wrapAndApplyHeader(buffer, offset, new MessageHeaderDecoder())
+            .correlationId() == correlationId) {
+            final byte[] text = new byte[message.textLength()];
+            message.getText(text, 0, text.length);
+            answer = new AdminRequest.Answer(message.done() == 1, new String(text, UTF_8));
+        }
+    }
+
+    private static boolean holds(final BooleanSupplier condition, final long patienceNs) {
+        for (final long startNs = System.nanoTime(); System.nanoTime() - startNs < patienceNs;) {
+            if (condition.getAsBoolean()) {
+                return true;
+            }
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(POLL_MS));
+        }
+        return false;
+    }
+}

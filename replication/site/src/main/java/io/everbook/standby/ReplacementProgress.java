@@ -1,0 +1,66 @@
+package io.everbook.standby;
+
+import io.everbook.site.PeerStatus;
+import io.everbook.site.SiteMember;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/**
+ * Tells whoever runs a {@link Replacement} each step, what to type on a new site, and the way back.
+ */
+final class ReplacementProgress {
+    private final Consumer<String> lines;
+    private final ReplacementStatusPoller sites;
+
+    ReplacementProgress(final Consumer<String> lines, final ReplacementStatusPoller sites) {
+        this.lines = lines;
+        this.sites = sites;
+    }
+
+    void planned(final Plan plan) {
+        lines.accept(sites.members() + " vote, and " + plan.members() + " are to");
+    }
+
+    void howToStart(final SiteSet unlisted) {
+        final SiteSet standbys = sites.listed().with(unlisted).without(sites.members());
+        unlisted.stream().forEach(site -> lines.accept(sites.listed().has(site)
+            ? "end " + site.name() + ", write it as " + SiteMember.renderAll(List.of(site))
+                + " in its own file, and start it there with its directory"
+            : "on the machine of " + site.name() + ", with a copy of a site's file: everbook init --site " + site.name()
+                + " --like FILE --members \"" + sites.members().render() + "\" --standbys \"" + standbys.render()
+                + "\", and start it"));
+    }
+
+    void listed(final SiteSet come) {
+        lines.accept(come + " listed, without a vote. The way back: --site " + come);
+    }
+
+    void catchingUp(final SiteSet coming) {
+        coming.stream().forEach(site -> lines.accept(site.name() + " holds " + sequence(sites.of(site)) + " of "
+            + sequence(sites.leader()) + " records"));
+    }
+
+    void handedOver(final Plan plan, final SiteSet before, final SiteSet members, final long lastSequence) {
+        lines.accept(members + " vote from sequence " + (lastSequence + 1) + " on"
+            + (plan.keeps() ? wayBack(members.without(before), before.without(members)) : ""));
+    }
+
+    void dismissed(final SiteSet left) {
+        lines.accept(left + " taken off the list: end there what still runs");
+    }
+
+    void done() {
+        lines.accept("for clients and gateways: " + sites.listed().render());
+    }
+
+    private static String wayBack(final SiteSet came, final SiteSet left) {
+        return ". The way back:" + (came.isEmpty() ? "" : " --site " + came)
+            + (left.isEmpty() ? "" : " --with " + left);
+    }
+
+    private static long sequence(final Optional<PeerStatus> status) {
+        return status.map(PeerStatus::sequence).orElse(0L);
+    }
+}

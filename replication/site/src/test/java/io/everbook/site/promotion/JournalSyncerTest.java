@@ -1,0 +1,52 @@
+package io.everbook.site.promotion;
+
+import io.everbook.journal.JournalConfig;
+import io.everbook.journal.JournalWriter;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.Queue;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+class JournalSyncerTest {
+    @TempDir
+    private Path directory;
+    private final Queue<Runnable> pending = new ArrayDeque<>();
+    private long written = 7;
+
+    @Test
+    void shouldTellWhatWasWrittenBeforeItBeganAndRunOneSyncAtATime() {
+        JournalWriter.open(JournalConfig.builder().directory(directory).conclude()).close();
+        final JournalSyncer forcing = new JournalSyncer(directory, () -> written, pending::add);
+
+        forcing.start();
+        written = 9;
+        forcing.start();
+        assertThat(forcing.forced()).isZero();
+        pending.remove().run();
+        assertThat(forcing.forced()).isEqualTo(7);
+
+        assertThat(pending).isEmpty();
+
+        forcing.start();
+        pending.remove().run();
+        assertThat(forcing.forced()).isEqualTo(9);
+    }
+
+    @Test
+    void shouldTellNothingThatItCouldNotForceAndTryAgain() {
+        final JournalSyncer forcing = new JournalSyncer(directory, () -> written, pending::add);
+
+        forcing.start();
+        pending.remove().run();
+        assertThat(forcing.forced()).isZero();
+
+        JournalWriter.open(JournalConfig.builder().directory(directory).conclude()).close();
+        forcing.start();
+        pending.remove().run();
+        assertThat(forcing.forced()).isEqualTo(7);
+    }
+}

@@ -1,0 +1,20 @@
+package io.everbook.engine;
+
+import io.everbook.engine.command.IncomingCommand;
+import io.everbook.engine.event.EventPublisher;
+import io.everbook.engine.gate.CommandGate;
+import io.everbook.engine.partition.EngineState;
+
+/**
+ * A gate without the short way, so that what is planted in its checks meets plain orders too.
+ */
+abstract class InjectedBugGate extends CommandGate {
+    InjectedBugGate(final EngineState state, final EventPublisher publisher) {
+        super(state, publisher);
+    }
+
+    @Override
+    public boolean passesAtOnce(final IncomingCommand command) {
+        return false;
+    }
+}

@@ -1,0 +1,45 @@
+package io.everbook.testkit.bench;
+
+import com.sun.management.OperatingSystemMXBean;
+
+import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+
+/**
+ * Touches free memory before anything is measured. Many a virtual machine gets each page from its host when it is first
+ * used, which takes longer than most of what is measured here (0.4 GB/s the first time on one, 5 GB/s the second), so
+ * that whatever runs first would look slow.
+ */
+final class FreshMemory {
+    private static final Path SHARED_MEMORY = Path.of("/dev/shm");
+    private static final long MOST = 8L << 30;
+    private static final int CHUNK = 1 << 20;
+
+    private FreshMemory() {
+    }
+
+    /** Touches half of what is free, 8 GB at most; nothing where there is no file system in memory. */
+    static void touch() throws IOException {
+        if (Files.isWritable(SHARED_MEMORY)) {
+            final Path file = Files.createTempFile(SHARED_MEMORY, "everbook-bench-", ".memory");
+            try (FileChannel channel = FileChannel.open(
+                file, StandardOpenOption.WRITE, StandardOpenOption.DELETE_ON_CLOSE)) {
+                final ByteBuffer chunk = ByteBuffer.allocateDirect(CHUNK);
+                for (long left = wanted(); left > 0; left -= CHUNK) {
+                    channel.write(chunk.clear());
+                }
+            }
+        }
+    }
+
+    private static long wanted() throws IOException {
+        final OperatingSystemMXBean system = ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
+        final long free = Math.min(system.getFreeMemorySize(), Files.getFileStore(SHARED_MEMORY).getUsableSpace());
+        return Math.min(MOST, free / 2);
+    }
+}

@@ -1,0 +1,103 @@
+package io.everbook.testkit.bench;
+
+import io.everbook.testkit.process.SiteGroup;
+import io.everbook.testkit.process.SiteProcess;
+
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+
+import static io.everbook.testkit.demo.FailoverRun.median;
+
+/**
+ * How long clients of three sites wait for a snapshot: the slowest answer in the second in which the sites take one,
+ * beside the slowest in a second without, and in one in which Aeron Cluster takes its own, as an operator's tool has
+ * it do.
+ */
+final class SnapshotLatency {
+    private static final long INTERVAL_MS = 10_000;
+    private static final long BEFORE_MS = 50;
+    private static final int WINDOW = 256;
+    private static final int RATE = 1_000;
+    private static final double WARM_UP_SECONDS = 8;
+    private static final double WARM_UP_RATE = 10_000;
+    private static final double NS_A_MS = 1e6;
+
+    private final double[] withMs;
+    private final double[] withoutMs;
+    private final double[] stoppedMs;
+
+    private SnapshotLatency(final int snapshots) {
+        withMs = new double[snapshots];
+        withoutMs = new double[snapshots];
+        stoppedMs = new double[snapshots];
+    }
+
+    /**
+     * Starts three sites and takes as many snapshots of each kind.
+     *
+     * @param snapshots ten seconds each.
+     * @return what was measured.
+     */
+    static SnapshotLatency measure(final int snapshots) {
+        final SnapshotLatency answers = new SnapshotLatency(snapshots);
+        final Map<String, String> sites =
+            Map.of("snapshot.interval", Long.toString(INTERVAL_MS), "timers.profile", "WAN");
+        try (LoadDriver driver = new LoadDriver()) {
+            MeasuredCluster.exchange(
+                new ReplicationSettings(1, 0, 0, WINDOW, RATE, sites), driver.aeron(), Script.block())
+                .loaded(answers::measure);
+        }
+        return answers;
+    }
+
+    /**
+     * The figures by name.
+     *
+     * @return medians of the slowest answers, milliseconds.
+     */
+    Map<String, Object> described() {
+        final Map<String, Object> figures = new LinkedHashMap<>();
+        figures.put("rate", RATE);
+        figures.put("slowestAnswerMs", median(withMs));
+        figures.put("slowestWithoutMs", median(withoutMs));
+        figures.put("slowestAeronMs", median(stoppedMs));
+        return figures;
+    }
+
+    @Override
+    public String toString() {
+        return String.format("three sites at %,d commands/s: the slowest answer in a second with a snapshot takes %.1f"
+            + " ms, in one without %.1f, in one with a snapshot of Aeron's own %.1f (medians of %d)",
+            RATE, median(withMs), median(withoutMs), median(stoppedMs), withMs.length);
+    }
+
+    private Void measure(final LoadClient client, final SiteGroup sites) {
+        sites.askStates();
+        final SiteProcess leader = sites.leader().orElseThrow();
+        client.windowed(WARM_UP_SECONDS, WINDOW, WARM_UP_RATE);
+        awaitSnapshot();
+        client.paced(1, RATE);
+        for (int i = 0; i < withMs.length; i++) {
+            awaitSnapshot();
+            withMs[i] = slowestMs(client);
+            withoutMs[i] = slowestMs(client);
+            final CompletableFuture<?> stopped = CompletableFuture.supplyAsync(() -> sites.snapshot(leader));
+            stoppedMs[i] = slowestMs(client);
+            stopped.join();
+        }
+        return null;
+    }
+
+    private static double slowestMs(final LoadClient client) {
+        return client.paced(1, RATE).getMaxValue() / NS_A_MS;
+    }
+
+    /** Sites take them at the multiples of the interval. */
+    private static void awaitSnapshot() {
+        final long leftMs = INTERVAL_MS - (System.currentTimeMillis() + BEFORE_MS) % INTERVAL_MS;
+        LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(leftMs));
+    }
+}

@@ -1,0 +1,30 @@
+package io.everbook.testkit.commands;
+
+import io.everbook.cli.MoreCommands;
+import io.everbook.testkit.bench.BenchCommand;
+import io.everbook.testkit.demo.DemoCommand;
+import io.everbook.testkit.replay.ReplayCommand;
+import io.everbook.testkit.verify.PlanCommand;
+import io.everbook.testkit.verify.VerifyCommand;
+import io.everbook.testkit.verify.gateway.ServeCommand;
+
+import java.util.Collection;
+import java.util.List;
+
+/**
+ * What the launcher has beside the operators' commands when it is built here.
+ */
+public final class TestKitCommands implements MoreCommands {
+    /**
+     * Creates the list.
+     */
+    public TestKitCommands() {
+    }
+
+    @Override
+    public Collection<Class<?>> classes() {
+        return List.of(
+            BenchCommand.class, DemoCommand.class, PlanCommand.class, ReplayCommand.class, ServeCommand.class,
+            VerifyCommand.class);
+    }
+}

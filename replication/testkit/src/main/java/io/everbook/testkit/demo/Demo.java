@@ -1,0 +1,88 @@
+package io.everbook.testkit.demo;
+
+import io.everbook.cli.support.Report;
+import io.everbook.console.Console;
+import io.everbook.testkit.process.Cleanup;
+import io.everbook.testkit.process.RunComponents;
+import io.everbook.testkit.process.Workspace;
+import io.everbook.testkit.verify.alerts.Consoles;
+
+import java.io.PrintWriter;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * The whole of it: runs, shows, checks, reports, and leaves nothing behind, whatever ends it.
+ */
+final class Demo {
+    private final DemoConfig config;
+    private final RunComponents parts;
+    private final Integer page;
+    private final Report report;
+    private final PrintWriter live;
+    private final long startNs = System.nanoTime();
+
+    /**
+     * Prepares it.
+     *
+     * @param config of the run.
+     * @param parts  to use.
+     * @param page   its port; null where none is wanted.
+     * @param report to print on.
+     * @param live   where the live view is drawn.
+     */
+    Demo(
+        final DemoConfig config, final RunComponents parts, final Integer page, final Report report,
+        final PrintWriter live) {
+        this.config = config;
+        this.parts = page == null ? parts : parts.with(Map.of("readers", "market-data"));
+        this.page = page;
+        this.report = report;
+        this.live = live;
+    }
+
+    /**
+     * Runs it to the end.
+     *
+     * @return whether everything held.
+     */
+    boolean run() {
+        final Workspace workspace = new Workspace("demo", config.directory());
+        report.line("%s, %,d commands a second, kills of the leader: %d, files in %s", config.flow(), config.rate(),
+            config.kills().size(), workspace.disk());
+        final Cleanup cleanup = new Cleanup(workspace);
+        try (DemoRun run = new DemoRun(config, workspace, parts);
+            Console console = page == null ? null : Consoles.launch(run.cluster(), workspace, page)) {
+            if (console != null) {
+                live.printf("watch it at http://127.0.0.1:%d/%n", console.port());
+            }
+            run.endWith(cleanup);
+            runWatched(run);
+            return judge(run, workspace);
+        } finally {
+            cleanup.close();
+        }
+    }
+
+    private void runWatched(final DemoRun run) {
+        final LiveView view = new LiveView(run, live, Boolean.getBoolean("everbook.terminal"));
+        try {
+            run.run();
+        } finally {
+            view.close();
+        }
+    }
+
+    private boolean judge(final DemoRun run, final Workspace workspace) {
+        final DemoChecks checks = new DemoChecks(config, run, workspace).check();
+        final double seconds = (System.nanoTime() - startNs) / (double) TimeUnit.SECONDS.toNanos(1);
+        final DemoReport told = new DemoReport(config, run, checks, workspace, seconds);
+        told.write(report);
+        told.print(report);
+        report.end();
+        if (checks.isClean() && !config.keep()) {
+            workspace.removeFiles();
+        }
+        return checks.isClean();
+    }
+}

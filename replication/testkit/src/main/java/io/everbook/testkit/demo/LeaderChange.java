@@ -1,0 +1,116 @@
+package io.everbook.testkit.demo;
+
+import io.everbook.api.EverbookException;
+import io.everbook.testkit.process.SiteGroup;
+import io.everbook.testkit.process.SiteProcess;
+import io.everbook.testkit.process.Waiting;
+import io.everbook.testkit.process.Workspace;
+import io.everbook.testkit.verify.client.ClientHost;
+import io.everbook.testkit.verify.client.Clients;
+
+/**
+ * Takes the lead from a site: by killing it with commands in flight, and bringing it back, or by a {@link PlannedMove}.
+ *
+ * <p>What is in flight is counted on the clients' own thread at the instant of the kill, with nothing received in
+ * between: submitted, and not answered yet.
+ */
+final class LeaderChange {
+    /** The stop point where the command is committed and applied, and its answer has not left. */
+    static final String BEFORE_EGRESS = "AFTER_COMMIT_BEFORE_EGRESS";
+    private static final int BURST_EACH = 96;
+    private static final int WANTED_IN_FLIGHT = 3 * DemoConfig.MIN_IN_FLIGHT;
+    private static final long BURST_MS = 100;
+    private static final long RECOVERY_MS = 20_000;
+    private static final long LEADER_MS = 10_000;
+    private final SiteGroup cluster;
+    private final Workspace workspace;
+    private final ClientHost host;
+    private final Clients clients;
+
+    LeaderChange(final SiteGroup cluster, final ClientHost host, final Clients clients, final Workspace workspace) {
+        this.cluster = cluster;
+        this.host = host;
+        this.clients = clients;
+        this.workspace = workspace;
+    }
+
+    /**
+     * Ends the leadership.
+     *
+     * @param cause of its end.
+     * @return what happened.
+     */
+    Failover begin(final Failover.Cause cause) {
+        final SiteProcess leader = leader();
+        return switch (cause) {
+            case MOVE -> PlannedMove.from(leader, workspace, host.driverDirectory());
+            case KILL -> kill(leader, cause, 0);
+            case KILL_BEFORE_EGRESS -> {
+                stopBeforeEgress(leader);
+                yield kill(leader, cause, 0);
+            }
+            case KILL_IN_BURST -> {
+                burst();
+                yield kill(leader, cause, BURST_EACH);
+            }
+        };
+    }
+
+    /**
+     * Waits until the sites answer again, starts the killed one again, and waits until it has caught up; a planned move
+     * is complete already.
+     *
+     * @param failover to complete.
+     */
+    void complete(final Failover failover) {
+        if (failover.cause() == Failover.Cause.MOVE) {
+            return;
+        }
+        final SiteProcess killed = site(failover.leader());
+        killed.kill();
+        final long answered = clients.answered();
+        Waiting.until(() -> clients.answered() > answered + DemoConfig.MIN_IN_FLIGHT || !clients.isAlive(),
+            RECOVERY_MS, () -> "answers after the loss of " + killed.name());
+        killed.start();
+        cluster.awaitCaughtUp(killed);
+        failover.recovered(leader().name(), System.nanoTime());
+    }
+
+    private void stopBeforeEgress(final SiteProcess leader) {
+        leader.arm(BEFORE_EGRESS);
+        Waiting.until(leader::isStopped, RECOVERY_MS, () -> leader.name() + " to come to " + BEFORE_EGRESS);
+        Waiting.until(() -> clients.open() >= WANTED_IN_FLIGHT, RECOVERY_MS, () -> "commands to be in flight");
+    }
+
+    /**
+     * One burst until its first answers are here; the kill comes with another: it then finds commands answered,
+     * committed, under way, and not arrived at all.
+     */
+    private void burst() {
+        final long before = clients.answered();
+        clients.amid(BURST_EACH, () -> { });
+        Waiting.holds(() -> clients.answered() != before, BURST_MS);
+    }
+
+    private Failover kill(final SiteProcess leader, final Failover.Cause cause, final int burst) {
+        final long[] killedNs = new long[1];
+        final int inFlight = clients.amid(burst, () -> {
+            killedNs[0] = System.nanoTime();
+            leader.killNow();
+        });
+        return new Failover(cause, leader.name(), inFlight, killedNs[0], leader.stoppedAt());
+    }
+
+    private SiteProcess leader() {
+        Waiting.until(() -> {
+            cluster.askStates();
+            return cluster.leader().isPresent();
+        }, LEADER_MS, () -> "a leader");
+        return cluster.leader().orElseThrow();
+    }
+
+    private SiteProcess site(final String name) {
+        return cluster.sites().stream().filter(site -> site.name().equals(name)).findFirst()
+            .orElseThrow(() -> new EverbookException("no site " + name));
+    }
+}

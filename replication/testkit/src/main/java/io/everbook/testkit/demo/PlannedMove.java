@@ -1,0 +1,39 @@
+package io.everbook.testkit.demo;
+
+import io.everbook.api.EverbookException;
+import io.everbook.site.SiteConfig;
+import io.everbook.site.Switchover;
+import io.everbook.testkit.process.SiteProcess;
+import io.everbook.testkit.process.Workspace;
+
+/**
+ * Moves the leadership to the next site as an operator does, with the traders going on.
+ */
+final class PlannedMove {
+    private PlannedMove() {
+    }
+
+    /**
+     * Moves it.
+     *
+     * @param leader    that leads now.
+     * @param workspace of the run.
+     * @param driver    directory of the media driver to use.
+     * @return what happened.
+     */
+    static Failover from(final SiteProcess leader, final Workspace workspace, final String driver) {
+        final SiteConfig config = SiteConfig.load(workspace.configuration(leader.name()));
+        try (Switchover switchover = new Switchover(config, null, driver)) {
+            switchover.states();
+            final Failover failover =
+                new Failover(Failover.Cause.MOVE, leader.name(), 0, System.nanoTime(), leader.stoppedAt());
+            final Switchover.Moved moved = switchover.move(null);
+            if (!moved.moved()) {
+                throw new EverbookException("the leadership was to move on from " + moved.from()
+                    + ", and " + moved.to() + " leads, not the next site");
+            }
+            failover.recovered(moved.to(), System.nanoTime());
+            return failover;
+        }
+    }
+}

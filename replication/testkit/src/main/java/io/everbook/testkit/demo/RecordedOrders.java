@@ -1,0 +1,51 @@
+package io.everbook.testkit.demo;
+
+import io.everbook.api.EverbookException;
+import io.everbook.protocol.Side;
+import io.everbook.testkit.replay.OrderRow;
+
+import java.nio.file.Path;
+import java.util.List;
+
+/**
+ * The rows of a file of recorded orders: {@code msg_index,time,action,order_id,side,price,qty,expect_resting_id}, with
+ * a header line, gzipped or plain.
+ */
+final class RecordedOrders {
+    private RecordedOrders() {
+    }
+
+    /**
+     * What a row asks for.
+     *
+     * @param action   NEW and SEED enter a limit order, IOC one that doesn't rest, CANCEL ends one, every other takes
+     *                 the quantity off one.
+     * @param order    the order it enters or names.
+     * @param buy      its side.
+     * @param price    in the file's unit.
+     * @param quantity in shares.
+     */
+    record Row(Action action, long order, boolean buy, long price, long quantity) {
+    }
+
+    enum Action {
+        ENTER, IOC, CANCEL, REDUCE
+    }
+
+    static List<Row> read(final Path file) {
+        return OrderRow.read(file).stream()
+            .map(row -> new Row(action(row), row.orderId(), row.side() == Side.BUY, row.price(), row.quantity()))
+            .toList();
+    }
+
+    private static Action action(final OrderRow row) {
+        return switch (row.action()) {
+            case NEW, SEED -> Action.ENTER;
+            case IOC -> Action.IOC;
+            case CANCEL -> Action.CANCEL;
+            case REDUCE, PURGE, XEXEC -> Action.REDUCE;
+            case MARKET, STATE -> throw new EverbookException(
+                "message " + row.message() + " is " + row.action() + ", which 'replay' plays and the demo doesn't");
+        };
+    }
+}

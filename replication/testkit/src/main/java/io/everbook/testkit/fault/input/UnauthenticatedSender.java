@@ -1,0 +1,178 @@
+package io.everbook.testkit.fault.input;
+
+import io.aeron.Aeron;
+import io.aeron.cluster.client.AeronCluster;
+import io.aeron.driver.MediaDriver;
+import io.aeron.driver.ThreadingMode;
+import io.aeron.exceptions.AeronException;
+import io.aeron.security.AuthenticationException;
+import io.aeron.security.CredentialsSupplier;
+import io.everbook.client.Credentials;
+import io.everbook.site.SiteMember;
+import org.agrona.concurrent.SleepingMillisIdleStrategy;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Somebody who tries the guards of a trial's sites, as a process of his own. All at once he floods the sites' ports,
+ * forges messages, and logs on with a revoked key, an expired one, and what he heard of a good logon. He prints
+ * {@code BEGUN}, at last a line {@code NAME=COUNT} for all that he counted, and ends by himself.
+ */
+public final class UnauthenticatedSender {
+    /** That he asks for votes in; no trial comes near it. */
+    public static final long TERM = 1_000_000;
+    /** Datagrams a second to each port whose turn it is: enough to make 20,000 with the pauses of a busy machine. */
+    public static final int FLOOD = 22_000;
+
+    private static final int SECONDS_AT_ONCE = 3;
+    private static final long FORGE_NS = TimeUnit.MILLISECONDS.toNanos(10);
+    private static final long LOGON_NS = TimeUnit.MILLISECONDS.toNanos(200);
+
+    private final Map<String, Long> counts = new ConcurrentSkipListMap<>();
+    private final List<SiteMember> sites;
+    private final String address;
+    private final Aeron aeron;
+    private volatile boolean isOver;
+
+    private UnauthenticatedSender(final List<SiteMember> sites, final String address, final Aeron aeron) {
+        this.sites = sites;
+        this.address = address;
+        this.aeron = aeron;
+    }
+
+    /**
+     * Runs him.
+     *
+     * @param args the sites' members, a directory for his driver, his address, another one for the flood, a seed, and
+     *             credentials: revoked ones, expired ones, and good ones, of which he uses what crosses the network.
+     */
+    public static void main(final String[] args) {
+        try (MediaDriver driver = MediaDriver.launch(new MediaDriver.Context().aeronDirectoryName(args[1])
+                .threadingMode(ThreadingMode.SHARED).sharedIdleStrategy(new SleepingMillisIdleStrategy(2))
+            .asyncExecutorEnabled(false).termBufferSparseFile(true).dirDeleteOnShutdown(true));
+            Aeron aeron = Aeron.connect(new Aeron.Context().aeronDirectoryName(driver.aeronDirectoryName()))) {
+            final UnauthenticatedSender stranger =
+                new UnauthenticatedSender(SiteMember.parseAll(args[0]), args[2], aeron);
+            stranger.run(args[3], Long.parseLong(args[4]),
+                Map.of("revoked", credentials(args[5]), "expired", credentials(args[6]),
+                    "replayed", stranger.overhear(args[7])));
+        }
+    }
+
+    private void run(final String floodFrom, final long seed, final Map<String, CredentialsSupplier> logons) {
+        final Executor threads = task -> new Thread(task).start();
+        final List<CompletableFuture<Void>> others = new ArrayList<>();
+        others.add(CompletableFuture.runAsync(() -> tryLogons(logons), threads));
+        sites.forEach(site -> others.add(CompletableFuture.runAsync(() -> forge(site, seed), threads)));
+        System.out.println("BEGUN");
+        try {
+            flood("one port after the other", floodFrom, seed,
+                messages -> Stream.of(SitePort.values()).mapToLong(port -> messages.send(port, FLOOD, FLOOD)).sum());
+            flood("all ports of a site at once", floodFrom, ~seed,
+                messages -> messages.send(SECONDS_AT_ONCE * FLOOD, FLOOD));
+        } finally {
+            isOver = true;
+        }
+        others.forEach(CompletableFuture::join);
+        counts.forEach((name, count) -> System.out.println(name + "=" + count));
+    }
+
+    private void flood(
+        final String where, final String from, final long seed, final ToLongFunction<MalformedMessages> sending) {
+        final long startNs = System.nanoTime();
+        long sent = 0;
+        for (final SiteMember site : sites) {
+            try (MalformedMessages messages =
+                new MalformedMessages(site, List.of(SitePort.values()), from, seed + site.id())) {
+                sent += sending.applyAsLong(messages);
+            }
+        }
+        counts.put("datagrams a second at " + where,
+            sent * TimeUnit.SECONDS.toNanos(1) / (System.nanoTime() - startNs));
+    }
+
+    private void forge(final SiteMember site, final long seed) {
+        try (ForgedMessages messages = new ForgedMessages(site, address, seed)) {
+            while (!isOver) {
+                messages.send();
+                counts.merge("forged messages", 2L, Long::sum);
+                LockSupport.parkNanos(FORGE_NS);
+            }
+        } catch (final IOException ex) {
+            throw new UncheckedIOException(ex);
+        }
+    }
+
+    private void tryLogons(final Map<String, CredentialsSupplier> logons) {
+        while (!isOver) {
+            logons.forEach(this::logOn);
+            LockSupport.parkNanos(LOGON_NS);
+        }
+    }
+
+    private CredentialsSupplier overhear(final String credentials) {
+        final HeardLogon heard = new HeardLogon(credentials(credentials));
+        logOn("good", heard);
+        counts.put("secrets heard", heard.holds(credentials.substring(credentials.lastIndexOf(':') + 1)) ? 1L : 0L);
+        return heard;
+    }
+
+    private void logOn(final String kind, final CredentialsSupplier credentials) {
+        String outcome = "let in";
+        try {
+            AeronCluster.connect(new AeronCluster.Context().aeron(aeron).credentialsSupplier(credentials)
+                .idleStrategy(new SleepingMillisIdleStrategy(2))
+                .messageTimeoutNs(TimeUnit.SECONDS.toNanos(3)).ingressChannel("aeron:udp?term-length=64k")
+                .ingressEndpoints(sites.stream().map(site -> site.id() + "=" + site.ingress())
+                    .collect(Collectors.joining(",")))
+                .egressChannel("aeron:udp?term-length=64k|endpoint=" + address + ":0")).close();
+        } catch (final AeronException ex) {
+            outcome = ex instanceof AuthenticationException ? "refused" : "unanswered";
+        }
+        counts.merge(kind + " logons " + outcome, 1L, Long::sum);
+    }
+
+    private static Credentials credentials(final String text) {
+        return Credentials.of(text.getBytes(StandardCharsets.US_ASCII));
+    }
+
+    /** Passes a logon on the first time, and says the same again ever after. */
+    private static final class HeardLogon implements CredentialsSupplier {
+        private final Credentials owner;
+        private byte[] answer = {};
+
+        HeardLogon(final Credentials owner) {
+            this.owner = owner;
+        }
+
+        @Override
+        public byte[] encodedCredentials() {
+            return owner.encodedCredentials();
+        }
+
+        @Override
+        public byte[] onChallenge(final byte[] challenge) {
+            answer = answer.length == 0 ? owner.onChallenge(challenge) : answer;
+            return answer;
+        }
+
+        boolean holds(final String hex) {
+            return Stream.of(encodedCredentials(), answer).anyMatch(bytes ->
+                (HexFormat.of().formatHex(bytes) + new String(bytes, StandardCharsets.US_ASCII)).contains(hex));
+        }
+    }
+}

@@ -1,0 +1,96 @@
+package io.everbook.testkit.fault.network;
+
+import io.everbook.cli.support.SystemCommand;
+
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+
+/**
+ * Faults of a host itself: its own kernel refuses what it sends, at once and with an error, where a faulty link loses
+ * packets in silence. Thread safe.
+ */
+public final class SendFaults {
+    private final List<ActiveLinkFault> inForce = new CopyOnWriteArrayList<>();
+    private final Namespaces namespaces;
+    private final List<String> hosts;
+
+    SendFaults(final Namespaces namespaces, final List<String> hosts) {
+        this.namespaces = namespaces;
+        this.hosts = hosts;
+    }
+
+    /**
+     * Why no firewall rule can be made here.
+     *
+     * @return the reason and what to do about it, or null if one can be made.
+     */
+    public static String firewallUnavailable() {
+        if (!SystemCommand.exists("nft")) {
+            return "no nft on the path: install nftables";
+        }
+        return SystemCommand.succeeds("unshare", "--net", "nft", "add", "table", "inet", "everbook") ? null
+            : "the kernel makes no table of nftables";
+    }
+
+    /**
+     * Takes a host's route to another away, as a VPN does that removes a peer.
+     *
+     * @param from the host that has no route.
+     * @param to   the host that it can't send to; whatever that sends arrives.
+     * @return what brings it back.
+     */
+    public ActiveLinkFault loseRoute(final String from, final String to) {
+        final String route = "unreachable " + address(to) + "/32";
+        inNetworkOf(from, "route add " + route);
+        return inForce(() -> inNetworkOf(from, "route del " + route));
+    }
+
+    /**
+     * Removes a host's interface, and its address with it.
+     *
+     * @param host without an interface.
+     * @return what makes it anew.
+     */
+    public ActiveLinkFault loseInterface(final String host) {
+        inNetworkOf(host, "link del " + Namespaces.INTERFACE);
+        return inForce(() -> namespaces.plugIn(hosts.indexOf(host)));
+    }
+
+    /**
+     * Has a host's firewall refuse what it sends to another.
+     *
+     * @param from the host with the rule.
+     * @param to   the host that it can't send to; whatever that sends arrives.
+     * @return what removes the rule.
+     */
+    public ActiveLinkFault refuse(final String from, final String to) {
+        final String table = "inet to_" + hosts.indexOf(to);
+        filter(from, "table " + table + " { chain out { type filter hook output priority 0; ip daddr " + address(to)
+            + " reject; }; }");
+        return inForce(() -> filter(from, "delete table " + table));
+    }
+
+    void heal() {
+        inForce.forEach(ActiveLinkFault::close);
+        inForce.clear();
+    }
+
+    private ActiveLinkFault inForce(final Runnable lift) {
+        final ActiveLinkFault fault = new ActiveLinkFault(lift);
+        inForce.add(fault);
+        return fault;
+    }
+
+    private String address(final String host) {
+        return AddressPlan.host(hosts.indexOf(host));
+    }
+
+    private void inNetworkOf(final String host, final String line) {
+        SystemCommand.feed(line + "\n", "ip", "-n", namespaces.of(host), "-batch", "-");
+    }
+
+    private void filter(final String host, final String rules) {
+        SystemCommand.feed(rules + "\n",
+            Namespaces.inside(namespaces.of(host), List.of("nft", "-f", "-")).toArray(String[]::new));
+    }
+}

@@ -1,0 +1,146 @@
+package io.everbook.testkit.fault.network;
+
+import io.everbook.cli.support.SystemCommand;
+
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/**
+ * Tunnels of WireGuard between the hosts, raised while packets flow. From then on whatever goes to a host's address
+ * goes through a tunnel, whose ends are at the hosts' other addresses, those of strangers. Used by one thread at a
+ * time.
+ */
+public final class Tunnels {
+    private static final int PORT = 51_820;
+    private static final String WG = "wg";
+    private final Namespaces namespaces;
+    private final List<String> hosts;
+    private final String[] publicKeys;
+
+    Tunnels(final Namespaces namespaces, final List<String> hosts) {
+        this.namespaces = namespaces;
+        this.hosts = hosts;
+        publicKeys = new String[hosts.size()];
+    }
+
+    /**
+     * Why there can be no tunnels here.
+     *
+     * @return the reason and what to do about it, or null if there can be some.
+     */
+    public static String unavailable() {
+        if (!SystemCommand.exists(WG)) {
+            return "no wg on the path: install wireguard-tools";
+        }
+        return SystemCommand.exists("wireguard-go")
+            || SystemCommand.succeeds("unshare", "--net", "ip", "link", "add", "wg0", "type", "wireguard") ? null
+            : "the kernel has no WireGuard, and no wireguard-go is on the path: install it";
+    }
+
+    /**
+     * Sends what hosts tell each other through tunnels. They are gone with the network.
+     */
+    public void raise() {
+        each().forEach(this::makeDevice);
+        each().forEach(host -> others(host).forEach(peer -> set(host, "", entry(peer))));
+        each().forEach(this::route);
+    }
+
+    /**
+     * Takes the tunnel between two hosts away, at both ends.
+     *
+     * @param one   host.
+     * @param other host.
+     * @return what brings it back.
+     */
+    public ActiveLinkFault cut(final String one, final String other) {
+        final int first = hosts.indexOf(one);
+        final int second = hosts.indexOf(other);
+        set(first, "", "peer", publicKeys[second], "remove");
+        set(second, "", "peer", publicKeys[first], "remove");
+        return new ActiveLinkFault(() -> {
+            set(first, "", entry(second));
+            set(second, "", entry(first));
+        });
+    }
+
+    /**
+     * Gives a host a new key as the manual says: the others learn it first.
+     *
+     * @param host whose key it is.
+     */
+    public void changeKey(final String host) {
+        final int index = hosts.indexOf(host);
+        final String old = publicKeys[index];
+        final String key = makeKey(index);
+        for (final int other : others(index).toArray()) {
+            set(other, "", entry(index));
+            set(other, "", "peer", old, "remove");
+        }
+        set(index, key, "private-key", "/dev/stdin");
+    }
+
+    /**
+     * Puts a host behind a firewall.
+     *
+     * @param host  its name.
+     * @param rules as {@code everbook network} writes them.
+     */
+    public void guard(final String host, final String rules) {
+        final int index = hosts.indexOf(host);
+        SystemCommand.feed(rules.replace("\"everbook\"", '"' + device(index) + '"'), inside(index, "nft", "-f", "-"));
+    }
+
+    private void makeDevice(final int host) {
+        if (!SystemCommand.succeeds(inside(host, "ip", "link", "add", device(host), "type", "wireguard"))) {
+            SystemCommand.run(inside(host, "wireguard-go", device(host)));
+        }
+        set(host, makeKey(host), "listen-port", Integer.toString(PORT), "private-key", "/dev/stdin");
+        SystemCommand.run(inside(host, "ip", "link", "set", device(host), "group", Namespaces.TUNNELS, "mtu", "1420",
+            "up"));
+    }
+
+    private String makeKey(final int host) {
+        final String key = SystemCommand.run(WG, "genkey");
+        publicKeys[host] = SystemCommand.feed(key, WG, "pubkey").strip();
+        return key;
+    }
+
+    private void route(final int host) {
+        others(host).forEach(peer -> {
+            SystemCommand.run(inside(host, "ip", "route", "add", AddressPlan.stranger(peer), "via",
+                AddressPlan.router(host), "src", AddressPlan.stranger(host)));
+            SystemCommand.run(inside(host, "ip", "route", "add", AddressPlan.host(peer), "dev", device(host), "src",
+                AddressPlan.host(host)));
+        });
+    }
+
+    private String[] entry(final int peer) {
+        return new String[] {"peer", publicKeys[peer], "endpoint", AddressPlan.stranger(peer) + ":" + PORT,
+            "allowed-ips", AddressPlan.host(peer) + "/32"};
+    }
+
+    private void set(final int host, final String input, final String... words) {
+        final String[] command = Arrays.copyOf(new String[] {WG, "set", device(host)}, words.length + 3);
+        System.arraycopy(words, 0, command, 3, words.length);
+        SystemCommand.feed(input, inside(host, command));
+    }
+
+    /** A name of its own on the whole machine: wireguard-go listens at a file of that name. */
+    private static String device(final int host) {
+        return WG + ProcessHandle.current().pid() + "-" + host;
+    }
+
+    private String[] inside(final int host, final String... command) {
+        return Namespaces.inside(namespaces.of(hosts.get(host)), List.of(command)).toArray(String[]::new);
+    }
+
+    private IntStream each() {
+        return IntStream.range(0, hosts.size());
+    }
+
+    private IntStream others(final int host) {
+        return each().filter(other -> other != host);
+    }
+}

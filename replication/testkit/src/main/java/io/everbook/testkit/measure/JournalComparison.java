@@ -1,0 +1,71 @@
+package io.everbook.testkit.measure;
+
+import com.google.gson.JsonObject;
+import com.google.gson.JsonParser;
+import io.everbook.journal.JournalCompare;
+import io.everbook.testkit.process.ChildProcess;
+import io.everbook.testkit.process.JavaCommand;
+import io.everbook.testkit.process.Workspace;
+
+import java.io.File;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+
+/**
+ * Has a process of its own, without the engine on its class path, compare the journals.
+ */
+public final class JournalComparison {
+    private static final String NAME = "journal-comparison";
+    private static final String TOOL = "everbook-journal-tool.jar";
+    private static final long TIMEOUT_MS = 30_000;
+    private final Workspace workspace;
+
+    /**
+     * Prepares it.
+     *
+     * @param workspace of the sites.
+     */
+    public JournalComparison(final Workspace workspace) {
+        this.workspace = workspace;
+    }
+
+    /**
+     * Compares. Sites that are killed may have records of their own behind the last that all hold: a site's report to
+     * the log, say, that was committed in that moment.
+     *
+     * @param sites whose journals.
+     * @param upTo  the sequence that each must have.
+     * @return what is wrong, or null if they are equal as far as they go.
+     */
+    public String difference(final List<String> sites, final long upTo) {
+        final List<String> said = new CopyOnWriteArrayList<>();
+        final ChildProcess process = ChildProcess.start(NAME, new JavaCommand().classPath(classPath()).of(
+            JournalCompare.class.getName(),
+            sites.stream().map(site -> workspace.journal(site).toString()).toArray(String[]::new)),
+            workspace.logs(), said::add);
+        final boolean ended = process.awaitExit(TIMEOUT_MS);
+        process.close();
+        if (!ended) {
+            return "no answer in time";
+        }
+        return process.exitCode() == 0 || isPrefix(said, upTo)
+            ? null : "exit code " + process.exitCode() + " " + said + ", see " + workspace.logs();
+    }
+
+    private static boolean isPrefix(final List<String> said, final long upTo) {
+        if (said.isEmpty() || !said.get(said.size() - 1).startsWith("{")) {
+            return false;
+        }
+        final JsonObject result = JsonParser.parseString(said.get(said.size() - 1)).getAsJsonObject();
+        return result.get("prefixEqual").getAsBoolean() && result.get("records").getAsLong() >= upTo;
+    }
+
+    private String classPath() {
+        final Path tool = Path.of(System.getProperty("java.class.path").split(File.pathSeparator)[0])
+            .toAbsolutePath().resolveSibling(TOOL);
+        return Files.exists(tool)
+            ? tool.toString() : new EngineFreeClassPath(workspace.configuration("class-path")).make();
+    }
+}

@@ -1,0 +1,40 @@
+package io.everbook.testkit.measure;
+
+import io.everbook.cli.support.Report;
+import io.everbook.testkit.process.Cleanup;
+import io.everbook.testkit.process.CpuShares;
+import io.everbook.testkit.process.Workspace;
+
+import java.util.Map;
+
+/**
+ * Reports how long the machine itself stalled during a benchmark, so that a reader can tell a slow exchange from a busy
+ * host. Used by the thread that runs the benchmark.
+ */
+public final class StallReport implements AutoCloseable {
+    private final Workspace workspace = new Workspace("stalls", null);
+    private final Cleanup cleanup = new Cleanup(workspace);
+    private final HostStalls standstills = new HostStalls(new CpuShares(false), workspace.logs());
+
+    /** Starts to measure. */
+    public StallReport() {
+    }
+
+    /**
+     * Adds the stalls so far to a report, under the key {@code standstills}.
+     *
+     * @param report of the benchmark.
+     */
+    public void addTo(final Report report) {
+        final Map<String, Long> stalls = standstills.told();
+        report.field("standstills", stalls).line("machine stalls: %d, longest %d ms, total %d ms",
+            stalls.get("count"), stalls.get("longestMs"), stalls.get("totalMs"));
+    }
+
+    @Override
+    public void close() {
+        standstills.close();
+        cleanup.close();
+        workspace.removeTemporary();
+    }
+}

@@ -1,0 +1,4 @@
+/**
+ * Measures outages and host stalls, and compares journals.
+ */
+package io.everbook.testkit.measure;

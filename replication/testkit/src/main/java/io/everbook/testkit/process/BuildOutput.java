@@ -1,0 +1,120 @@
+package io.everbook.testkit.process;
+
+import io.everbook.api.EverbookException;
+import io.everbook.cli.support.ExitCode;
+
+import java.io.File;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/**
+ * What the build keeps beside the jars and in none of them: parts broken on purpose, the engine's naive reference, and
+ * benchmarks with the libraries they compare with. Commands that need them run as another process.
+ */
+public enum BuildOutput {
+    /** Of the matching engine. */
+    ENGINE("../../matching-engine/target/test-classes"),
+    /** Of replication, with this launcher's commands. */
+    REPLICATION("../rehearsal/target/test-classes"),
+    /** Of the benchmarks. */
+    BENCHMARKS("../../jmh/target/benchmarks.jar");
+
+    private final List<String> besideTheJar;
+
+    BuildOutput(final String... besideTheJar) {
+        this.besideTheJar = List.of(besideTheJar);
+    }
+
+    /**
+     * Runs a main class of them on this process's own input and output.
+     *
+     * @param main      the class.
+     * @param arguments of it.
+     * @return the exit code.
+     */
+    public int run(final String main, final List<String> arguments) {
+        try {
+            return exitCode(builder(main, arguments).inheritIO().start());
+        } catch (final IOException e) {
+            throw new EverbookException("cannot start " + main + ": " + e.getMessage(), e);
+        }
+    }
+
+    /**
+     * Runs a main class of them and listens.
+     *
+     * @param main      the class.
+     * @param arguments of it.
+     * @param onLine    given every line of its standard output.
+     * @param flags     of its Java virtual machine, beside those of every process.
+     * @return the exit code.
+     */
+    public int run(
+        final String main, final List<String> arguments, final Consumer<String> onLine, final String... flags) {
+        try {
+            final Process process =
+                builder(main, arguments, flags).redirectError(ProcessBuilder.Redirect.INHERIT).start();
+            Runtime.getRuntime().addShutdownHook(new Thread(() -> end(process)));
+            process.inputReader(StandardCharsets.UTF_8).lines().forEach(onLine);
+            return waitFor(process);
+        } catch (final IOException e) {
+            throw new EverbookException("cannot start " + main + ": " + e.getMessage(), e);
+        }
+    }
+
+    private ProcessBuilder builder(final String main, final List<String> arguments, final String... flags) {
+        final JavaCommand java = addTo(new JavaCommand())
+            .flag("-Deverbook.terminal=" + Boolean.getBoolean("everbook.terminal"));
+        List.of(flags).forEach(java::flag);
+        return new ProcessBuilder(java.of(main, arguments.toArray(String[]::new)));
+    }
+
+    private static int exitCode(final Process process) {
+        Runtime.getRuntime().addShutdownHook(new Thread(() -> end(process)));
+        return waitFor(process);
+    }
+
+    private static int waitFor(final Process process) {
+        try {
+            return process.waitFor();
+        } catch (final InterruptedException e) {
+            end(process);
+            return ExitCode.NOT_ABLE;
+        }
+    }
+
+    private static void end(final Process process) {
+        process.destroy();
+        try {
+            process.waitFor(10, TimeUnit.SECONDS);
+        } catch (final InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /**
+     * Puts the classes before all others of a command line: those of the build that the jar of this process comes from.
+     *
+     * @param java the command line.
+     * @return the same.
+     * @throws EverbookException if the build is not there.
+     */
+    public JavaCommand addTo(final JavaCommand java) {
+        final Path jar = Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
+            .map(Path::of).filter(Files::isRegularFile).findFirst().orElse(Path.of("none")).toAbsolutePath();
+        for (final String directory : besideTheJar) {
+            final Path classes = jar.resolveSibling(directory).normalize();
+            if (!Files.exists(classes)) {
+                throw new EverbookException("no classes at " + classes + "; build with mvn package first");
+            }
+            java.classPathFirst(classes);
+        }
+        return java;
+    }
+}

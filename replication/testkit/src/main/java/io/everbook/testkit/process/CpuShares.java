@@ -1,0 +1,190 @@
+package io.everbook.testkit.process;
+
+import io.everbook.api.EverbookException;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Gives hosts on one machine equal shares of its processors, so that a host's neighbour takes from that host alone: a
+ * control group for each, of either version, named {@code everbook-PID-HOST}. Each has eight times the weight of what
+ * else the machine does, a build beside it for one. Without control groups hosts share as processes do:
+ * {@link #unavailable}. Thread safe.
+ */
+public final class CpuShares implements AutoCloseable {
+    private static final List<Path> VERSION_1 =
+        List.of(Path.of("/sys/fs/cgroup/cpu"), Path.of("/sys/fs/cgroup/cpu,cpuacct"));
+    private static final Path VERSION_2 = Path.of("/sys/fs/cgroup");
+    private static final Map<String, String> WEIGHTS = Map.of("cpu.shares", "8192", "cpu.weight", "800");
+    private static final int PERIOD_US = 10_000;
+    private static final Pattern NAME = Pattern.compile("everbook-(\\d+)-.*");
+    private static final String MEMBERS = "cgroup.procs";
+    private static final String JOIN = "echo $$ > \"$0\" && exec \"$@\"";
+    private final String prefix = "everbook-" + ProcessHandle.current().pid() + "-";
+    private final Path parent;
+
+    /**
+     * Removes what dead processes left of theirs.
+     */
+    public CpuShares() {
+        this(true);
+    }
+
+    /**
+     * Does the same, or nothing at all.
+     *
+     * @param isWanted false: hosts share as processes do.
+     */
+    public CpuShares(final boolean isWanted) {
+        parent = isWanted ? parent() : null;
+        if (parent != null) {
+            remove(CpuShares::isLeftover);
+        }
+    }
+
+    /**
+     * Why there can be no equal shares here.
+     *
+     * @return the reason, or null if there can be.
+     */
+    public static String unavailable() {
+        return parent() != null ? null
+            : "this process may make no control group for processors under " + VERSION_2;
+    }
+
+    /**
+     * The command line that runs a command within a host's share, under the same process id.
+     *
+     * @param host    by name.
+     * @param command and its arguments.
+     * @return the command line; without control groups the command alone.
+     */
+    public List<String> inside(final String host, final List<String> command) {
+        if (parent == null) {
+            return command;
+        }
+        final List<String> line =
+            new ArrayList<>(List.of("sh", "-c", JOIN, group(host).resolve(MEMBERS).toString()));
+        line.addAll(command);
+        return line;
+    }
+
+    /**
+     * Counts this process, too, as one on a host.
+     *
+     * @param host by name.
+     */
+    public void join(final String host) {
+        if (parent != null) {
+            write(group(host).resolve(MEMBERS), Long.toString(ProcessHandle.current().pid()));
+        }
+    }
+
+    /**
+     * Leaves a host at most half of the processors, whatever runs there. A share alone lets it take all that others
+     * leave for a moment, and keeps them waiting when they want it back, as no host of its own would.
+     *
+     * @param host by name.
+     */
+    public void confine(final String host) {
+        limit(host, Math.max(1, Runtime.getRuntime().availableProcessors() / 2) * PERIOD_US);
+    }
+
+    /**
+     * Ends that.
+     *
+     * @param host by name.
+     */
+    public void release(final String host) {
+        limit(host, 0);
+    }
+
+    private void limit(final String host, final int quotaUs) {
+        if (parent == null) {
+            return;
+        }
+        final Path group = group(host);
+        if (Files.exists(group.resolve("cpu.max"))) {
+            write(group.resolve("cpu.max"), (quotaUs > 0 ? quotaUs : "max") + " " + PERIOD_US);
+        } else if (Files.exists(group.resolve("cpu.cfs_quota_us"))) {
+            write(group.resolve("cpu.cfs_period_us"), Integer.toString(PERIOD_US));
+            write(group.resolve("cpu.cfs_quota_us"), Integer.toString(quotaUs > 0 ? quotaUs : -1));
+        }
+    }
+
+    /**
+     * Removes the groups; end the processes inside before, but for this one. Closing it again does nothing.
+     */
+    @Override
+    public void close() {
+        if (parent != null) {
+            write(parent.resolve(MEMBERS), Long.toString(ProcessHandle.current().pid()));
+            remove(name -> name.startsWith(prefix));
+        }
+    }
+
+    private void remove(final Predicate<String> names) {
+        try (Stream<Path> groups = Files.list(parent)) {
+            groups.filter(group -> names.test(group.getFileName().toString())).forEach(CpuShares::remove);
+        } catch (final IOException e) {
+            throw new EverbookException("cannot list " + parent, e);
+        }
+    }
+
+    private static boolean isLeftover(final String name) {
+        final Matcher matcher = NAME.matcher(name);
+        return matcher.matches() && ProcessHandle.of(Long.parseLong(matcher.group(1))).isEmpty();
+    }
+
+    private Path group(final String host) {
+        final Path group = parent.resolve(prefix + host);
+        if (group.toFile().mkdir()) {
+            WEIGHTS.forEach((file, weight) -> {
+                if (Files.exists(group.resolve(file))) {
+                    write(group.resolve(file), weight);
+                }
+            });
+        }
+        return group;
+    }
+
+    private static void write(final Path file, final String text) {
+        try {
+            Files.writeString(file, text, StandardOpenOption.WRITE);
+        } catch (final IOException e) {
+            throw new EverbookException("cannot write " + text + " to " + file, e);
+        }
+    }
+
+    private static Path parent() {
+        return Stream.concat(VERSION_1.stream(), Stream.of(VERSION_2)).filter(CpuShares::sharesProcessors)
+            .findFirst().orElse(null);
+    }
+
+    /** Whether a group that is made there has a weight of its own. */
+    private static boolean sharesProcessors(final Path parent) {
+        final Path probe = parent.resolve("everbook-probe-" + ProcessHandle.current().pid());
+        try {
+            Files.createDirectory(probe);
+            return WEIGHTS.keySet().stream().anyMatch(file -> Files.exists(probe.resolve(file)));
+        } catch (final IOException e) {
+            return false;
+        } finally {
+            remove(probe);
+        }
+    }
+
+    /** Fails while a process is inside still, which does no harm. */
+    private static boolean remove(final Path group) {
+        return group.toFile().delete();
+    }
+}

@@ -1,0 +1,227 @@
+package io.everbook.testkit.process;
+
+import io.aeron.CncFileDescriptor;
+import io.aeron.cluster.ClusterControl;
+import io.aeron.cluster.ClusterControl.ToggleState;
+import io.everbook.api.EverbookException;
+import io.everbook.site.SiteConfig;
+import org.agrona.concurrent.status.AtomicCounter;
+
+import java.io.File;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
+
+/**
+ * Sites as processes, each on a host: started, asked, killed, started again, and gone when it is closed.
+ */
+public final class SiteGroup implements AutoCloseable {
+    /** The readers' port for live data, where each site has an address of its own. */
+    public static final int LIVE_PORT = 24_001;
+    /** The readers' port for requests. */
+    public static final int REQUESTS_PORT = 24_002;
+
+    private static final long START_MS = 40_000;
+    private static final long STILL_MS = 300;
+    private static final long SNAPSHOT_MS = 30_000;
+    private final List<SiteProcess> sites = new ArrayList<>();
+    private final Workspace workspace;
+    private final Hosts hosts;
+    private final String members;
+    private final String standbys;
+
+    /**
+     * Prepares the sites; nothing runs yet.
+     *
+     * @param names     of the sites.
+     * @param workspace for their files.
+     * @param secrets   of the participants.
+     * @param parts     the command line, main class and settings of a site's process.
+     * @param hosts     one for each site, by its name.
+     */
+    public SiteGroup(
+        final List<String> names, final Workspace workspace, final Map<Integer, String> secrets,
+        final RunComponents parts, final Hosts hosts) {
+        this.workspace = workspace;
+        this.hosts = hosts;
+        final int ports = names.size() * SiteFiles.PORTS_EACH;
+        final SiteFiles files = new SiteFiles(
+            names, hosts, PortBlock.find(ports, ProcessHandle.current().pid()), workspace, secrets, parts.settings());
+        this.members = files.members();
+        this.standbys = files.standbys();
+        for (int member = 0; member < names.size(); member++) {
+            final Path file = files.write(member);
+            final String name = names.get(member);
+            sites.add(new SiteProcess(name, member, parts.java(), java -> hosts.inside(name, java.of(
+                parts.siteMain(), "--config", file.toString(), "--remove", workspace.shm().toString())),
+                workspace.logs()));
+        }
+    }
+
+    /**
+     * Starts every site but the spare ones, and waits until all take part and one leads.
+     */
+    public void start() {
+        atFirst().forEach(SiteProcess::start);
+        Waiting.until(this::isUp, 3 * START_MS, () -> {
+            sites.forEach(SiteProcess::printThreads);
+            return "the sites to start; see " + workspace.logs();
+        });
+    }
+
+    /**
+     * The {@code cluster.members} setting.
+     *
+     * @return the setting's value.
+     */
+    public String members() {
+        return members;
+    }
+
+    /** {@return the {@code cluster.standbys} setting; empty where there are none} */
+    public String standbys() {
+        return standbys;
+    }
+
+    /**
+     * {@return whether a site begins as a standby}
+     *
+     * @param name of the site, which says so.
+     */
+    public static boolean isStandby(final String name) {
+        return name.startsWith("standby-");
+    }
+
+    /**
+     * {@return whether a site is a machine that stands ready, and that nobody knows of at first}
+     *
+     * @param name of the site, which says so.
+     */
+    public static boolean isSpare(final String name) {
+        return name.startsWith("spare-");
+    }
+
+    /**
+     * {@return whether a site begins as a member}
+     *
+     * @param name of the site, which says so.
+     */
+    public static boolean isMember(final String name) {
+        return !isStandby(name) && !isSpare(name);
+    }
+
+    /**
+     * The sites.
+     *
+     * @return in the order of their members.
+     */
+    public List<SiteProcess> sites() {
+        return sites;
+    }
+
+    /**
+     * The site that says it leads, in the newest epoch if two say so.
+     *
+     * @return the leader, if there is one.
+     */
+    public Optional<SiteProcess> leader() {
+        return sites.stream().filter(site -> site.isAlive() && site.state().isLeader())
+            .max((a, b) -> Long.compare(a.state().epoch(), b.state().epoch()));
+    }
+
+    /**
+     * Where the sites run.
+     *
+     * @return the hosts, one by each site's name.
+     */
+    public Hosts hosts() {
+        return hosts;
+    }
+
+    /**
+     * Asks every site for its state.
+     */
+    public void askStates() {
+        sites.forEach(SiteProcess::askState);
+    }
+
+    /**
+     * Waits until a site that was away takes part and has applied what the leader had applied by then.
+     *
+     * @param site that was started again.
+     */
+    public void awaitCaughtUp(final SiteProcess site) {
+        await(() -> site.state().ready(), site.name() + " to take part again");
+        await(() -> leader().filter(leader -> leader != site).isPresent(), "a leader");
+        final long target = leader().map(leader -> leader.state().sequence()).orElse(0L);
+        await(() -> site.state().sequence() >= target, site.name() + " to catch up with sequence " + target);
+    }
+
+    /**
+     * Has a leader take a snapshot with all the others, as an operator does, and waits until it is there. Aeron's own
+     * tool yields a processor again and again meanwhile, and so keeps it from the sites.
+     *
+     * @param leader of the sites.
+     * @return whether it was taken.
+     * @throws RuntimeException if the leader could not be asked.
+     */
+    public boolean snapshot(final SiteProcess leader) {
+        final SiteConfig config = SiteConfig.load(workspace.configuration(leader.name()));
+        final AtomicCounter control = ClusterControl.findControlToggle(
+            ClusterControl.mapCounters(new File(config.aeronDirectory(), CncFileDescriptor.CNC_FILE)), 0);
+        return control != null && ToggleState.SNAPSHOT.toggle(control)
+            && Waiting.holds(() -> !leader.isAlive() || ToggleState.get(control) == ToggleState.NEUTRAL, SNAPSHOT_MS)
+            && leader.isAlive();
+    }
+
+    /**
+     * Waits until all sites say that they are at one sequence, and say so still a while later.
+     */
+    public void awaitLevel() {
+        await(() -> isLevel() && !Waiting.holds(() -> !isLevel(), STILL_MS), "the sites to be at one sequence");
+    }
+
+    private boolean isLevel() {
+        askStates();
+        return sites.stream().map(SiteProcess::state).mapToLong(SiteState::sequence).distinct().count() == 1;
+    }
+
+    private void await(final BooleanSupplier condition, final String what) {
+        Waiting.until(() -> {
+            askStates();
+            return condition.getAsBoolean();
+        }, START_MS, () -> what + "; see " + workspace.logs());
+    }
+
+    /**
+     * Kills every site at once, so that none outlives the others to write a record more, and waits until all are gone.
+     */
+    public void killAll() {
+        sites.stream().filter(SiteProcess::isAlive).forEach(SiteProcess::killNow);
+        sites.forEach(SiteProcess::kill);
+    }
+
+    @Override
+    public void close() {
+        killAll();
+    }
+
+    private Stream<SiteProcess> atFirst() {
+        return sites.stream().filter(site -> !isSpare(site.name()));
+    }
+
+    /** A standby tells its gap once its dry run is over. */
+    private boolean isUp() {
+        atFirst().filter(site -> !site.isAlive()).findFirst().ifPresent(site -> {
+            throw new EverbookException(
+                site.name() + " ended at once; see " + workspace.logs().resolve(site.name() + ".err"));
+        });
+        askStates();
+        return leader().isPresent() && atFirst().allMatch(site -> site.state().ready())
+            && sites.stream().filter(site -> isStandby(site.name())).allMatch(site -> site.promisedGapMs() > 0);
+    }
+}

@@ -1,0 +1,93 @@
+package io.everbook.testkit.replay;
+
+import org.agrona.collections.Long2LongHashMap;
+import org.agrona.collections.LongHashSet;
+
+/**
+ * Compares aggressors: consecutive IOCs of one time and side are one sweep, whose fills the source sometimes prints out
+ * of order, so that the sets of (resting order, quantity) are what must be equal. A new or a market order may trade
+ * with whom it meets; a seed, which rested at the source, may not.
+ */
+final class Sweeps {
+    private static final long NONE = Long.MIN_VALUE;
+
+    private final Long2LongHashMap open = new Long2LongHashMap(0);
+    private final LongHashSet aggressors = new LongHashSet();
+    private final Differences differences;
+    private long entering = NONE;
+    private OrderRow last;
+    private long compared;
+    private long equal;
+
+    Sweeps(final Differences differences) {
+        this.differences = differences;
+    }
+
+    /**
+     * The next row is about to be sent.
+     *
+     * @param row of the orders file.
+     */
+    void onRow(final OrderRow row) {
+        if (last != null && !last.sameSweep(row)) {
+            end();
+        }
+        entering = row.action() == OrderRow.Action.MARKET || row.action() == OrderRow.Action.NEW ? row.orderId() : NONE;
+        if (row.action() == OrderRow.Action.IOC) {
+            aggressors.add(row.orderId());
+            add(row.resting(), row.quantity());
+            last = row;
+        }
+    }
+
+    /**
+     * A trade happened.
+     *
+     * @param resting   the maker.
+     * @param quantity  that was exchanged.
+     * @param aggressor the taker.
+     */
+    void onTrade(final long resting, final long quantity, final long aggressor) {
+        if (aggressors.contains(aggressor)) {
+            add(resting, -quantity);
+        } else if (aggressor != entering) {
+            differences.add("order " + aggressor + " is no IOC and traded " + quantity + " with order " + resting);
+        }
+    }
+
+    /**
+     * No row follows the last one's sweep.
+     */
+    void end() {
+        if (last == null) {
+            return;
+        }
+        compared++;
+        if (open.isEmpty()) {
+            equal++;
+        } else {
+            differences.add("sweep ending at message " + last.message() + ", recorded less traded by resting order: "
+                + open);
+        }
+        open.clear();
+        aggressors.clear();
+        last = null;
+    }
+
+    long compared() {
+        return compared;
+    }
+
+    long equal() {
+        return equal;
+    }
+
+    private void add(final long resting, final long quantity) {
+        final long sum = open.get(resting) + quantity;
+        if (sum == 0) {
+            open.remove(resting);
+        } else {
+            open.put(resting, sum);
+        }
+    }
+}

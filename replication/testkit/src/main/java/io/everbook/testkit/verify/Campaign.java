@@ -1,0 +1,58 @@
+package io.everbook.testkit.verify;
+
+import com.google.gson.JsonObject;
+import io.everbook.client.Loss;
+import io.everbook.testkit.verify.check.Invariant;
+import io.everbook.testkit.verify.check.PromotionLosses;
+import io.everbook.testkit.verify.fault.FaultKind;
+import io.everbook.testkit.verify.run.RunContext;
+import io.everbook.testkit.verify.run.RunScript;
+
+import java.util.List;
+import java.util.function.Predicate;
+
+/**
+ * The random schedule: safety mode, then liveness mode.
+ */
+final class Campaign implements RunScript {
+    private final long faultyNs;
+    private final List<FaultKind> kinds;
+    private final Predicate<RunContext> atPeriodsEnd;
+    private SafetyPhase safety;
+
+    /**
+     * Prepares it.
+     *
+     * @param faultyNs     time with a fault in force or being recovered from.
+     * @param kinds        of fault that strike.
+     * @param atPeriodsEnd whether to go on, asked after every period.
+     */
+    Campaign(final long faultyNs, final List<FaultKind> kinds, final Predicate<RunContext> atPeriodsEnd) {
+        this.faultyNs = faultyNs;
+        this.kinds = kinds;
+        this.atPeriodsEnd = atPeriodsEnd;
+    }
+
+    @Override
+    public void play(final RunContext stage) {
+        if (kinds.stream().anyMatch(FaultKind::needsStandby)) {
+            stage.upgradeLogic();
+        }
+        safety = new SafetyPhase(stage, kinds, atPeriodsEnd);
+        if (safety.run(faultyNs)) {
+            new LivenessPhase(stage).run();
+        }
+        stage.measured("faultySeconds", safety.faultyNs() / 1_000_000_000);
+        checkLosses(stage);
+    }
+
+    private static void checkLosses(final RunContext stage) {
+        final List<Loss> losses = stage.clients().losses();
+        final List<JsonObject> promotions = stage.rig().roles().promotions();
+        for (final Loss loss : losses) {
+            stage.check(Invariant.I1, promotions.stream().anyMatch(report -> PromotionLosses.explains(report, loss)),
+                () -> loss + " matches no promotion's report");
+        }
+        stage.measured("lostInPromotions", losses.stream().mapToLong(Loss::commands).sum());
+    }
+}

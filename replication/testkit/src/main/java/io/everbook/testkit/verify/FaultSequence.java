@@ -1,0 +1,169 @@
+package io.everbook.testkit.verify;
+
+import io.everbook.api.EverbookException;
+import io.everbook.testkit.process.SiteProcess;
+import io.everbook.testkit.verify.fault.Fault;
+import io.everbook.testkit.verify.fault.FaultKind;
+import io.everbook.testkit.verify.run.ActiveFault;
+import io.everbook.testkit.verify.run.FaultRecord;
+import io.everbook.testkit.verify.run.RunContext;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Faults one after the other, dealt from a shuffled deck of kinds so that each comes as often as any other. What a
+ * fault draws is a function of the seed and of its place in the lane, not of time.
+ */
+final class FaultSequence {
+    private static final long MAX_PAUSE_MS = 900;
+    private static final int BURST = 24;
+    private static final long RECOVERY_NS = TimeUnit.SECONDS.toNanos(240);
+    private final List<FaultKind> deck = new ArrayList<>();
+    private final List<FaultKind> kinds;
+    private final SplittableRandom random;
+    private final RunContext stage;
+    private int quota;
+    private int dealt;
+    private long nextNs;
+    private FaultKind kind;
+    private Fault fault;
+    private FaultRecord record;
+    private long struckNs;
+    private boolean lifted;
+    private long liftedNs;
+
+    /**
+     * Creates a lane.
+     *
+     * @param kinds  that it deals.
+     * @param random of this lane alone.
+     * @param stage  to strike on.
+     */
+    FaultSequence(final List<FaultKind> kinds, final SplittableRandom random, final RunContext stage) {
+        this.kinds = kinds;
+        this.random = random;
+        this.stage = stage;
+    }
+
+    /**
+     * Begins a period.
+     *
+     * @param count of faults that are to strike in it.
+     */
+    void begin(final int count) {
+        quota = kinds.isEmpty() ? 0 : count;
+        nextNs = System.nanoTime();
+    }
+
+    /**
+     * Whether a fault is in force or being recovered from.
+     *
+     * @return true if so.
+     */
+    boolean isFaulty() {
+        return fault != null;
+    }
+
+    /**
+     * How often every kind was dealt, at least.
+     *
+     * @return the count; as often as one likes if there is no kind to deal.
+     */
+    int rounds() {
+        return kinds.isEmpty() ? Integer.MAX_VALUE : dealt / kinds.size();
+    }
+
+    boolean isDone() {
+        return fault == null && quota == 0;
+    }
+
+    /**
+     * Strikes, lifts, and sees whether all is well again, whatever is due.
+     *
+     * @param nowNs the time.
+     * @param other the other lane, whose fault may delay the next one here.
+     */
+    void duty(final long nowNs, final FaultSequence other) {
+        if (fault == null) {
+            if (quota > 0 && nowNs - nextNs >= 0 && stage.rig().leader().isPresent()) {
+                strikeUnlessExcluded(other);
+            }
+        } else if (!lifted) {
+            last(nowNs);
+        } else if (fault.isOver(stage.rig())) {
+            end(nowNs);
+        } else if (nowNs - liftedNs > RECOVERY_NS) {
+            stage.rig().sites().forEach(SiteProcess::printThreads);
+            throw new EverbookException(kind.label() + " on " + fault.target() + " was lifted "
+                + TimeUnit.NANOSECONDS.toSeconds(RECOVERY_NS) + " s ago, and the run still waits for "
+                + fault.awaited() + "; the sites are " + stage.rig().sites().stream().map(SiteProcess::state).toList());
+        }
+    }
+
+    /** Whether the current fault starts a new generation. */
+    boolean changesMembers() {
+        return fault != null && kind.changesMembers();
+    }
+
+    /** Adds a fault to the period if none is left. */
+    void extend() {
+        if (isDone() && !kinds.isEmpty()) {
+            quota = 1;
+        }
+    }
+
+    /** Ends the period with the current fault. */
+    void finish() {
+        quota = 0;
+    }
+
+    private void strikeUnlessExcluded(final FaultSequence other) {
+        final FaultKind next = peek();
+        if (!other.isFaulty() || !next.excludes(other.kind) && !other.kind.excludes(next)) {
+            strike();
+        }
+    }
+
+    private void strike() {
+        quota--;
+        dealt++;
+        kind = deck.remove(deck.size() - 1);
+        fault = kind.make(random.split());
+        lifted = false;
+        record = stage.strike(kind, fault, random.nextBoolean() ? BURST : 0).record();
+        struckNs = System.nanoTime();
+    }
+
+    private void last(final long nowNs) {
+        final long lastNs = nowNs - struckNs;
+        if (lastNs >= fault.holdNs() && (fault.isRipe() || lastNs - fault.holdNs() > ActiveFault.RIPE_NS)) {
+            fault.end(stage.rig());
+            lifted = true;
+            liftedNs = System.nanoTime();
+            record.lifted(liftedNs);
+        } else {
+            fault.tick(stage.rig(), lastNs);
+        }
+    }
+
+    private void end(final long nowNs) {
+        record.over(nowNs);
+        fault.complaints().forEach(what -> stage.complain(kind.label() + ": " + what));
+        fault = null;
+        nextNs = nowNs + TimeUnit.MILLISECONDS.toNanos(random.nextLong(MAX_PAUSE_MS));
+    }
+
+    private FaultKind peek() {
+        if (deck.isEmpty()) {
+            deck.addAll(kinds);
+            for (int i = deck.size() - 1; i > 0; i--) {
+                final int other = random.nextInt(i + 1);
+                deck.set(i, deck.set(other, deck.get(i)));
+            }
+        }
+        return deck.get(deck.size() - 1);
+    }
+}

@@ -1,0 +1,118 @@
+package io.everbook.testkit.verify;
+
+import io.everbook.testkit.process.Waiting;
+import io.everbook.testkit.verify.fault.FaultKind;
+import io.everbook.testkit.verify.fault.FaultTargets;
+import io.everbook.testkit.verify.run.RunContext;
+
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
+
+/**
+ * Faults come and go: period after period a random number of them, none a quarter of the time; then everything heals
+ * and every command in doubt is resolved.
+ */
+final class SafetyPhase {
+    private static final long QUIET_MS = 1_500;
+    private static final long RESOLVE_MS = 30_000;
+    private static final int MIN_ROUNDS = 3;
+    private static final long ROUND_NS = TimeUnit.MINUTES.toNanos(10);
+    /** Time without a fault extends a run by at most so much. */
+    private static final long MAX_EXTENSION_NS = TimeUnit.SECONDS.toNanos(30);
+    private static final int MAX_SITE_FAULTS = 4;
+    private static final int MAX_OTHER_FAULTS = 5;
+    private final Predicate<RunContext> atPeriodsEnd;
+    private final SplittableRandom random;
+    private final RunContext stage;
+    private final FaultTargets rig;
+    private final FaultSequence siteFaults;
+    private final FaultSequence otherFaults;
+    private long faultyNs;
+    private long periods;
+    private long checkingNs;
+
+    /**
+     * Prepares the phase.
+     *
+     * @param stage        to play on.
+     * @param kinds        of fault that strike.
+     * @param atPeriodsEnd whether to go on, asked after every period.
+     */
+    SafetyPhase(final RunContext stage, final List<FaultKind> kinds, final Predicate<RunContext> atPeriodsEnd) {
+        this.random = stage.random().split();
+        this.stage = stage;
+        this.rig = stage.rig();
+        this.atPeriodsEnd = atPeriodsEnd;
+        this.siteFaults = new FaultSequence(injectable(FaultKind.ofSites(), kinds), random.split(), stage);
+        this.otherFaults = new FaultSequence(injectable(FaultKind.ofOthers(), kinds), random.split(), stage);
+    }
+
+    /**
+     * Runs it, until every kind has struck as often as it should in that time.
+     *
+     * @param wantedNs time with a fault in force or being recovered from.
+     * @return false if it was ended before.
+     */
+    boolean run(final long wantedNs) {
+        final int rounds = (int) Math.min(MIN_ROUNDS, (wantedNs + ROUND_NS / 2) / ROUND_NS);
+        final long endNs = System.nanoTime() + wantedNs + MAX_EXTENSION_NS;
+        final BooleanSupplier isComplete = () -> siteFaults.rounds() >= rounds && otherFaults.rounds() >= rounds
+            && (faultyNs >= wantedNs || System.nanoTime() - checkingNs - endNs > 0);
+        boolean goOn = true;
+        while (goOn && !isComplete.getAsBoolean()) {
+            rig.trimDisks();
+            rig.snapshot();
+            if (periods++ > 0 && random.nextInt(4) == 0) {
+                stage.steady(QUIET_MS);
+            } else {
+                period(isComplete);
+            }
+            stage.resolve(RESOLVE_MS);
+            final long checkStartNs = System.nanoTime();
+            goOn = atPeriodsEnd.test(stage);
+            checkingNs += System.nanoTime() - checkStartNs;
+        }
+        return goOn;
+    }
+
+    long faultyNs() {
+        return faultyNs;
+    }
+
+    /** Those that can't be injected here are told of, at once and in the report. */
+    private List<FaultKind> injectable(final List<FaultKind> all, final List<FaultKind> wanted) {
+        final List<FaultKind> kinds = all.stream().filter(wanted::contains).toList();
+        kinds.stream().filter(kind -> kind.unavailable() != null)
+            .forEach(kind -> stage.warn("NOT INJECTED: " + kind.label(), kind.unavailable()));
+        return kinds.stream().filter(kind -> kind.unavailable() == null).toList();
+    }
+
+    private void period(final BooleanSupplier isComplete) {
+        siteFaults.begin(1 + random.nextInt(MAX_SITE_FAULTS));
+        otherFaults.begin(1 + random.nextInt(MAX_OTHER_FAULTS));
+        final boolean snapshotLater = random.nextBoolean();
+        boolean taken = false;
+        while (!siteFaults.isDone() || !otherFaults.isDone()) {
+            final long nowNs = System.nanoTime();
+            final boolean faulty = siteFaults.isFaulty() || otherFaults.isFaulty();
+            stage.look();
+            siteFaults.duty(nowNs, otherFaults);
+            otherFaults.duty(nowNs, siteFaults);
+            if (isComplete.getAsBoolean()) {
+                siteFaults.finish();
+                otherFaults.finish();
+            } else if (siteFaults.changesMembers()) {
+                otherFaults.extend();
+            }
+            Waiting.pause();
+            faultyNs += faulty ? System.nanoTime() - nowNs : 0;
+            if (snapshotLater && !taken && siteFaults.isFaulty()) {
+                rig.snapshot();
+                taken = true;
+            }
+        }
+    }
+}

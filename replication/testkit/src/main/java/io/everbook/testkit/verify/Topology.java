@@ -1,0 +1,121 @@
+package io.everbook.testkit.verify;
+
+import io.everbook.api.EverbookException;
+import io.everbook.cli.support.Report;
+import io.everbook.cli.support.Table;
+import io.everbook.site.TimerProfile;
+import io.everbook.testkit.fault.network.Link;
+import io.everbook.testkit.fault.network.LinkFault;
+import io.everbook.testkit.process.SiteProcess;
+import io.everbook.testkit.verify.fault.FaultKind;
+import io.everbook.testkit.verify.run.ActiveFault;
+import io.everbook.testkit.verify.run.RunContext;
+import io.everbook.testkit.verify.run.RunScript;
+import org.HdrHistogram.Histogram;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import java.util.stream.Stream;
+
+/** Three members at distances, and clients without any. The leader is measured and killed, then its heir. */
+final class Topology implements RunScript {
+    static final int WAYS = 3;
+
+    private static final long WARM_MS = 6_000;
+    private static final long MEASURE_MS = 5_000;
+    private static final int[][] ENDS = {{0, 1}, {0, 2}, {1, 2}};
+
+    private final List<Lead> leads = new ArrayList<>();
+    private final List<Double> roundTripsMs;
+
+    /** What was measured while one site led, and when it was killed. */
+    record Lead(int leader, double p50Ms, double p99Ms, long commandsASecond, double gigabytesADay, long gapMs) {
+    }
+
+    Topology(final List<Double> roundTripsMs) {
+        this.roundTripsMs = roundTripsMs;
+    }
+
+    @Override
+    public void play(final RunContext stage) {
+        for (int way = 0; way < WAYS; way++) {
+            stage.rig().links().impose(
+                LinkFault.delayed(Duration.ofNanos(Math.round(roundTripsMs.get(way) * 1e6 / 2)), Duration.ZERO),
+                Link.between(List.of(VerifyConfig.SITES.get(ENDS[way][0])),
+                    List.of(VerifyConfig.SITES.get(ENDS[way][1]))));
+        }
+        stage.rig().links().bypassSoundLinks();
+        leads.add(measure(stage));
+        leads.add(measure(stage));
+    }
+
+    private static Lead measure(final RunContext stage) {
+        stage.clients().flow(true);
+        stage.steady(WARM_MS);
+        final SiteProcess leader = stage.rig().leader().orElseThrow(() -> new EverbookException("no site leads"));
+        stage.clients().takeRoundTrips();
+        final double bytes = aSecond(stage, () -> followersBytes(stage, leader));
+        final Histogram roundTrips = stage.clients().takeRoundTrips();
+        final long most = throughput(stage);
+        return new Lead(leader.member() + 1, roundTrips.getValueAtPercentile(50) / 1e6,
+            roundTrips.getValueAtPercentile(99) / 1e6, most, bytes * TimeUnit.DAYS.toSeconds(1) / 1e9, kill(stage));
+    }
+
+    private static long throughput(final RunContext stage) {
+        stage.clients().floodByAll(TimeUnit.MILLISECONDS.toNanos(MEASURE_MS));
+        final long most = Math.round(aSecond(stage, stage.clients()::answered));
+        stage.steady(1_000);
+        return most;
+    }
+
+    private static long kill(final RunContext stage) {
+        final ActiveFault struck = stage.strike(FaultKind.KILL_LEADER);
+        stage.requireAnswers("the loss of the leader");
+        struck.last(1_000).recover();
+        struck.record().measure(stage.clients().answerTimes());
+        return TimeUnit.NANOSECONDS.toMillis(struck.record().gapNs());
+    }
+
+    private static double aSecond(final RunContext stage, final LongSupplier count) {
+        final long before = count.getAsLong();
+        final long startNs = System.nanoTime();
+        stage.steady(MEASURE_MS);
+        return (count.getAsLong() - before) * 1e9 / (System.nanoTime() - startNs);
+    }
+
+    /** Clients talk to the leader alone, so what the others send and get is what crosses between providers. */
+    private static long followersBytes(final RunContext stage, final SiteProcess leader) {
+        return stage.rig().sites().stream().filter(site -> site != leader).mapToLong(Topology::bytes).sum();
+    }
+
+    private static long bytes(final SiteProcess site) {
+        try (Stream<String> lines = Files.lines(Path.of("/proc", Long.toString(site.pid()), "net", "dev"))) {
+            return lines.map(line -> line.strip().split("[:\\s]+")).skip(2).filter(words -> !words[0].equals("lo"))
+                .mapToLong(words -> Long.parseLong(words[1]) + Long.parseLong(words[9])).sum();
+        } catch (final IOException ex) {
+            throw new UncheckedIOException(ex);
+        }
+    }
+
+    void tell(final Report report, final TimerProfile profile) {
+        final Table table =
+            new Table(">leader", ">p50, ms", ">p99, ms", ">commands/s at most", ">GB a day", ">gap, ms");
+        leads.forEach(lead -> table.row(Table.Tone.PLAIN, lead.leader(), tenths(lead.p50Ms()), tenths(lead.p99Ms()),
+            lead.commandsASecond(), tenths(lead.gigabytesADay()), lead.gapMs()));
+        report.line("timers.profile=%s; clients are next to the leader", profile);
+        table.print(report);
+        report.field("leads", leads).end();
+    }
+
+    private static String tenths(final double value) {
+        return String.format(Locale.ROOT, "%.1f", value);
+    }
+}

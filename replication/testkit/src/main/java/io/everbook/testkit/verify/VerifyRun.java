@@ -1,0 +1,333 @@
+package io.everbook.testkit.verify;
+
+import io.everbook.api.EverbookException;
+import io.everbook.cli.support.SystemCommand;
+import io.everbook.journal.JournalReader;
+import io.everbook.testkit.fault.disk.LoopDisk;
+import io.everbook.testkit.fault.network.VirtualNetwork;
+import io.everbook.testkit.measure.HostStalls;
+import io.everbook.testkit.process.Cleanup;
+import io.everbook.testkit.process.CpuShares;
+import io.everbook.testkit.process.Hosts;
+import io.everbook.testkit.process.RunComponents;
+import io.everbook.testkit.process.SiteGroup;
+import io.everbook.testkit.process.SiteLogs;
+import io.everbook.testkit.process.SiteProcess;
+import io.everbook.testkit.process.Workspace;
+import io.everbook.testkit.verify.check.Invariant;
+import io.everbook.testkit.verify.check.RunChecks;
+import io.everbook.testkit.verify.check.RunChecks.Evidence;
+import io.everbook.testkit.verify.check.Tally;
+import io.everbook.testkit.verify.client.ClientHost;
+import io.everbook.testkit.verify.client.Clients;
+import io.everbook.testkit.verify.client.Market;
+import io.everbook.testkit.verify.fault.FaultTargets;
+import io.everbook.testkit.verify.history.HistoryWriter;
+import io.everbook.testkit.verify.run.FaultLog;
+import io.everbook.testkit.verify.run.FaultRecord;
+import io.everbook.testkit.verify.run.RunContext;
+import io.everbook.testkit.verify.run.RunScript;
+import org.agrona.CloseHelper;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/**
+ * A run from the making of the network to the checks.
+ */
+final class VerifyRun implements AutoCloseable {
+    private static final String KEPT = ".kept";
+    private static final int DISK_MEBIBYTES = 3_072;
+    private static final long SETTLE_MS = 60_000;
+    private final Tally tally = new Tally();
+    private final RunChecks checks = new RunChecks(tally);
+    private final VerifyConfig config;
+    private final Workspace workspace;
+    private final Map<String, LoopDisk> disks = new LinkedHashMap<>();
+    private final CpuShares shares;
+    private final HostStalls standstills;
+    private final VirtualNetwork network;
+    private final SiteGroup sites;
+    private final ClientHost host;
+    private final Clients clients;
+    private final FaultTargets rig;
+    private final FaultLog faults;
+    private final RunContext stage;
+    private List<Invariant> caughtEarly = List.of();
+    private Clients.Counts counts;
+    private Map<String, Long> silences = Map.of();
+    private long longestOutageMs;
+    private long levelSequence;
+
+    /**
+     * Makes the network and prepares the sites.
+     *
+     * @param config    of the run.
+     * @param workspace for its files.
+     * @param parts     the processes and clients to use.
+     * @param cleanup   told what to end.
+     * @param live      told what happens.
+     */
+    VerifyRun(
+        final VerifyConfig config, final Workspace workspace, final RunComponents parts, final Cleanup cleanup,
+        final Consumer<String> live) {
+        this.config = config;
+        this.workspace = workspace;
+        final Market market = config.isOrderly() ? Market.distant(config.seed()) : Market.lively(config.seed());
+        network = VirtualNetwork.create(
+            Stream.concat(config.sites().stream(), Stream.of(ClientHost.NAME)).toList(), config.seed());
+        // Under a load that takes the whole machine, an equal share is less than a leader needs.
+        shares = new CpuShares(!config.isHeavy());
+        final Hosts hosts = new NetworkHosts(network, shares);
+        shares.join(ClientHost.NAME);
+        standstills = new HostStalls(shares, workspace.logs());
+        cleanup.alsoClose(shares);
+        cleanup.alsoClose(standstills);
+        cleanup.alsoClose(network);
+        for (final String site : config.sites()) {
+            final LoopDisk disk =
+                LoopDisk.create(workspace.shm().resolve("disks"), workspace.home(site), DISK_MEBIBYTES);
+            disks.put(site, disk);
+            cleanup.alsoClose(disk);
+        }
+        sites = new SiteGroup(
+            config.sites(), workspace, market.secrets(), parts.with(config.settings()), hosts);
+        cleanup.alsoKill(sites);
+        host = new ClientHost(market, sites, hosts, workspace, parts.opener());
+        clients = new Clients(host, new HistoryWriter(workspace.history()), config.seed(), config.rate());
+        rig = new FaultTargets(sites, network.faults(), clients, workspace, disks, shares);
+        faults = new FaultLog(this::logLengths, live);
+        stage = new RunContext(config.seed(), rig, clients, tally, faults, standstills);
+        if (config.isOrderly()) {
+            // No session repeats a command on purpose here.
+            List.of(Invariant.I7, Invariant.I8).forEach(tally::spare);
+        }
+        if (CpuShares.unavailable() != null) {
+            stage.warn("NO EQUAL SHARES: a busy neighbour is everybody's", CpuShares.unavailable());
+        }
+    }
+
+    /**
+     * The random schedule.
+     */
+    RunScript campaign() {
+        return new Campaign(config.faultyNs(), config.kinds(), any -> goesOn());
+    }
+
+    /**
+     * Runs to the end of the sites, then checks.
+     *
+     * @param play what happens in between.
+     */
+    void play(final RunScript play) {
+        try {
+            sites.start();
+            clients.define();
+            clients.flow(true);
+            play.play(stage);
+            if (caughtEarly.isEmpty()) {
+                end();
+            }
+        } catch (final RuntimeException e) {
+            tally.violated(Invariant.RUN, "the run broke off: " + e);
+        }
+        stop();
+        check();
+    }
+
+    VerifyConfig config() {
+        return config;
+    }
+
+    Tally tally() {
+        return tally;
+    }
+
+    RunChecks checks() {
+        return checks;
+    }
+
+    FaultLog faults() {
+        return faults;
+    }
+
+    Clients.Counts counts() {
+        return counts;
+    }
+
+    /**
+     * The longest silence of each kind of fault while a majority of sites was well.
+     *
+     * @return milliseconds, by label.
+     */
+    Map<String, Long> silences() {
+        return silences;
+    }
+
+    Map<String, Object> figures() {
+        return stage.figures();
+    }
+
+    int snapshots() {
+        return rig.snapshotsTaken();
+    }
+
+    Verdict verdict() {
+        if (counts == null) {
+            return Verdict.UNKNOWN;
+        }
+        if (tally.violations().isEmpty() && counts.unknown() * 1_000 > counts.sent()) {
+            return Verdict.UNKNOWN;
+        }
+        return tally.failures().isEmpty() ? Verdict.VALID : Verdict.INVALID;
+    }
+
+    /** The two parts of {@link #verdict()}, and the longest outage, under their keys in a report. */
+    Map<String, Object> separateVerdicts() {
+        final boolean isUnknown = counts == null || counts.unknown() * 1_000 > counts.sent();
+        final Map<String, Object> verdicts = new LinkedHashMap<>();
+        verdicts.put("correctness",
+            (!tally.isCorrect() ? Verdict.INVALID : isUnknown ? Verdict.UNKNOWN : Verdict.VALID).name());
+        verdicts.put("timing", (tally.isTimely() ? Verdict.VALID : Verdict.INVALID).name());
+        verdicts.put("longestOutageMs", longestOutageMs);
+        return verdicts;
+    }
+
+    @Override
+    public void close() {
+        CloseHelper.quietCloseAll(rig, clients, sites, host, standstills, network, shares);
+        if (verdict() != Verdict.VALID || config.keep()) {
+            config.sites().forEach(this::copyFiles);
+        }
+        CloseHelper.quietCloseAll(disks.values());
+        config.sites().forEach(this::keepFiles);
+    }
+
+    /**
+     * What stands on a disk of its own is gone with it, but for a copy.
+     */
+    private void copyFiles(final String site) {
+        SystemCommand.succeeds("cp", "-a", "--sparse=always",
+            workspace.site(site).toString(), workspace.home(site) + KEPT);
+    }
+
+    private void keepFiles(final String site) {
+        if (Files.isDirectory(Path.of(workspace.home(site) + KEPT))) {
+            SystemCommand.succeeds("mv", workspace.home(site) + KEPT, workspace.site(site).toString());
+        }
+    }
+
+    /**
+     * Everything is asked for and answered; then the sites that are well come to one sequence.
+     */
+    private void end() {
+        clients.flow(false);
+        settle();
+        clients.sendLast(SETTLE_MS);
+        settle();
+        tally.check(Invariant.RUN, stage.watch(() -> isLevel(stage.well()), SETTLE_MS),
+            () -> "the sites that are well did not come to one sequence");
+    }
+
+    private void settle() {
+        tally.check(Invariant.RUN, stage.watch(() -> clients.open() == 0, SETTLE_MS),
+            () -> clients.open() + " commands stay open in the end");
+    }
+
+    /** Sites go on reporting to the log, so that this holds for a moment: it is the sequence that counts. */
+    private boolean isLevel(final List<SiteProcess> well) {
+        levelSequence = well.stream().mapToLong(site -> site.state().sequence()).min().orElse(0);
+        return well.stream().mapToLong(site -> site.state().sequence()).distinct().count() == 1;
+    }
+
+    private void stop() {
+        if (clients.failure() == null) {
+            counts = clients.counts();
+            faults.measure(clients.answerTimes());
+            silences = stage.checkSilences(tally);
+            longestOutageMs = stage.longestOutageMs();
+            stage.measured("standstills", standstills.told());
+        } else {
+            counts = new Clients.Counts(0, 0, 0, 0, 0);
+        }
+        sites.killAll();
+        clients.close();
+    }
+
+    private boolean goesOn() {
+        if (config.checkEarly()) {
+            clients.flow(false);
+            settle();
+            clients.flush();
+            final Tally early = new Tally();
+            new RunChecks(early).check(evidence(false));
+            stage.checkSilences(early);
+            caughtEarly = Stream.concat(early.violations().stream(), tally.violations().stream()).distinct().toList();
+            clients.flow(true);
+        }
+        return caughtEarly.isEmpty();
+    }
+
+    private void check() {
+        checks.check(evidence(caughtEarly.isEmpty() && tally.incorrect(Invariant.RUN) == 0));
+        for (final String site : config.sites()) {
+            endPositions(site);
+            SiteLogs.unexplained(site, workspace.logs(), (number, line) -> faults.explain(site, number, line))
+                .forEach(line -> tally.violated(Invariant.SITE_LOGS, site + ": " + line));
+            tally.checked(Invariant.SITE_LOGS, 1);
+        }
+        faults.records().stream().filter(FaultRecord::isOver).forEach(record -> tally.check(Invariant.I10,
+            record.gapNs() <= boundNs(record), () -> record.kind().label() + ": no answer for "
+                + record.gapNs() / 1_000_000 + " ms"));
+    }
+
+    private long boundNs(final FaultRecord record) {
+        return faults.records().stream().filter(other -> other == record || other.silences(record))
+            .mapToLong(other -> other.boundNs(RunContext.BOUND_MS)).max().orElseThrow();
+    }
+
+    private void endPositions(final String site) {
+        if (!stage.excused().contains(site)) {
+            try (JournalReader reader = JournalReader.open(workspace.journal(site))) {
+                stage.endPositions(site, reader.lastSequence());
+            } catch (final EverbookException e) {
+                tally.violated(Invariant.I5, site + ": " + e.getMessage());
+            }
+        }
+    }
+
+    private Evidence evidence(final boolean complete) {
+        final List<String> level = new ArrayList<>(complete ? config.sites() : List.of());
+        level.removeAll(stage.excused());
+        return Evidence.of(workspace, config.sites(), level, levelSequence, complete);
+    }
+
+    private Map<String, Integer> logLengths() {
+        final Map<String, Integer> lengths = new LinkedHashMap<>();
+        config.sites().forEach(site -> lengths.put(site, SiteLogs.length(site, workspace.logs())));
+        return lengths;
+    }
+
+    private record NetworkHosts(VirtualNetwork network, CpuShares shares) implements Hosts {
+        @Override
+        public String address(final String name) {
+            return network.address(name);
+        }
+
+        @Override
+        public String strangerAddress(final String name) {
+            return network.strangerAddress(name);
+        }
+
+        @Override
+        public List<String> inside(final String name, final List<String> command) {
+            return shares.inside(name, network.inside(name, command));
+        }
+    }
+}

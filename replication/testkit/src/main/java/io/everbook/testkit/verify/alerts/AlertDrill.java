@@ -1,0 +1,203 @@
+package io.everbook.testkit.verify.alerts;
+
+import io.everbook.api.EverbookException;
+import io.everbook.cli.support.ExitCode;
+import io.everbook.cli.support.Report;
+import io.everbook.cli.support.SystemCommand;
+import io.everbook.console.Console;
+import io.everbook.journal.RegisteredReaders;
+import io.everbook.testkit.flow.GeneratedFlow;
+import io.everbook.testkit.process.Cleanup;
+import io.everbook.testkit.process.RunComponents;
+import io.everbook.testkit.process.SiteProcess;
+import io.everbook.testkit.process.Waiting;
+import io.everbook.testkit.process.Workspace;
+import io.everbook.testkit.verify.client.Market;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+
+/**
+ * Causes what each alert is for, in three members and a standby under order flow. A real Prometheus must fire that
+ * alert and no other, and all must be quiet again once the cause is gone.
+ */
+public final class AlertDrill {
+    /** Of the scenario. */
+    public static final String NAME = "alerts";
+
+    private static final List<String> SITES = List.of("aws-tokyo", "azure-singapore", "onprem-equinix", "standby-a");
+    private static final long PATIENCE_MS = 45_000;
+    private static final long AFTER_MS = 3_000;
+    private static final long LOOK_NS = TimeUnit.MILLISECONDS.toNanos(250);
+    private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(1_500);
+
+    private final Map<String, Set<String>> fired = new LinkedHashMap<>();
+    private final List<String> failures = new ArrayList<>();
+    private final Workspace workspace;
+    private final MonitoredSites watched;
+    private final Prometheus prometheus;
+    private final Report report;
+
+    private AlertDrill(
+        final Workspace workspace, final MonitoredSites watched, final Prometheus prometheus, final Report report) {
+        this.workspace = workspace;
+        this.watched = watched;
+        this.prometheus = prometheus;
+        this.report = report;
+    }
+
+    /**
+     * Plays it.
+     *
+     * @param directory for its files; null for a temporary one.
+     * @param keep whether they stay if all is well.
+     * @param report is told of each alert.
+     * @return the exit code.
+     */
+    public static int run(final Path directory, final boolean keep, final Report report) {
+        if (!SystemCommand.exists("prometheus")) {
+            throw new EverbookException("no prometheus on the path: install it");
+        }
+        final Workspace workspace = new Workspace("verify", directory);
+        final List<String> failures = play(workspace, report);
+        failures.forEach(failure -> report.line("  FAILED %s", failure));
+        report.line("  %s", failures.isEmpty() ? "VALID" : "INVALID, files in " + workspace.disk());
+        report.field("scenario", NAME).field("failures", failures)
+            .field("verdict", failures.isEmpty() ? "VALID" : "INVALID").end();
+        if (failures.isEmpty() && !keep) {
+            workspace.removeFiles();
+            workspace.removeTemporary();
+        }
+        return failures.isEmpty() ? ExitCode.DONE : ExitCode.CHECK_FAILED;
+    }
+
+    private static List<String> play(final Workspace workspace, final Report report) {
+        try (Cleanup cleanup = new Cleanup(workspace);
+            MonitoredSites watched =
+                new MonitoredSites(SITES, Market.orderly(1, session -> new GeneratedFlow(1, session)),
+                RunComponents.mistaken("FORGETS_WHEN_TOLD"), workspace);
+            Prometheus prometheus = new Prometheus(workspace)) {
+            cleanup.alsoKill(watched.sites);
+            cleanup.alsoClose(prometheus);
+            watched.start();
+            prometheus.awaitReady();
+            return new AlertDrill(workspace, watched, prometheus, report).play();
+        } catch (final IOException ex) {
+            throw new UncheckedIOException(ex);
+        }
+    }
+
+    private List<String> play() throws IOException {
+        expect("no console runs", "EverbookUnwatched");
+        try (Console console = watched.console(prometheus.consolePort)) {
+            report.line("the page is at http://127.0.0.1:%d/", console.port());
+            awaitQuiet();
+            expect("all is well");
+            clock();
+            pause();
+            lose("a follower is killed", "EverbookOneLossFromStop", List.of(watched.follower()));
+            lose("two members are killed", "EverbookNoLeader", List.of(watched.leader(), watched.follower()));
+            lose("the standby is killed", "EverbookStandbyBehind",
+                List.of(watched.sites.sites().get(SITES.size() - 1)));
+            reader();
+            disk();
+            Files.createFile(workspace.site(followerThatFeedsNobody().name()).resolve("forget"));
+            expect("a follower forgets a command, and halts", "EverbookChainsUnequal", "EverbookOneLossFromStop");
+        }
+        Prometheus.alerts().stream().filter(alert -> fired.values().stream().noneMatch(some -> some.contains(alert)))
+            .forEach(alert -> failures.add(alert + " never fired"));
+        report.field("fired", fired);
+        return failures;
+    }
+
+    /** A standby that copies wrong records stops too, and has an alert of its own. */
+    private SiteProcess followerThatFeedsNobody() throws IOException {
+        final String source = Files.readAllLines(workspace.logs().resolve(SITES.get(SITES.size() - 1) + ".out"))
+            .stream().filter(line -> line.contains(" source=")).reduce("", (before, last) -> last);
+        final SiteProcess leader = watched.leader();
+        return watched.sites.sites().stream().filter(site -> site != leader && !source.endsWith("=" + site.name()))
+            .findFirst().orElseThrow();
+    }
+
+    private void clock() {
+        final SiteProcess follower = watched.follower();
+        follower.clock(500);
+        expect("a clock is set ahead", "EverbookClocksApart");
+        follower.clock(0);
+        awaitQuiet();
+    }
+
+    private void pause() {
+        final String leader = Long.toString(watched.leader().pid());
+        SystemCommand.run("kill", "-STOP", leader);
+        LockSupport.parkNanos(PAUSE_NS);
+        SystemCommand.run("kill", "-CONT", leader);
+        expect("the leader pauses", "EverbookElectionsWithLivingLeader");
+        awaitQuiet();
+    }
+
+    private void lose(final String cause, final String alert, final List<SiteProcess> lost) {
+        lost.forEach(SiteProcess::kill);
+        expect(cause, alert);
+        lost.forEach(SiteProcess::start);
+        Waiting.until(() -> lost.stream().allMatch(site -> site.state().caughtUp()), 2 * PATIENCE_MS,
+            () -> "the sites to be back; see " + workspace.logs());
+        awaitQuiet();
+    }
+
+    private void reader() {
+        final Path journal = workspace.journal(SITES.get(0));
+        RegisteredReaders.open(journal, "clearing", 1).close();
+        expect("a reader ends, and doesn't come back", "EverbookReaderBehind");
+        RegisteredReaders.remove(journal, "clearing");
+        awaitQuiet();
+    }
+
+    private void disk() throws IOException {
+        final Path ballast = workspace.disk().resolve("ballast");
+        try {
+            SystemCommand.run("fallocate", "-l", Long.toString(workspace.disk().toFile().getUsableSpace() / 4),
+                ballast.toString());
+            expect("a quarter of the free space goes", "EverbookDiskFillsUp");
+        } finally {
+            Files.deleteIfExists(ballast);
+        }
+        awaitQuiet();
+    }
+
+    /** Looks until these have fired, and a little longer. */
+    private void expect(final String cause, final String... alerts) {
+        final Set<String> expected = Set.of(alerts);
+        final Set<String> seen = new TreeSet<>();
+        Waiting.holds(() -> look(seen).containsAll(expected), PATIENCE_MS);
+        Waiting.holds(() -> !look(seen).equals(expected), expected.isEmpty() ? 5 * AFTER_MS : AFTER_MS);
+        fired.put(cause, seen);
+        report.line("%s: %s", cause, seen);
+        if (!seen.equals(expected)) {
+            failures.add(cause + ": " + seen + " fired in place of " + expected);
+        }
+    }
+
+    private void awaitQuiet() {
+        if (!Waiting.holds(() -> look(new HashSet<>()).isEmpty(), PATIENCE_MS)) {
+            failures.add(prometheus.firing() + " go on firing without a cause");
+        }
+    }
+
+    private Set<String> look(final Set<String> seen) {
+        LockSupport.parkNanos(LOOK_NS);
+        seen.addAll(prometheus.firing());
+        return seen;
+    }
+}

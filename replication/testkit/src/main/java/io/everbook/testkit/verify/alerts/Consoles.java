@@ -1,0 +1,60 @@
+package io.everbook.testkit.verify.alerts;
+
+import io.everbook.console.Console;
+import io.everbook.console.ConsoleConfig;
+import io.everbook.site.SiteConfig;
+import io.everbook.testkit.process.SiteGroup;
+import io.everbook.testkit.process.Workspace;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.HttpURLConnection;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Proxy;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+
+/** The console of a trial's sites, and what it serves. */
+public final class Consoles {
+    private static final int TIMEOUT_MS = 5_000;
+
+    private Consoles() {
+    }
+
+    /**
+     * {@return a console on loopback that has all the sites for its own}
+     *
+     * @param sites needn't run yet.
+     * @param workspace has their files.
+     * @param port 0 takes a free one.
+     */
+    public static Console launch(final SiteGroup sites, final Workspace workspace, final int port) {
+        final ConsoleConfig config =
+            new ConsoleConfig().listen(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
+        sites.sites().forEach(site -> config.site(SiteConfig.load(workspace.configuration(site.name()))));
+        return Console.launch(config);
+    }
+
+    /**
+     * {@return the status, a blank and the body of an answer on loopback; "0" and the cause where none comes}
+     *
+     * @param port of the server.
+     * @param path with its first slash.
+     */
+    public static String get(final int port, final String path) {
+        try {
+            final HttpURLConnection connection =
+                (HttpURLConnection) URI.create("http://127.0.0.1:" + port + path).toURL()
+                    .openConnection(Proxy.NO_PROXY);
+            connection.setReadTimeout(TIMEOUT_MS);
+            final int status = connection.getResponseCode();
+            try (InputStream body = status == HttpURLConnection.HTTP_OK
+                ? connection.getInputStream() : connection.getErrorStream()) {
+                return status + " " + (body == null ? "" : new String(body.readAllBytes(), StandardCharsets.UTF_8));
+            }
+        } catch (final IOException ex) {
+            return "0 " + ex;
+        }
+    }
+}

@@ -1,0 +1,184 @@
+package io.everbook.testkit.verify.check;
+
+import io.everbook.engine.EngineConfig;
+import io.everbook.site.SiteConfig;
+import io.everbook.testkit.process.Workspace;
+
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.LongPredicate;
+
+/**
+ * All checks of histories and journals.
+ */
+public final class RunChecks {
+    /** Of a client in another process, which has no history here and keeps its own count. */
+    public static final int GUEST_SESSION = 119;
+
+    private final Tally tally;
+    private HistoryFacts history;
+    private Fills fills;
+    private long lost;
+    private long duplicated;
+    private long unresolved;
+    private long lastSequence;
+
+    /**
+     * Creates the checks.
+     *
+     * @param tally to count in.
+     */
+    public RunChecks(final Tally tally) {
+        this.tally = tally;
+    }
+
+    /**
+     * What is to be checked.
+     *
+     * @param history   file of the clients' history.
+     * @param journals  of the sites, by name.
+     * @param snapshots of the sites, by name.
+     * @param level     sites that must have everything up to a sequence.
+     * @param upTo      that sequence.
+     * @param engine    the sites' bounds of the engine.
+     * @param skipped   whether the command of a sequence is quarantined.
+     * @param complete  whether the run has ended, so that every event must have been seen.
+     */
+    public record Evidence(
+        Path history, Map<String, Path> journals, Map<String, Path> snapshots, List<String> level, long upTo,
+        EngineConfig engine, LongPredicate skipped, boolean complete) {
+        /**
+         * What a run leaves in its workspace.
+         *
+         * @param workspace of the run.
+         * @param sites     that took part.
+         * @param level     sites that must have everything up to a sequence.
+         * @param upTo      that sequence.
+         * @param complete  whether the run has ended, so that every event must have been seen.
+         * @return the evidence.
+         */
+        public static Evidence of(
+            final Workspace workspace, final List<String> sites, final List<String> level, final long upTo,
+            final boolean complete) {
+            final SiteConfig site = SiteConfig.load(workspace.configuration(sites.get(0)));
+            final Map<String, Path> journals = new LinkedHashMap<>();
+            final Map<String, Path> snapshots = new LinkedHashMap<>();
+            for (final String name : sites) {
+                journals.put(name, workspace.journal(name));
+                snapshots.put(name, workspace.site(name).resolve("snapshots"));
+            }
+            return new Evidence(workspace.history(), journals, snapshots, level, upTo, site.engine(),
+                site.quarantine()::contains, complete);
+        }
+    }
+
+    /**
+     * Sides of trades, each told to a session.
+     *
+     * @param all       of them.
+     * @param passive   those of orders that rested.
+     * @param different those that a client saw otherwise, or not at all.
+     */
+    public record Fills(long all, long passive, long different) {
+    }
+
+    /**
+     * Makes the checks.
+     *
+     * @param evidence to check.
+     */
+    public void check(final Evidence evidence) {
+        history = HistoryFacts.read(evidence.history(), tally);
+        final DecisionCheck decisions = new DecisionCheck(history, tally);
+        final OrderCheck order = new OrderCheck(tally);
+        final EventCheck events = new EventCheck(history, decisions, tally, evidence.complete());
+        final EngineCheck engine = new EngineCheck(
+            evidence.engine(), evidence.snapshots(), evidence.skipped(), tally);
+        final ParsedRecord record = new ParsedRecord();
+        lastSequence = new Journals(tally).read(evidence.journals(), evidence.level(), evidence.upTo(), view -> {
+            record.wrap(view);
+            if (record.view().connection() == 0 || record.session() != GUEST_SESSION) {
+                decisions.accept(record);
+                events.accept(record);
+            }
+            order.accept(record);
+            engine.accept(record);
+        });
+        events.end(lastSequence);
+        engine.end();
+        final ResponseCheck answers = new ResponseCheck(history, decisions, tally);
+        answers.check();
+        lost = answers.lost();
+        duplicated = decisions.duplicated();
+        fills = new Fills(record.fills(), record.passiveFills(), events.fillsDifferent());
+        unresolved = answers.unresolved();
+    }
+
+    /**
+     * Commands that were acknowledged and are not in the journal as acknowledged.
+     *
+     * @return the count.
+     */
+    public long lost() {
+        return lost;
+    }
+
+    /**
+     * Commands and orders that were decided more than once.
+     *
+     * @return the count.
+     */
+    public long duplicated() {
+        return duplicated;
+    }
+
+    /**
+     * Sides of trades, as the journal has them.
+     *
+     * @return the counts.
+     */
+    public Fills fills() {
+        return fills;
+    }
+
+    /**
+     * What no client ever had an answer to, known as never sequenced or not.
+     *
+     * @return the commands in words.
+     */
+    public List<String> unanswered() {
+        return history.submissions().filter(each -> !each.answered).map(Submission::toString).toList();
+    }
+
+    /**
+     * What was unanswered at a time.
+     *
+     * @param timeNs of {@link System#nanoTime()}.
+     * @return the commands, by session and number.
+     */
+    public List<InDoubt> inDoubtAt(final long timeNs) {
+        return history.sessions().stream().sorted(Comparator.comparingInt(SessionFacts::session))
+            .flatMap(session -> session.inDoubtAt(timeNs)).toList();
+    }
+
+    /**
+     * Commands whose fate the histories don't tell.
+     *
+     * @return the count.
+     */
+    public long unresolved() {
+        return unresolved;
+    }
+
+    /**
+     * The last sequence of the longest journal.
+     *
+     * @return the sequence.
+     */
+    public long lastSequence() {
+        return lastSequence;
+    }
+}

@@ -1,0 +1,162 @@
+package io.everbook.testkit.verify.check;
+
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * Counts what was checked and what did not hold, and keeps the first examples. Not thread safe.
+ */
+public final class Tally {
+    private static final int KEPT = 20;
+    private final Map<Invariant, Count> counts = new EnumMap<>(Invariant.class);
+
+    private static final class Count {
+        private final List<String> examples = new ArrayList<>();
+        private long checked;
+        private long violated;
+        private long late;
+        private boolean isSpared;
+    }
+
+    /**
+     * Creates an empty tally.
+     */
+    public Tally() {
+        Stream.of(Invariant.values()).forEach(invariant -> counts.put(invariant, new Count()));
+    }
+
+    /**
+     * Counts one check.
+     *
+     * @param invariant checked.
+     * @param holds     whether it held.
+     * @param otherwise what is wrong if it didn't.
+     * @return whether it held.
+     */
+    public boolean check(final Invariant invariant, final boolean holds, final Supplier<String> otherwise) {
+        counts.get(invariant).checked++;
+        if (!holds) {
+            violated(invariant, otherwise.get());
+        }
+        return holds;
+    }
+
+    /**
+     * Counts one check of a tight bound on time or rate, which a correct exchange can miss on a busy machine.
+     * A miss counts as a violation, but leaves {@link #isCorrect()} true.
+     *
+     * @param invariant that the bound belongs to.
+     * @param holds     whether the bound was met.
+     * @param otherwise what is wrong if it wasn't.
+     */
+    public void checkTiming(final Invariant invariant, final boolean holds, final Supplier<String> otherwise) {
+        if (!check(invariant, holds, otherwise)) {
+            counts.get(invariant).late++;
+        }
+    }
+
+    /**
+     * How often an invariant did not hold for a reason other than timing.
+     *
+     * @param invariant asked about.
+     * @return the count.
+     */
+    public long incorrect(final Invariant invariant) {
+        return counts.get(invariant).violated - counts.get(invariant).late;
+    }
+
+    /** {@return whether every invariant was checked and held, apart from missed timing bounds} */
+    public boolean isCorrect() {
+        return failures().keySet().stream().allMatch(each -> violated(each) > 0 && incorrect(each) == 0);
+    }
+
+    /** {@return whether every timing bound was met} */
+    public boolean isTimely() {
+        return counts.values().stream().allMatch(count -> count.late == 0);
+    }
+
+    /**
+     * Counts checks that held.
+     *
+     * @param invariant checked.
+     * @param count     of them.
+     */
+    public void checked(final Invariant invariant, final long count) {
+        counts.get(invariant).checked += count;
+    }
+
+    /**
+     * Lets a run be without a check of something that it gives no occasion for.
+     *
+     * @param invariant which counts as ever where it is checked.
+     */
+    public void spare(final Invariant invariant) {
+        counts.get(invariant).isSpared = true;
+    }
+
+    /**
+     * Notes a violation besides the checks counted.
+     *
+     * @param invariant violated.
+     * @param what      is wrong.
+     */
+    public void violated(final Invariant invariant, final String what) {
+        final Count count = counts.get(invariant);
+        count.violated++;
+        if (count.examples.size() < KEPT) {
+            count.examples.add(what);
+        }
+    }
+
+    /**
+     * How often an invariant was checked.
+     *
+     * @param invariant asked about.
+     * @return the count.
+     */
+    public long checked(final Invariant invariant) {
+        return counts.get(invariant).checked;
+    }
+
+    /**
+     * How often it did not hold.
+     *
+     * @param invariant asked about.
+     * @return the count.
+     */
+    public long violated(final Invariant invariant) {
+        return counts.get(invariant).violated;
+    }
+
+    /**
+     * The invariants that did not hold, or were never checked.
+     *
+     * @return them, with the first examples.
+     */
+    public Map<Invariant, List<String>> failures() {
+        final Map<Invariant, List<String>> failures = new LinkedHashMap<>();
+        counts.forEach((invariant, count) -> {
+            if (count.violated > 0) {
+                failures.put(invariant, List.copyOf(count.examples));
+            } else if (count.checked == 0 && !count.isSpared) {
+                failures.put(invariant, List.of("was never checked"));
+            }
+        });
+        return failures;
+    }
+
+    /**
+     * The invariants that were violated.
+     *
+     * @return none if all is well so far.
+     */
+    public List<Invariant> violations() {
+        return counts.entrySet().stream().filter(entry -> entry.getValue().violated > 0).map(Map.Entry::getKey)
+            .toList();
+    }
+}

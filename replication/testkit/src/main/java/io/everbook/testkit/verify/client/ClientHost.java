@@ -1,0 +1,115 @@
+package io.everbook.testkit.verify.client;
+
+import io.aeron.Aeron;
+import io.everbook.api.TradingSession;
+import io.everbook.client.ClientConfig;
+import io.everbook.client.InDoubt;
+import io.everbook.testkit.flow.SessionOpener;
+import io.everbook.testkit.process.ChildProcess;
+import io.everbook.testkit.process.Hosts;
+import io.everbook.testkit.process.JavaCommand;
+import io.everbook.testkit.process.SiteGroup;
+import io.everbook.testkit.process.Waiting;
+import io.everbook.testkit.process.Workspace;
+import org.agrona.CloseHelper;
+import org.agrona.concurrent.SleepingMillisIdleStrategy;
+
+import java.nio.file.Path;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Where the clients are: their media driver on a host of its own, and what they need to reach the sites.
+ */
+public final class ClientHost implements AutoCloseable {
+    /** The host's name. */
+    public static final String NAME = "clients";
+    private static final long START_MS = 20_000;
+    private final Market market;
+    private final String members;
+    private final String standbys;
+    private final String address;
+    private final SessionOpener opener;
+    private final Hosts hosts;
+    private final Path logs;
+    private final ChildProcess driver;
+    private final Aeron aeron;
+    private volatile boolean ready;
+
+    /**
+     * Starts the media driver.
+     *
+     * @param market    that the clients trade on.
+     * @param sites     that they trade at.
+     * @param hosts     of which {@link #NAME} is one.
+     * @param workspace for the driver's directory and output.
+     * @param opener    of clients.
+     */
+    public ClientHost(
+        final Market market, final SiteGroup sites, final Hosts hosts, final Workspace workspace,
+        final SessionOpener opener) {
+        this.market = market;
+        this.members = sites.members();
+        this.standbys = sites.standbys();
+        this.opener = opener;
+        this.hosts = hosts;
+        this.logs = workspace.logs();
+        this.address = hosts.address(NAME);
+        final String directory = workspace.shm().resolve(NAME).toString();
+        this.driver = ChildProcess.start(NAME, hosts.inside(NAME, new JavaCommand().flag("-Xmx128m").flag("-Xmn8m")
+            .flag("-XX:+UseSerialGC").of(DriverProcess.class.getName(), directory)),
+            workspace.logs(), this::onLine);
+        Waiting.until(() -> ready, START_MS, () -> "the clients' media driver; see " + workspace.logs());
+        this.aeron = Aeron.connect(new Aeron.Context().aeronDirectoryName(directory)
+            .idleStrategy(new SleepingMillisIdleStrategy(1))
+            .driverTimeoutMs(TimeUnit.SECONDS.toMillis(30)).errorHandler(error -> { }));
+    }
+
+    /** {@return the directory of the clients' media driver} */
+    public String driverDirectory() {
+        return aeron.context().aeronDirectoryName();
+    }
+
+    TradingSession open(final ClientTape tape, final InDoubt inDoubt) {
+        final int session = tape.recorder().session();
+        final ClientConfig config = config(session)
+            .listener(tape)
+            .observer(tape)
+            .window(market.windowOf(session))
+            .batching(market.isBatching(session))
+            .resumeFromEvent(tape.recorder().nextEvent())
+            .inDoubt(inDoubt);
+        return opener.open(standbys.isEmpty() ? config : config.standbys(standbys).lossListener(tape));
+    }
+
+    /** Of a client that knows the members alone. */
+    ClientConfig config(final int session) {
+        final int participant = Market.participantOf(session);
+        return new ClientConfig().members(members).session(session).participant(participant)
+            .secret(market.secret(participant)).aeron(aeron).localAddress(address);
+    }
+
+    RawConnection connect(final int participant, final RawConnection.Listener listener) {
+        return new RawConnection(
+            aeron, members + ";" + standbys, address, participant + ":" + market.secret(participant), listener);
+    }
+
+    ClientProcess guest(final JavaCommand java) {
+        final int participant = Market.participantOf(ClientProcess.SESSION);
+        return new ClientProcess(
+            hosts.inside(NAME, java.of(ClientProcessMain.class.getName(), members, address, driverDirectory(),
+            Integer.toString(participant), market.secret(participant))), logs);
+    }
+
+    Market market() {
+        return market;
+    }
+
+    @Override
+    public void close() {
+        CloseHelper.quietCloseAll(aeron, driver);
+    }
+
+    private void onLine(final String line) {
+        ready |= line.equals(DriverProcess.READY);
+    }
+}

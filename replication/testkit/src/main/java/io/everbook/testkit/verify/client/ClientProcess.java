@@ -1,0 +1,58 @@
+package io.everbook.testkit.verify.client;
+
+import io.everbook.api.EverbookException;
+import io.everbook.testkit.process.ChildProcess;
+import io.everbook.testkit.verify.check.RunChecks;
+
+import java.nio.file.Path;
+import java.util.List;
+
+/**
+ * A client in a process of its own, which may have another build's library. It keeps its own count: the history and its
+ * checks know nothing of its session.
+ */
+public final class ClientProcess implements AutoCloseable {
+    /** Of the first participant that trades. */
+    static final int SESSION = RunChecks.GUEST_SESSION;
+    static final int INSTRUMENT = 4_000;
+
+    private static final long END_MS = 20_000;
+
+    private final ChildProcess process;
+    private volatile String told = "";
+
+    /**
+     * What it has counted.
+     *
+     * @param sent     orders.
+     * @param accepted those that were, each under the next number.
+     * @param strays   answers that came twice, out of turn, or as rejects.
+     * @param library  the jar that its client came from.
+     */
+    public record Result(long sent, long accepted, long strays, Path library) {
+        /** {@return whether it traded, and every order was accepted once} */
+        public boolean isSound() {
+            return sent > 0 && accepted == sent && strays == 0;
+        }
+    }
+
+    ClientProcess(final List<String> command, final Path logs) {
+        process = ChildProcess.start("guest", command, logs, line -> told = line);
+    }
+
+    /** {@return its count, once all that it sent is answered} */
+    public Result end() {
+        process.say("end");
+        final String[] words = process.awaitExit(END_MS) ? told.split(" ", 4) : new String[0];
+        if (words.length < 4) {
+            throw new EverbookException("the guest didn't end with its count; it said '" + told + "'");
+        }
+        return new Result(Long.parseLong(words[0]), Long.parseLong(words[1]), Long.parseLong(words[2]),
+            Path.of(words[3]));
+    }
+
+    @Override
+    public void close() {
+        process.kill();
+    }
+}

@@ -1,0 +1,444 @@
+package io.everbook.testkit.verify.client;
+
+import io.everbook.api.Command;
+import io.everbook.api.DefineInstrument;
+import io.everbook.api.DefineSession;
+import io.everbook.api.EventListener;
+import io.everbook.api.EverbookException;
+import io.everbook.api.MassCancel;
+import io.everbook.api.NewOrder;
+import io.everbook.client.ClientConfig;
+import io.everbook.client.ExchangeClient;
+import io.everbook.client.InDoubt;
+import io.everbook.client.Loss;
+import io.everbook.engine.Genesis;
+import io.everbook.protocol.Reason;
+import io.everbook.testkit.flow.OrderFlow;
+import io.everbook.testkit.measure.Outages;
+import io.everbook.testkit.measure.TimeSpan;
+import io.everbook.testkit.process.DutyLoop;
+import io.everbook.testkit.process.JavaCommand;
+import io.everbook.testkit.process.Waiting;
+import io.everbook.testkit.verify.history.HistoryWriter;
+import org.HdrHistogram.Histogram;
+import org.agrona.collections.LongArrayList;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.LongSummaryStatistics;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
+
+/**
+ * All sessions of a run on one thread, with what a fault does to them. Every method may be called by another thread;
+ * the work is done on the clients'.
+ */
+public final class Clients implements AutoCloseable {
+    private static final long DEFINE_MS = 30_000;
+    private static final int UNRULY_SHARE = 8;
+    private static final long HALT_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(700);
+    private final LongArrayList answers = new LongArrayList();
+    private final Histogram roundTrips = new Histogram(2);
+    private final Outages silences = new Outages(System.nanoTime());
+    private final List<TradedSession> traded = new ArrayList<>();
+    private final List<UnrulySession> unruly = new ArrayList<>();
+    private final List<SessionActor> all = new ArrayList<>();
+    private final DutyLoop loop = new DutyLoop("clients", this::duty, () -> sessions().forEach(SessionActor::close));
+    private final HistoryWriter history;
+    private final TradedSession operator;
+    private final ClientHost host;
+    private final int rate;
+    private volatile long answered;
+    private volatile long sent;
+
+    /**
+     * Prepares the sessions and starts their thread; nothing is sent yet.
+     *
+     * @param host    where the clients are.
+     * @param history to write.
+     * @param seed    of what unruly sessions do.
+     * @param rate    commands a second of all sessions together.
+     */
+    public Clients(final ClientHost host, final HistoryWriter history, final long seed, final int rate) {
+        this.host = host;
+        this.rate = rate;
+        this.history = history;
+        final Market market = host.market();
+        this.operator = traded(Genesis.OPERATOR_SESSION, market.operatorsFlow(), HALT_INTERVAL_NS);
+        final long shareNs = TimeUnit.SECONDS.toNanos(1) * UNRULY_SHARE / rate;
+        final long restNs = shareNs * market.traders().size() / (UNRULY_SHARE - market.unruly().size());
+        for (final int session : market.traders()) {
+            traded.add(traded(session, market.flow(session), restNs));
+        }
+        for (final int session : market.unruly()) {
+            unruly.add(new UnrulySession(host, recorder(session), market.flow(session), seed, shareNs));
+        }
+        all.add(operator);
+        loop.start();
+    }
+
+    /**
+     * Defines everything through the operator's session, then lets the others log on.
+     */
+    public void define() {
+        host.market().definitions().forEach(this::administer);
+        loop.call(() -> all.addAll(traded) && all.addAll(unruly));
+    }
+
+    /**
+     * Has the operator send a command while orders flow, and waits for the answer.
+     *
+     * @param command any.
+     * @throws EverbookException if it is rejected.
+     */
+    public void administer(final Command<?> command) {
+        final List<CompletableFuture<Reason>> outcome = new ArrayList<>();
+        Waiting.until(() -> loop.call(() -> operator.send(command) && outcome.add(operator.recorder().watchLast())),
+            DEFINE_MS, () -> "the operator to be heard");
+        Waiting.until(outcome.get(0)::isDone, DEFINE_MS, () -> "the operator to be answered");
+        require(outcome.get(0).join() == Reason.NONE,
+            command.getClass().getSimpleName() + " was rejected: " + outcome.get(0).join());
+    }
+
+    /**
+     * Waits until every well-behaved session is logged on.
+     *
+     * @param timeoutMs how long at most.
+     */
+    public void awaitLoggedOn(final long timeoutMs) {
+        Waiting.until(() -> loop.call(() -> traded.stream().allMatch(TradedSession::isLoggedOn)), timeoutMs,
+            () -> "the sessions to log on");
+    }
+
+    /**
+     * Lets every session send, or none.
+     *
+     * @param on whether they send.
+     */
+    public void flow(final boolean on) {
+        loop.perform(() -> all.forEach(session -> session.flow(on)));
+    }
+
+    /**
+     * Each session cancels what it has left. That command's answer comes after every event that the session had before,
+     * so that what is missing then is missed for good.
+     *
+     * @param timeoutMs how long at most.
+     */
+    public void sendLast(final long timeoutMs) {
+        traded.forEach(session ->
+            Waiting.holds(() -> loop.call(() -> session.send(new MassCancel())), timeoutMs));
+    }
+
+    /**
+     * Sends the one command that an engine with a fault on purpose fails on.
+     *
+     * @return whether it was taken.
+     */
+    public boolean sendPoison() {
+        return loop.call(() -> traded.get(0).send(new NewOrder().instrument(Market.HALTED_INSTRUMENT + 1)
+            .clientOrderId(1, 1).limit(Market.POISON).quantity(Market.POISON)));
+    }
+
+    /**
+     * Commands submitted, and neither answered nor known as never sequenced, at this instant.
+     *
+     * @return the count.
+     */
+    public int open() {
+        return loop.call(() -> all.stream().mapToInt(session -> session.recorder().open()).sum());
+    }
+
+    /**
+     * Those of {@link #open()} that were sent before a time.
+     *
+     * @param timeNs of {@link System#nanoTime()}.
+     * @return the count.
+     */
+    public long openSince(final long timeNs) {
+        return loop.call(() -> sum(recorder -> recorder.openSince(timeNs)));
+    }
+
+    /** {@return the commands that are offered in a second} */
+    public int rate() {
+        return rate;
+    }
+
+    /**
+     * How many commands were submitted so far.
+     *
+     * @return the count.
+     */
+    public long sent() {
+        return sent;
+    }
+
+    /**
+     * How many commands were answered so far.
+     *
+     * @return the count.
+     */
+    public long answered() {
+        return answered;
+    }
+
+    /**
+     * Commands that had no answer when a logon was answered.
+     *
+     * @return the count, summed over the logons.
+     */
+    public long unansweredAtLogons() {
+        return loop.call(() -> sum(SessionRecorder::unansweredAtLogons));
+    }
+
+    /**
+     * Suspends the sessions that bypass the client library, since only the library handles a {@link Loss}.
+     *
+     * @return whether they have disconnected, and every other session has one client that has resolved its logon.
+     */
+    public boolean prepareForLoss() {
+        return loop.call(() -> {
+            unruly.forEach(session -> session.suspend(true));
+            return unruly.stream().allMatch(UnrulySession::isDisconnected)
+                && traded.stream().allMatch(TradedSession::isSettled);
+        });
+    }
+
+    /** Resumes the sessions that {@link #prepareForLoss()} suspended. */
+    public void resumeAfterLoss() {
+        loop.perform(() -> unruly.forEach(session -> session.suspend(false)));
+    }
+
+    /** {@return what the sessions were told that promotions have lost} */
+    public List<Loss> losses() {
+        return loop.call(() -> all.stream().flatMap(session -> session.recorder().losses().stream()).toList());
+    }
+
+    /** {@return of the sessions that trade, when the newest generation that each knows first answered it} */
+    public LongSummaryStatistics crossedNs() {
+        return loop.call(() -> traded.stream().mapToLong(each -> each.recorder().crossedNs()).summaryStatistics());
+    }
+
+    /**
+     * {@return a client in a process of its own, which trades an instrument of its own}
+     *
+     * @param java its command line.
+     */
+    public ClientProcess guest(final JavaCommand java) {
+        administer(new DefineSession().newSession(ClientProcess.SESSION)
+            .participant(Market.participantOf(ClientProcess.SESSION))
+            .window(Market.UNRULY_WINDOW));
+        administer(new DefineInstrument().instrument(ClientProcess.INSTRUMENT));
+        return host.guest(java);
+    }
+
+    /** {@return a client that has heard of no standby and no generation, for the caller to poll and close} */
+    public ExchangeClient oldClient() {
+        return new ExchangeClient(host.config(Market.sessions().get(0)).resumeFromEvent(ClientConfig.NEW_EVENTS)
+            .listener(new EventListener() { }));
+    }
+
+    /**
+     * Whether their thread runs.
+     *
+     * @return false once it has ended, or failed.
+     */
+    public boolean isAlive() {
+        return loop.isAlive();
+    }
+
+    /**
+     * What the clients counted.
+     *
+     * @return the counts.
+     */
+    public Counts counts() {
+        return loop.call(() -> new Counts(sum(SessionRecorder::submitted), sum(SessionRecorder::answered),
+            sum(SessionRecorder::rejected), sum(SessionRecorder::neverSequenced),
+            all.stream().mapToInt(session -> session.recorder().open()).sum()));
+    }
+
+    /**
+     * When answers came.
+     *
+     * @return a copy, in order, of {@link System#nanoTime()}.
+     */
+    public long[] answerTimes() {
+        return loop.call(answers::toLongArray);
+    }
+
+    /**
+     * When nobody was answered though an orderly client waited.
+     *
+     * @return the silences so far, in order.
+     */
+    public List<TimeSpan> silences() {
+        return loop.call(silences::all);
+    }
+
+    /**
+     * Writes what is on record to the file.
+     */
+    public void flush() {
+        loop.perform(() -> history.flush());
+    }
+
+    /**
+     * Drops the connections of some sessions with whatever is under way; they come back later.
+     *
+     * @param which session, by place; its neighbour and an unruly one go too.
+     * @param forNs how much later.
+     */
+    public void disconnect(final int which, final long forNs) {
+        loop.perform(() -> {
+            at(which).disconnect(forNs);
+            at(which + 1).disconnect(forNs / 2);
+            unruly.get(which % unruly.size()).disconnect();
+        });
+    }
+
+    /**
+     * Logs some sessions on a second time while the first goes on.
+     *
+     * @param which session, by place; an unruly one does the same.
+     */
+    public void challenge(final int which) {
+        loop.perform(() -> {
+            at(which).challenge();
+            unruly.get(which % unruly.size()).usurp();
+        });
+    }
+
+    /**
+     * Leaves a session without a poll.
+     *
+     * @param which session, by place.
+     * @param forNs how long.
+     */
+    public void leaveUnread(final int which, final long forNs) {
+        loop.perform(() -> at(which).leaveUnread(forNs));
+    }
+
+    /**
+     * Lets a session send as much as is taken.
+     *
+     * @param which session, by place.
+     * @param forNs how long.
+     */
+    public void flood(final int which, final long forNs) {
+        loop.perform(() -> at(which).flood(forNs));
+    }
+
+    /**
+     * Lets every session send as much as is taken.
+     *
+     * @param forNs how long.
+     */
+    public void floodByAll(final long forNs) {
+        loop.perform(() -> traded.forEach(session -> session.flood(forNs)));
+    }
+
+    /**
+     * How long answers took since this was asked last.
+     *
+     * @return nanoseconds from each command to its answer.
+     */
+    public Histogram takeRoundTrips() {
+        return loop.call(() -> {
+            final Histogram taken = roundTrips.copy();
+            roundTrips.reset();
+            return taken;
+        });
+    }
+
+    /**
+     * Does something on the clients' thread with commands in flight: nothing is received between sending and the deed.
+     *
+     * @param burst commands that every well-behaved session sends right before.
+     * @param deed  to do; quick.
+     * @return how many commands were open when it was done.
+     */
+    public int amid(final int burst, final Runnable deed) {
+        return loop.call(() -> {
+            traded.forEach(session -> session.burst(burst));
+            final int inFlight = all.stream().mapToInt(session -> session.recorder().open()).sum();
+            deed.run();
+            return inFlight;
+        });
+    }
+
+    /**
+     * What ended the clients' thread.
+     *
+     * @return null if nothing did.
+     */
+    public Throwable failure() {
+        return loop.failure();
+    }
+
+    @Override
+    public void close() {
+        loop.close();
+        history.close();
+    }
+
+    /**
+     * What the clients counted.
+     *
+     * @param sent           commands submitted.
+     * @param acknowledged   of them, answered.
+     * @param rejected       of these, rejected.
+     * @param neverSequenced of those sent, known never to be sequenced.
+     * @param unknown        of those sent, without any of these ends.
+     */
+    public record Counts(long sent, long acknowledged, long rejected, long neverSequenced, long unknown) {
+    }
+
+    private Stream<SessionActor> sessions() {
+        return all.stream();
+    }
+
+    private TradedSession at(final int which) {
+        return traded.get(which % traded.size());
+    }
+
+    private TradedSession traded(final int session, final OrderFlow flow, final long intervalNs) {
+        final InDoubt inDoubt = session % 2 == 0 ? InDoubt.ASK_BY_RESEND : InDoubt.ASK_BY_REPLAY;
+        return new TradedSession(host, recorder(session), flow, inDoubt, intervalNs);
+    }
+
+    private SessionRecorder recorder(final int session) {
+        return new SessionRecorder(session, history, this::answered);
+    }
+
+    private void answered(final long sentNs, final long nowNs) {
+        roundTrips.recordValue(nowNs - sentNs);
+        answers.addLong(nowNs);
+        answered++;
+    }
+
+    private int duty() {
+        int work = 0;
+        long submitted = 0;
+        final long nowNs = System.nanoTime();
+        for (final SessionActor session : all) {
+            work += session.duty(nowNs);
+            submitted += session.recorder().submitted();
+        }
+        sent = submitted;
+        silences.look(nowNs, answered, () -> traded.stream().anyMatch(session -> session.isWaiting(nowNs)));
+        return work;
+    }
+
+    private long sum(final ToLongFunction<SessionRecorder> of) {
+        return all.stream().mapToLong(session -> of.applyAsLong(session.recorder())).sum();
+    }
+
+    private static void require(final boolean holds, final String otherwise) {
+        if (!holds) {
+            throw new EverbookException(otherwise);
+        }
+    }
+}

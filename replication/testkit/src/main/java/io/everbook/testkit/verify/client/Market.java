@@ -1,0 +1,154 @@
+package io.everbook.testkit.verify.client;
+
+import io.everbook.api.Command;
+import io.everbook.api.DefineParticipant;
+import io.everbook.api.DefineSession;
+import io.everbook.engine.Genesis;
+import io.everbook.testkit.flow.FlowInstruments;
+import io.everbook.testkit.flow.GeneratedFlow;
+import io.everbook.testkit.flow.OrderFlow;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.IntFunction;
+import java.util.stream.Stream;
+
+/**
+ * Who trades what in a run: participants with two sessions each, and the operator. The last participant's sessions may
+ * be unruly ones, and the operator may halt an instrument again and again.
+ */
+public final class Market {
+    /** The instrument that the operator halts and opens again. */
+    public static final int HALTED_INSTRUMENT = FlowInstruments.GENERATED_FIRST;
+    static final long POISON = 666;
+    static final int UNRULY_WINDOW = 64;
+    private static final List<Integer> SESSIONS = List.of(111, 112, 121, 122, 131, 132);
+    private static final int SESSIONS_PER_PARTICIPANT = 10;
+    private static final int UNRULY = 2;
+    private static final int WINDOW = 256;
+    private static final long TICK_NS = 10_000_000;
+    private static final int ORDERLY_WINDOW = 1_024;
+    private final IntFunction<OrderFlow> flows;
+    private final boolean orderly;
+    private final long seed;
+    private boolean allBatch;
+
+    private Market(final long seed, final boolean orderly, final IntFunction<OrderFlow> flows) {
+        this.seed = seed;
+        this.orderly = orderly;
+        this.flows = flows;
+    }
+
+    /**
+     * With two unruly sessions, and an operator who halts an instrument.
+     *
+     * @param seed of the run.
+     * @return the market.
+     */
+    public static Market lively(final long seed) {
+        return new Market(seed, false, session -> new GeneratedFlow(seed, session));
+    }
+
+    /**
+     * With well-behaved sessions alone.
+     *
+     * @param seed  of the run.
+     * @param flows of the sessions, by place from 0 and session id.
+     * @return the market.
+     */
+    public static Market orderly(final long seed, final IntFunction<OrderFlow> flows) {
+        return new Market(seed, true, flows);
+    }
+
+    /**
+     * {@return well-behaved sessions that all send what is due together, every 10 ms}
+     *
+     * @param seed of flows and secrets.
+     */
+    public static Market distant(final long seed) {
+        final Market market = orderly(seed, session -> new GeneratedFlow(seed, session));
+        market.allBatch = true;
+        return market;
+    }
+
+    /** {@return the sessions that trade, in the order of their places} */
+    public static List<Integer> sessions() {
+        return SESSIONS;
+    }
+
+    /** {@return how many participants they belong to} */
+    public static int participants() {
+        return (int) SESSIONS.stream().map(Market::participantOf).distinct().count();
+    }
+
+    static int participantOf(final int session) {
+        return session == Genesis.OPERATOR_SESSION ? Genesis.OPERATOR_PARTICIPANT : session / SESSIONS_PER_PARTICIPANT;
+    }
+
+    List<Integer> traders() {
+        return orderly ? SESSIONS : SESSIONS.subList(0, SESSIONS.size() - UNRULY);
+    }
+
+    List<Integer> unruly() {
+        return orderly ? List.of() : SESSIONS.subList(SESSIONS.size() - UNRULY, SESSIONS.size());
+    }
+
+    OrderFlow flow(final int session) {
+        return flows.apply(session);
+    }
+
+    /** What the operator sends while orders flow; null: nothing. */
+    OrderFlow operatorsFlow() {
+        return orderly ? null : new HaltingFlow(traders());
+    }
+
+    int windowOf(final int session) {
+        if (session == Genesis.OPERATOR_SESSION) {
+            return Genesis.OPERATOR_WINDOW;
+        }
+        return orderly ? ORDERLY_WINDOW : unruly().contains(session) ? UNRULY_WINDOW : WINDOW;
+    }
+
+    /** One of two participants sends its commands together, with either way to ask for what is in doubt. */
+    boolean isBatching(final int session) {
+        return allBatch || !orderly && participantOf(session) % 2 == 0;
+    }
+
+    /** Up to when commands are due. A packet for each would take a small machine's processors for the network. */
+    long lastTickNs(final long nowNs) {
+        return allBatch ? nowNs - Math.floorMod(nowNs, TICK_NS) : nowNs;
+    }
+
+    String secret(final int participant) {
+        return "rehearsal-" + participant + "-" + Long.toHexString(seed);
+    }
+
+    /**
+     * The secrets that the sites let participants in by.
+     *
+     * @return by participant.
+     */
+    public Map<Integer, String> secrets() {
+        final Map<Integer, String> secrets = new HashMap<>();
+        Stream.concat(Stream.of(Genesis.OPERATOR_SESSION), SESSIONS.stream()).map(Market::participantOf)
+            .forEach(participant -> secrets.put(participant, secret(participant)));
+        return secrets;
+    }
+
+    List<Command<?>> definitions() {
+        final List<Command<?>> definitions = new ArrayList<>();
+        SESSIONS.stream().map(Market::participantOf).distinct()
+            .forEach(participant -> definitions.add(new DefineParticipant().participant(participant)));
+        SESSIONS.forEach(session -> definitions.add(
+            new DefineSession().newSession(session).participant(participantOf(session)).window(windowOf(session))));
+        for (int i = 0; i < FlowInstruments.GENERATED; i++) {
+            definitions.add(FlowInstruments.generated(FlowInstruments.GENERATED_FIRST + i));
+        }
+        if (orderly) {
+            definitions.add(FlowInstruments.recorded());
+        }
+        return definitions;
+    }
+}

@@ -1,0 +1,148 @@
+package io.everbook.testkit.verify.fault;
+
+import io.everbook.testkit.process.SiteProcess;
+import io.everbook.testkit.process.Workspace;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.SplittableRandom;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Something happens to the disk that a site's files stand on. The site is started again when the fault is lifted; one
+ * that refuses what the disk has left, and says why, is started anew from the leader's log, as an operator would.
+ */
+final class DiskFault extends Fault {
+    /** What a site may say where its machine fails it: anything. */
+    static final String EXPECTED = ".*";
+
+    private static final long SEED_AGAIN_NS = TimeUnit.SECONDS.toNanos(2);
+    private final Disaster disaster;
+    private final boolean leader;
+    private boolean struck;
+    private long seededNs;
+
+    /**
+     * What happens to a disk.
+     */
+    private enum Disaster {
+        /** What was not forced is lost, or half of it. */
+        POWER_CUT,
+        /** Nothing more fits. */
+        FULL,
+        /** Nothing can be written. */
+        READ_ONLY,
+        /** Everything is gone. */
+        LOST
+    }
+
+    private DiskFault(final SplittableRandom random, final Disaster disaster) {
+        super(random, 1_500, 3_000);
+        this.disaster = disaster;
+        this.leader = random.nextBoolean();
+    }
+
+    static Fault powerCut(final SplittableRandom random) {
+        return new DiskFault(random, Disaster.POWER_CUT);
+    }
+
+    static Fault full(final SplittableRandom random) {
+        return new DiskFault(random, Disaster.FULL);
+    }
+
+    static Fault readOnly(final SplittableRandom random) {
+        return new DiskFault(random, Disaster.READ_ONLY);
+    }
+
+    static Fault lost(final SplittableRandom random) {
+        return new DiskFault(random, Disaster.LOST);
+    }
+
+    @Override
+    public void strike(final FaultTargets rig) {
+        victim(leader ? rig.leaderNow() : rig.followerNow(random()));
+        rig.mayEnd(victim());
+        if (disaster == Disaster.POWER_CUT) {
+            rig.signal(victim(), "STOP");
+        } else if (disaster == Disaster.LOST) {
+            rig.kill(victim());
+        }
+    }
+
+    @Override
+    public void tick(final FaultTargets rig, final long lastNs) {
+        if (!struck) {
+            struck = true;
+            switch (disaster) {
+                case POWER_CUT -> cutPower(rig, victim(), random());
+                case FULL -> rig.disk(victim()).fill(0);
+                case READ_ONLY -> rig.disk(victim()).failReadOnly();
+                default -> victim().kill();
+            }
+        }
+    }
+
+    @Override
+    public void lift(final FaultTargets rig) {
+        rig.kill(victim());
+        victim().kill();
+        switch (disaster) {
+            case FULL -> rig.disk(victim()).free();
+            case READ_ONLY -> rig.disk(victim()).repair();
+            case LOST -> Workspace.remove(rig.workspace().site(victim().name()));
+            default -> forgetBoot(rig, victim());
+        }
+        if (disaster != Disaster.LOST) {
+            rig.start(victim());
+            rig.mayEnd(victim());
+        }
+    }
+
+    @Override
+    public boolean isOver(final FaultTargets rig) {
+        seed(rig);
+        final boolean over = super.isOver(rig);
+        if (over) {
+            rig.mustRun(victim());
+        }
+        return over;
+    }
+
+    /** A peer that isn't ready at this moment refuses; the operator asks again. */
+    private void seed(final FaultTargets rig) {
+        final long nowNs = System.nanoTime();
+        if (!victim().isAlive() && rig.leader().isPresent() && (seededNs == 0 || nowNs - seededNs > SEED_AGAIN_NS)) {
+            seededNs = nowNs;
+            rig.startFromLeader(victim());
+        }
+    }
+
+    static void cutPower(final FaultTargets rig, final SiteProcess site, final SplittableRandom random) {
+        rig.disk(site).cutPower();
+        rig.kill(site);
+        site.kill();
+        if (random.nextBoolean()) {
+            rig.disk(site).restorePower();
+        } else {
+            rig.disk(site).restorePower(random.nextLong());
+        }
+    }
+
+    /** The machine comes up with another boot id than the one that the site and its journal noted. */
+    static void forgetBoot(final FaultTargets rig, final SiteProcess site) {
+        forget(rig.workspace().site(site.name()).resolve("running"), "an earlier boot");
+        forget(rig.workspace().journal(site.name()).resolve("writer.boot"), "1");
+    }
+
+    private static void forget(final Path noted, final String earlier) {
+        try {
+            if (Files.exists(noted)) {
+                Files.writeString(noted, earlier);
+            }
+        } catch (final IOException e) {
+            throw new UncheckedIOException("cannot write " + noted, e);
+        }
+    }
+}

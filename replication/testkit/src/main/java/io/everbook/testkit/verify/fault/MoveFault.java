@@ -1,0 +1,59 @@
+package io.everbook.testkit.verify.fault;
+
+import io.everbook.testkit.process.SiteProcess;
+
+import java.util.List;
+import java.util.SplittableRandom;
+
+/**
+ * A planned move in which the standby and a member swap roles. Optionally the old leader is killed during the move and
+ * restarted, and the operator repeats the command. Nothing may be lost in either case.
+ */
+final class MoveFault extends Procedure {
+    private final boolean killsLeader;
+
+    private MoveFault(final SplittableRandom random, final boolean killsLeader) {
+        super(random);
+        this.killsLeader = killsLeader;
+    }
+
+    static Fault plain(final SplittableRandom random) {
+        return new MoveFault(random, false);
+    }
+
+    static Fault withKill(final SplittableRandom random) {
+        return new MoveFault(random, true);
+    }
+
+    @Override
+    public void strike(final FaultTargets rig) {
+        final SiteProcess target = rig.roles().standby();
+        final List<SiteProcess> members = rig.roles().allBut(anyOf(rig.roles().members()));
+        awaitCaughtUp(rig, rig.sites());
+        if (killsLeader) {
+            moveAndKill(rig, target, members, at(rig.leaderNow()));
+        } else {
+            atNoSite();
+            move(rig, target, members);
+        }
+        awaitCaughtUp(rig, rig.sites());
+    }
+
+    private void moveAndKill(
+        final FaultTargets rig, final SiteProcess target, final List<SiteProcess> members, final SiteProcess leader) {
+        final OperatorCommand command = moveCommand(rig, target, members);
+        then(rig.roles()::beginHandOver);
+        if (random().nextBoolean()) {
+            then(command::poll);
+            pause(500, 2_500);
+        } else {
+            await("the hand-over to begin",
+                () -> command.poll() || !leader.state().isLeader() || !hasRole(target, "STANDBY"));
+        }
+        then(() -> rig.kill(leader));
+        pause(600, 2_000);
+        then(() -> rig.start(leader));
+        repeat(command, () -> vote(members));
+        awaitHandOver(rig, members);
+    }
+}

@@ -1,0 +1,41 @@
+package io.everbook.testkit.verify.fault;
+
+import java.util.SplittableRandom;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * A site's disk is slow: again and again whoever writes to it waits.
+ */
+final class SlowDiskFault extends Fault {
+    private static final long MIN_STALL_MS = 40;
+    private static final long MAX_STALL_MS = 160;
+    private final long stallMs;
+    private long nextNs;
+
+    private SlowDiskFault(final SplittableRandom random) {
+        super(random, 1_500, 4_000);
+        this.stallMs = random.nextLong(MIN_STALL_MS, MAX_STALL_MS);
+    }
+
+    static Fault of(final SplittableRandom random) {
+        return new SlowDiskFault(random);
+    }
+
+    @Override
+    public void strike(final FaultTargets rig) {
+        victim(random().nextBoolean() ? rig.leaderNow() : rig.followerNow(random()));
+    }
+
+    @Override
+    public void tick(final FaultTargets rig, final long lastNs) {
+        if (lastNs >= nextNs) {
+            rig.disk(victim()).stall(stallMs);
+            nextNs = lastNs + 2 * TimeUnit.MILLISECONDS.toNanos(stallMs);
+        }
+    }
+
+    @Override
+    public void lift(final FaultTargets rig) {
+        rig.askStates();
+    }
+}

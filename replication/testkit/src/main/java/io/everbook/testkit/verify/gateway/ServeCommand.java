@@ -1,0 +1,148 @@
+package io.everbook.testkit.verify.gateway;
+
+import io.everbook.cli.support.ExitCode;
+import io.everbook.cli.support.OptionRange;
+import io.everbook.cli.support.Report;
+import io.everbook.embedded.EngineFile;
+import io.everbook.engine.EngineConfig;
+import io.everbook.gateway.Gateway;
+import io.everbook.gateway.sandbox.SandboxExchange;
+import io.everbook.gateway.sandbox.SandboxMarket;
+import io.everbook.site.access.NewKey;
+import io.everbook.testkit.replay.OrderRow;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+
+/**
+ * {@code everbook serve}: a whole exchange in one process, to try the doors.
+ */
+@Command(
+    name = "serve",
+    description = "Runs an embedded exchange with FIX and JSON on loopback, two instruments and two traders, until it "
+        + "is told to end.")
+public final class ServeCommand implements Callable<Integer> {
+    private static final int TRADERS = 2;
+    private static final int MAKER = SandboxMarket.FIRST_TRADER + TRADERS;
+
+    @Spec
+    private CommandSpec spec;
+
+    @Mixin
+    private Report report;
+
+    @Option(names = "--dir", paramLabel = "DIR", required = true,
+        description = "For the exchange and the traders' keys; with one that has them, it goes on.")
+    private Path directory;
+
+    @Option(names = "--fix-port", defaultValue = "9880", description = "0: any (${DEFAULT-VALUE}).")
+    private int fixPort;
+
+    @Option(names = "--json-port", defaultValue = "9881", description = "0: any (${DEFAULT-VALUE}).")
+    private int jsonPort;
+
+    @Option(names = "--replay", paramLabel = "FILE",
+        description = "Recorded orders, as 'replay --orders' reads them, are traded in BTC/USDT again and again.")
+    private Path recorded;
+
+    @Option(names = "--rate", defaultValue = "200", description = "Of those, a second (${DEFAULT-VALUE}).")
+    private int rate;
+
+    @Option(names = "--engine", paramLabel = "KEY=VALUE",
+        description = "An engine setting as in a site's file, such as fees=NAME; may be repeated. Without any, the"
+            + " directory's recorded settings apply.")
+    private Map<String, String> settings = new TreeMap<>();
+
+    /**
+     * For picocli.
+     */
+    public ServeCommand() {
+    }
+
+    @Override
+    public Integer call() throws IOException {
+        OptionRange.positive(spec, "--rate");
+        final List<OrderRow> rows = recorded == null ? List.of() : OrderRow.read(recorded);
+        try (SandboxExchange served = new SandboxExchange(directory, engine(),
+            SandboxMarket.doors(directory.resolve("gateway"), fixPort, jsonPort), ServeCommand::warn)) {
+            Runtime.getRuntime().addShutdownHook(new Thread(served::close, "serve-close"));
+            if (Files.notExists(keys())) {
+                addTraders(served);
+            }
+            tell(served.gateway());
+            if (!rows.isEmpty()) {
+                MarketReplay.start(served.exchange().submitter(MAKER), rows, rate);
+            }
+            served.gateway().awaitEnd();
+            return ExitCode.DONE;
+        }
+    }
+
+    private EngineConfig engine() {
+        final Path recordedSettings = directory.resolve(EngineFile.NAME);
+        if (settings.isEmpty()) {
+            return Files.exists(recordedSettings) ? EngineFile.read(recordedSettings).amongSites()
+                : SandboxMarket.engine();
+        }
+        final Map<String, String> all = new TreeMap<>(Map.of("risk", "SPOT"));
+        settings.forEach((key, value) -> all.put(key.replaceFirst("^engine\\.", ""), value));
+        return EngineConfig.ofCanonical(all.entrySet().stream()
+            .map(setting -> setting.getKey() + '=' + setting.getValue()).collect(
+                Collectors.joining("\n"))).amongSites();
+    }
+
+    private Path keys() {
+        return directory.toAbsolutePath().resolve("keys");
+    }
+
+    static void warn(final String message) {
+        System.err.println("WARN " + message);
+    }
+
+    private void addTraders(final SandboxExchange served) throws IOException {
+        Files.createDirectory(keys(),
+            PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+        for (int id = SandboxMarket.FIRST_TRADER; id < MAKER; id++) {
+            final NewKey password = NewKey.secret();
+            Files.writeString(keys().resolve(id + ".pem"), served.addTrader(id).pem());
+            Files.writeString(keys().resolve(id + ".password"), password.own());
+            served.administer(SandboxMarket.key(id, SandboxMarket.PASSWORD, password));
+        }
+        SandboxMarket.trader(MAKER).forEach(served::administer);
+    }
+
+    private void tell(final Gateway gateway) throws IOException {
+        final String url = "http://127.0.0.1:" + gateway.jsonPort();
+        report.line("BTC/USDT and ETH/USDT: FIX 4.4 at 127.0.0.1:%d, JSON at %s%n", gateway.fixPort(), url);
+        for (int id = SandboxMarket.FIRST_TRADER; id < MAKER; id++) {
+            report.line("trader %d  JSON  API key %d.%s, private key %s", id, id, SandboxMarket.KEY, pem(id));
+            report.line("          FIX   SenderCompID=%d TargetCompID=EVERBOOK LogonTag=553=%s LogonTag1=554=%s", id,
+                SandboxMarket.PASSWORD, Files.readString(keys().resolve(id + ".password")));
+        }
+        report.line("%ncurl '%s/api/v3/depth?symbol=BTCUSDT&limit=5'", url);
+        report.line("%npython3 -c \"import ccxt, re, sys; x = ccxt.binance({'apiKey': '%d.%s', 'secret':"
+            + " sys.stdin.read()}); x.urls['api'] = {k: re.sub('https://[^/]+', '%s', v) for k, v in"
+            + " x.urls['api'].items()}; print(x.create_order('BTC/USDT', 'limit', 'buy', 0.01, 50000))\" < '%s'",
+            SandboxMarket.FIRST_TRADER, SandboxMarket.KEY, url,
+            pem(SandboxMarket.FIRST_TRADER).toString().replace("'", "'\\''"));
+        report.line("%nREADY");
+        report.field("fixPort", gateway.fixPort()).field("jsonPort", gateway.jsonPort())
+            .field("keys", keys().toString()).end();
+    }
+
+    private Path pem(final int trader) {
+        return keys().resolve(trader + ".pem");
+    }
+}

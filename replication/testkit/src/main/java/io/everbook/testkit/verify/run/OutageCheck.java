@@ -1,0 +1,96 @@
+package io.everbook.testkit.verify.run;
+
+import io.everbook.testkit.measure.TimeSpan;
+import io.everbook.testkit.verify.check.Invariant;
+import io.everbook.testkit.verify.check.Tally;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.ToLongFunction;
+
+/**
+ * Holds the silences against what was promised: the fault of one site, route, neighbour or sender costs the others
+ * nothing but the change of a leader. Of each silence that part counts in which there was a {@link Majority}, and for
+ * which the machine didn't stand still for everybody.
+ */
+final class OutageCheck {
+    private static final long SHORTEST_LIMIT_MS = 1_500;
+    private static final Silence NONE = new Silence(0, SHORTEST_LIMIT_MS);
+    private final Map<String, Long> longestMs = new TreeMap<>();
+    private final List<TimeSpan> silences;
+    private final Majority majority;
+    private final OutageBounds promised;
+    private final ToLongFunction<TimeSpan> runningNs;
+
+    /**
+     * Prepares it.
+     *
+     * @param silences of all clients.
+     * @param majority over the same time.
+     * @param promised over the same time.
+     * @param runningNs for how long the machine ran in a time.
+     */
+    OutageCheck(
+        final List<TimeSpan> silences,
+        final Majority majority,
+        final OutageBounds promised,
+        final ToLongFunction<TimeSpan> runningNs) {
+        this.silences = silences;
+        this.majority = majority;
+        this.promised = promised;
+        this.runningNs = runningNs;
+    }
+
+    /**
+     * Checks the time of each fault, its recovery included, and the times without one.
+     *
+     * @param faults that struck.
+     * @param tally  to count in.
+     */
+    void check(final List<FaultRecord> faults, final Tally tally) {
+        faults.stream().filter(fault -> majority.during(fault.time()).findAny().isPresent()).forEach(fault -> {
+            final List<Silence> during = silences.stream()
+                .filter(silence -> silence.sharedNs(fault.time()) > 0).map(this::measure).toList();
+            longestMs.merge(fault.kind().label(), during.stream().mapToLong(Silence::ms).max().orElse(0), Math::max);
+            check(during, fault.kind().label() + " on " + fault.target(), tally);
+        });
+        check(silences.stream().filter(silence ->
+            faults.stream().allMatch(fault -> silence.sharedNs(fault.time()) == 0)).map(this::measure).toList(),
+            "no fault", tally);
+    }
+
+    /**
+     * The longest silence of each kind of fault that counted; kinds that left no majority are missing.
+     *
+     * @return milliseconds, by label.
+     */
+    Map<String, Long> longestMsByKind() {
+        return longestMs;
+    }
+
+    /** Returns the longest silence that counted, with or without a fault, in milliseconds. */
+    long longestMs() {
+        return silences.stream().map(this::measure).mapToLong(Silence::ms).max().orElse(0);
+    }
+
+    private void check(final List<Silence> these, final String when, final Tally tally) {
+        final Silence worst = these.stream().max(Comparator.comparingLong(Silence::excessMs)).orElse(NONE);
+        tally.checkTiming(Invariant.I28, worst.excessMs() <= 0, () -> "with " + when + " nobody was answered for "
+            + worst.ms() + " ms, though a majority of sites was well; " + worst.limitMs() + " are allowed");
+    }
+
+    private Silence measure(final TimeSpan silence) {
+        final long countsNs = majority.during(silence).mapToLong(runningNs).max().orElse(0);
+        return new Silence(TimeUnit.NANOSECONDS.toMillis(countsNs),
+            Math.max(SHORTEST_LIMIT_MS, promised.longestMs(silence) * 3 / 2));
+    }
+
+    private record Silence(long ms, long limitMs) {
+        long excessMs() {
+            return ms - limitMs;
+        }
+    }
+}

@@ -1,0 +1,399 @@
+package io.everbook.testkit.verify.run;
+
+import io.everbook.api.ChangeLogicVersion;
+import io.everbook.api.EverbookException;
+import io.everbook.engine.MatchingEngine;
+import io.everbook.testkit.measure.HostStalls;
+import io.everbook.testkit.process.SiteProcess;
+import io.everbook.testkit.process.Waiting;
+import io.everbook.testkit.verify.check.Invariant;
+import io.everbook.testkit.verify.check.Tally;
+import io.everbook.testkit.verify.client.Clients;
+import io.everbook.testkit.verify.fault.Fault;
+import io.everbook.testkit.verify.fault.FaultKind;
+import io.everbook.testkit.verify.fault.FaultTargets;
+import io.everbook.testkit.verify.fault.SiteRoles;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+
+/**
+ * Sites and clients under watch. Used by the thread that plays.
+ */
+public final class RunContext {
+    /** Within what time a quorum without faults must answer again. */
+    public static final long BOUND_MS = 15_000;
+    private static final int BURST = 24;
+    private static final long REPORTS_MS = 3_000;
+    private static final long ASK_NS = TimeUnit.MILLISECONDS.toNanos(40);
+    private final Map<String, Object> figures = new LinkedHashMap<>();
+    private final SplittableRandom random;
+    private final FaultTargets rig;
+    private final Clients clients;
+    private final Tally tally;
+    private final FaultLog faults;
+    private final HostStalls standstills;
+    private final PositionWatch positions;
+    private final Majority majority = new Majority();
+    private final OutageBounds promised = new OutageBounds();
+    private final List<ActiveFault> inForce = new ArrayList<>();
+    private final Set<String> excused = new HashSet<>();
+    private long askedNs;
+    private int promotionsSeen;
+    private boolean isPassingOn;
+
+    /**
+     * Creates it.
+     *
+     * @param seed    of what is random.
+     * @param rig     to strike.
+     * @param clients under flow.
+     * @param tally   to count in.
+     * @param faults  where strikes are noted.
+     * @param standstills of the machine.
+     */
+    public RunContext(
+        final long seed,
+        final FaultTargets rig,
+        final Clients clients,
+        final Tally tally,
+        final FaultLog faults,
+        final HostStalls standstills) {
+        this.random = new SplittableRandom(seed);
+        this.rig = rig;
+        this.clients = clients;
+        this.tally = tally;
+        this.faults = faults;
+        this.standstills = standstills;
+        this.positions = new PositionWatch(tally);
+    }
+
+    /**
+     * What faults are made on.
+     *
+     * @return the rig.
+     */
+    public FaultTargets rig() {
+        return rig;
+    }
+
+    /**
+     * The clients.
+     *
+     * @return them.
+     */
+    public Clients clients() {
+        return clients;
+    }
+
+    /**
+     * What is random.
+     *
+     * @return the one source for it.
+     */
+    public SplittableRandom random() {
+        return random;
+    }
+
+    /**
+     * Strikes, with commands in flight; what the fault does while it lasts it does whenever the stage is looked at.
+     *
+     * @param kind of the fault.
+     * @return the fault in force.
+     */
+    public ActiveFault strike(final FaultKind kind) {
+        if (!watch(() -> rig.leader().isPresent(), BOUND_MS)) {
+            throw new EverbookException("no leader within " + BOUND_MS + " ms, so that nothing can be struck");
+        }
+        final ActiveFault struck = strike(kind, kind.make(random.split()), BURST);
+        inForce.add(struck);
+        return struck;
+    }
+
+    /**
+     * Strikes.
+     *
+     * @param kind  of the fault.
+     * @param fault to strike with.
+     * @param burst commands that every session sends right before; 0 for none.
+     * @return the fault in force.
+     */
+    public ActiveFault strike(final FaultKind kind, final Fault fault, final int burst) {
+        final LogWindow window = faults.openWindow();
+        final int inFlight =
+            fault.isSudden() ? clients.amid(burst, () -> fault.strike(rig)) : strikeSlowly(fault, burst);
+        return new ActiveFault(this, kind, fault, faults.struck(kind, fault, inFlight, window));
+    }
+
+    /**
+     * Looks on, at what sites say and whether they live.
+     *
+     * @param until     when to stop.
+     * @param timeoutMs how long at most.
+     * @return whether it came to hold.
+     */
+    public boolean watch(final BooleanSupplier until, final long timeoutMs) {
+        return Waiting.holds(() -> {
+            look();
+            return until.getAsBoolean();
+        }, timeoutMs);
+    }
+
+    /**
+     * Lets the flow go on.
+     *
+     * @param ms how long.
+     */
+    public void steady(final long ms) {
+        watch(() -> false, ms);
+    }
+
+    /**
+     * Looks once.
+     *
+     * @throws EverbookException if a site or the clients ended unasked.
+     */
+    public void look() {
+        final long nowNs = System.nanoTime();
+        if (nowNs - askedNs > ASK_NS) {
+            askedNs = nowNs;
+            rig.askStates();
+            positions.look(rig.sites());
+        }
+        final SiteRoles roles = rig.roles();
+        if (promotionsSeen < roles.promotions().size()) {
+            positions.abandonAbove(roles.promotions().get(promotionsSeen++).get("lastSequence").getAsLong());
+        }
+        final boolean isExempt =
+            isPassingOn || roles.isHandingOver() && !rig.sites().stream().allMatch(this::isHealthy);
+        final List<SiteProcess> members = roles.members();
+        majority.look(nowNs, isExempt ? 0 : members.stream().filter(this::isHealthy).count(), members.size());
+        promised.look(nowNs, rig.sites().stream().mapToLong(SiteProcess::promisedGapMs).max().orElse(0));
+        inForce.removeIf(struck -> !struck.tick());
+        if (clients.failure() != null) {
+            throw new EverbookException("the clients failed: " + clients.failure(), clients.failure());
+        }
+        final List<String> dead = rig.deadUnasked();
+        if (!dead.isEmpty()) {
+            throw new EverbookException("ended without being asked to: " + dead);
+        }
+    }
+
+    /**
+     * Holds the silences so far against what was promised.
+     *
+     * @param into where the checks are counted.
+     * @return the longest that counted, in milliseconds by kind of fault.
+     */
+    public Map<String, Long> checkSilences(final Tally into) {
+        final OutageCheck check = silenceCheck();
+        check.check(faults.records(), into);
+        return check.longestMsByKind();
+    }
+
+    /** {@return the longest time without an answer while a majority was healthy and the machine ran, in ms} */
+    public long longestOutageMs() {
+        return silenceCheck().longestMs();
+    }
+
+    private OutageCheck silenceCheck() {
+        return new OutageCheck(clients.silences(), majority, promised, standstills::runningNs);
+    }
+
+    /**
+     * Waits until the sites answer.
+     *
+     * @param what happened before.
+     */
+    public void requireAnswers(final String what) {
+        final long before = clients.answered();
+        tally.check(Invariant.I10, watch(() -> clients.answered() > before, BOUND_MS),
+            () -> "no answer within " + BOUND_MS + " ms after " + what);
+    }
+
+    /**
+     * Waits until another site leads.
+     *
+     * @param old  leader.
+     * @param what is to make it lose the lead.
+     */
+    public void requireOtherLeader(final String old, final String what) {
+        require(watch(() -> rig.leader().filter(site -> !site.name().equals(old)).isPresent(), BOUND_MS),
+            old + " still leads " + BOUND_MS + " ms after " + what);
+    }
+
+    /**
+     * How many lines a site has written to its log of errors.
+     *
+     * @param site asked about.
+     * @return the count.
+     */
+    public int logLength(final SiteProcess site) {
+        return faults.logLength(site.name());
+    }
+
+    /**
+     * From here on the exchange passes between generations of sites, and the play judges the silences itself.
+     */
+    public void passOn() {
+        isPassingOn = true;
+        look();
+    }
+
+    /**
+     * Counts a check that the play makes.
+     *
+     * @param invariant that it is of.
+     * @param holds     whether it held.
+     * @param otherwise what to say if not.
+     */
+    public void check(final Invariant invariant, final boolean holds, final Supplier<String> otherwise) {
+        tally.check(invariant, holds, otherwise);
+    }
+
+    /**
+     * Counts a condition of the play.
+     *
+     * @param holds     whether it is met.
+     * @param otherwise what is wrong if it isn't.
+     */
+    public void require(final boolean holds, final String otherwise) {
+        tally.check(Invariant.RUN, holds, () -> otherwise);
+    }
+
+    /**
+     * Counts a bound on time or rate, which belongs to the timing verdict.
+     *
+     * @param holds     whether it is met.
+     * @param otherwise what is wrong if it isn't.
+     */
+    public void requireTiming(final boolean holds, final String otherwise) {
+        tally.checkTiming(Invariant.RUN, holds, () -> otherwise);
+    }
+
+    /**
+     * Waits until every command sent before now is answered, or known as never sequenced.
+     *
+     * @param timeoutMs how long at most.
+     */
+    public void resolve(final long timeoutMs) {
+        final long nowNs = System.nanoTime();
+        final boolean resolved = watch(() -> clients.openSince(nowNs) == 0, timeoutMs);
+        tally.check(Invariant.RUN, resolved, () -> clients.openSince(nowNs) + " commands were open "
+            + timeoutMs + " ms after everything had healed");
+    }
+
+    /**
+     * Notes what was measured.
+     *
+     * @param name  of the figure.
+     * @param value of it.
+     */
+    public void measured(final String name, final Object value) {
+        figures.put(name, value);
+    }
+
+    /**
+     * Notes what this machine doesn't let the run do, and tells it at once.
+     *
+     * @param what   is not done, or not as it should be.
+     * @param reason why.
+     */
+    public void warn(final String what, final String reason) {
+        figures.put(what, reason);
+        faults.tell(what + ": " + reason);
+    }
+
+    /**
+     * The figures noted.
+     *
+     * @return by name.
+     */
+    public Map<String, Object> figures() {
+        return figures;
+    }
+
+    /**
+     * Lets a site be unwell to the end.
+     *
+     * @param site its name.
+     */
+    public void excuse(final String site) {
+        excused.add(site);
+    }
+
+    /**
+     * The sites that may be unwell in the end.
+     *
+     * @return their names.
+     */
+    public Set<String> excused() {
+        return excused;
+    }
+
+    /**
+     * Checks that the sites that are well have everything they ever told of.
+     *
+     * @param site         asked about.
+     * @param lastSequence of its journal.
+     */
+    public void endPositions(final String site, final long lastSequence) {
+        positions.end(site, lastSequence);
+    }
+
+    /**
+     * The sites that must be well.
+     *
+     * @return all but those excused.
+     */
+    public List<SiteProcess> well() {
+        return rig.sites().stream().filter(site -> !excused.contains(site.name())).toList();
+    }
+
+    /**
+     * Notes what must not be.
+     *
+     * @param what is wrong.
+     */
+    public void complain(final String what) {
+        tally.violated(Invariant.RUN, what);
+    }
+
+    /**
+     * Counts what holds of a promise to answer.
+     *
+     * @param holds     whether it does.
+     * @param otherwise what is wrong if it doesn't.
+     */
+    public void requireLive(final boolean holds, final Supplier<String> otherwise) {
+        tally.check(Invariant.I10, holds, otherwise);
+    }
+
+    /** Switches to the newest logic version, once the sites have had time to report that they support it. */
+    public void upgradeLogic() {
+        steady(REPORTS_MS);
+        for (int version = 2; version <= MatchingEngine.LOGIC_VERSION; version++) {
+            clients.administer(new ChangeLogicVersion().logicVersion(version));
+            look();
+        }
+    }
+
+    private boolean isHealthy(final SiteProcess site) {
+        return site.isAlive() && site.state().caughtUp() && !excused.contains(site.name())
+            && !faults.harms(site.name());
+    }
+
+    private int strikeSlowly(final Fault fault, final int burst) {
+        final int inFlight = clients.amid(burst, () -> { });
+        fault.strike(rig);
+        return inFlight;
+    }
+}

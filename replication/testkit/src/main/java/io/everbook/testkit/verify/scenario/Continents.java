@@ -1,0 +1,157 @@
+package io.everbook.testkit.verify.scenario;
+
+import com.google.gson.JsonObject;
+import io.everbook.api.Reopen;
+import io.everbook.client.Loss;
+import io.everbook.protocol.InstrumentState;
+import io.everbook.testkit.fault.network.ActiveLinkFault;
+import io.everbook.testkit.fault.network.Link;
+import io.everbook.testkit.fault.network.LinkFault;
+import io.everbook.testkit.process.SiteGroup;
+import io.everbook.testkit.process.SiteProcess;
+import io.everbook.testkit.verify.check.Invariant;
+import io.everbook.testkit.verify.check.PromotionLosses;
+import io.everbook.testkit.verify.client.ClientHost;
+import io.everbook.testkit.verify.fault.FaultTargets;
+import io.everbook.testkit.verify.run.RunContext;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
+
+/**
+ * What the plays with standbys share. Members and clients are on one continent, the standbys on another: 40 ms away,
+ * over links that lose one packet in a hundred.
+ */
+final class Continents {
+    /** From this many commands a second the sites need every compiler, and the compilers time. */
+    static final int HEAVY = 5_000;
+    static final long DELAY_MS = 40;
+
+    private static final int BURSTS_A_SITE = 20;
+    /** Records that an empty site is sent by default. */
+    private static final int FED_A_MS = 20;
+    private static final int LOSS_PPM = 10_000;
+
+    final List<SiteProcess> members;
+    final List<SiteProcess> standbys;
+    final Operator operator;
+    private final RunContext stage;
+    private final FaultTargets rig;
+
+    /** Lays the ocean, and switches to the rules that name an heir: the first standby. */
+    Continents(final RunContext stage) {
+        this.stage = stage;
+        rig = stage.rig();
+        operator = new Operator(stage);
+        members = rig.sites().stream().filter(site -> !SiteGroup.isStandby(site.name())).toList();
+        standbys = rig.sites().stream().filter(site -> SiteGroup.isStandby(site.name())).toList();
+        rig.links().impose(LinkFault.delayed(Duration.ofMillis(DELAY_MS), Duration.ZERO).and(LinkFault.lossy(LOSS_PPM)),
+            Link.between(names(standbys), Stream.concat(names(members).stream(), Stream.of(ClientHost.NAME)).toList()));
+        rig.links().bypassSoundLinks();
+        stage.clients().flow(false);
+        new KeyOperator(stage);
+        stage.steady(1_000);
+        warmUp(BURSTS_A_SITE * rig.sites().size());
+        stage.clients().flow(true);
+        stage.steady(2_000);
+        stage.measured("answers a second at first", rate(2));
+    }
+
+    /** Sites that have changed their roles compile other code. Gives the answers a second once that is over. */
+    long settle() {
+        warmUp(BURSTS_A_SITE);
+        return rate(2);
+    }
+
+    /** In bursts that grow, and are answered before the next: compilers get the processors between them. */
+    private void warmUp(final int bursts) {
+        for (int burst = 1; burst <= bursts && stage.clients().rate() >= HEAVY; burst++) {
+            final long flowMs = 20 + 600L * burst * burst / bursts / bursts;
+            stage.clients().flow(true);
+            stage.steady(flowMs);
+            drain();
+            stage.steady(1_000 - flowMs);
+        }
+    }
+
+    private void drain() {
+        stage.clients().flow(false);
+        stage.watch(() -> stage.clients().open() == 0, Operator.PATIENCE_MS);
+    }
+
+    /** Answers a second over so many seconds; what was left unsent or unanswered before doesn't count. */
+    long rate(final int seconds) {
+        drain();
+        stage.clients().flow(true);
+        final long startNs = System.nanoTime();
+        final long before = stage.clients().answered();
+        stage.steady(TimeUnit.SECONDS.toMillis(seconds));
+        return Math.round((stage.clients().answered() - before) * 1e9 / (System.nanoTime() - startNs));
+    }
+
+    static List<String> names(final List<SiteProcess> sites) {
+        return sites.stream().map(SiteProcess::name).toList();
+    }
+
+    ActiveLinkFault cut(final List<SiteProcess> some, final List<SiteProcess> others) {
+        return rig.links().partition(names(some), names(others));
+    }
+
+    /** Waits until the new generation has answered every session; gives how long after the order that was. */
+    long answeredMs(final JsonObject report) {
+        final long receivedNs = System.nanoTime()
+            - Duration.between(Instant.parse(report.get("received").getAsString()), Instant.now()).toNanos();
+        stage.requireLive(stage.watch(() -> stage.clients().crossedNs().getMin() > receivedNs, RunContext.BOUND_MS),
+            () -> "not every session was answered by generation " + report.get("generation"));
+        return TimeUnit.NANOSECONDS.toMillis(stage.clients().crossedNs().getMax() - receivedNs);
+    }
+
+    /** What the clients were told is lost begins where the report says; gives how many commands that are. */
+    long lostAsReported(final JsonObject report) {
+        final List<Loss> losses = stage.clients().losses().stream()
+            .filter(loss -> loss.lastSequence() == report.get("lastSequence").getAsLong()).toList();
+        for (final Loss loss : losses) {
+            stage.check(Invariant.I1, PromotionLosses.explains(report, loss),
+                () -> loss + " is not what the report lists: " + report);
+        }
+        return losses.stream().mapToLong(Loss::commands).sum();
+    }
+
+    void reopenAtOnce() {
+        stage.clients().administer(new Reopen().step(InstrumentState.CONTINUOUS, 0));
+    }
+
+    /** Starts those that are down or superseded with {@code --seed-from}, and waits until all sites have caught up. */
+    void bringBack(final SiteProcess peer) {
+        for (final SiteProcess site : rig.sites()) {
+            if (!site.isAlive() || isSuperseded(site)) {
+                site.kill();
+                site.startFrom(peer.name());
+            }
+        }
+        awaitCaughtUp();
+    }
+
+    void awaitCaughtUp() {
+        await(() -> rig.sites().stream().allMatch(site -> site.state().caughtUp()), "not all sites came back");
+    }
+
+    /** Waits for sites that start. Where the flow takes all of a small machine, it pauses for them. */
+    void await(final BooleanSupplier condition, final String otherwise) {
+        if (!stage.watch(condition, RunContext.BOUND_MS)) {
+            stage.measured("the flow paused for sites to catch up", true);
+            stage.clients().flow(false);
+            stage.require(stage.watch(condition, 2 * Operator.PATIENCE_MS + stage.clients().sent() / FED_A_MS),
+                otherwise);
+            stage.clients().flow(true);
+        }
+    }
+
+    static boolean isSuperseded(final SiteProcess site) {
+        return site.state().role().equals("SUPERSEDED");
+    }
+}

@@ -1,0 +1,146 @@
+package io.everbook.testkit.verify.scenario;
+
+import io.everbook.testkit.fault.network.ActiveLinkFault;
+import io.everbook.testkit.fault.network.Link;
+import io.everbook.testkit.fault.network.LinkFault;
+import io.everbook.testkit.process.SiteProcess;
+import io.everbook.testkit.process.Workspace;
+import io.everbook.testkit.verify.client.ClientHost;
+import io.everbook.testkit.verify.fault.FaultTargets;
+import io.everbook.testkit.verify.run.RunContext;
+import io.everbook.testkit.verify.run.RunScript;
+import org.HdrHistogram.Histogram;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Whatever befalls a standby, the members don't notice.
+ *
+ * <p><b>What happened.</b> Replication that waits for a distant copy has made many a system as slow as its worst link.
+ *
+ * <p><b>What is injected.</b> The standby follows; stands still; gets a link that loses a third; is flooded at all its
+ * ports; is gone; comes back empty, and copies everything as fast as it is given. At last its source is killed.
+ *
+ * <p><b>What must hold.</b> In each of these the members answer at least 0.98 of what they do without the standby, at
+ * the rate that is offered. From when a record is in the leader's journal until a reader finds it in the standby's
+ * journal, half take the link's delay and 3 ms, 99 % the delay and 50 ms. It has another source within a second.
+ *
+ * <p>In real use the standby and whoever floods it have machines of their own. So both run at idle priority here, the
+ * standby from its stall until it is killed. It copies everything anew at normal priority. And the lag that is held to
+ * the limits is that of a standby that doesn't wait for the others' processors; what it is where it does is told too.
+ */
+final class FarStandby implements RunScript {
+    private static final int PHASE_S = 6;
+    /** Datagrams a second to each port. */
+    private static final int FLOOD = 1_000;
+    /** Datagrams a second that must arrive: half of what is meant for its six ports. */
+    private static final int LEAST_FLOOD = 3 * FLOOD;
+
+    private final Map<String, Long> rates = new LinkedHashMap<>();
+    private RunContext stage;
+    private FaultTargets rig;
+    private Continents world;
+    private SiteProcess standby;
+
+    @Override
+    public void play(final RunContext on) {
+        stage = on;
+        rig = stage.rig();
+        world = new Continents(stage);
+        standby = world.standbys.get(0);
+        // The instrument is warmed with the sites.
+        lagOver(stage.clients().rate() >= Continents.HEAVY ? 30 : 5);
+        measure("following");
+        measureLag();
+        harm();
+        rates.forEach((when, rate) -> stage.requireTiming(rate >= 0.98 * rates.get("without"),
+            "the members answer " + rate + " a second with a standby that is " + when));
+        loseTheSource();
+    }
+
+    private void measureLag() {
+        final Histogram sharingUs = lagOver(PHASE_S).behindMemberUs;
+        stage.measured("lag ms on shared processors, p50 and p99", List.of(ms(sharingUs, 50), ms(sharingUs, 99)));
+        stage.measured("the standby goes first", rig.goFirst(standby));
+        final JournalLag lag = lagOver(3 * PHASE_S);
+        stage.measured("from the leader's stamp ms, p50", ms(lag.behindStampUs, 50));
+        world.operator.atMost("lag ms, p50", ms(lag.behindMemberUs, 50), Continents.DELAY_MS + 3);
+        world.operator.atMost("lag ms, p99", ms(lag.behindMemberUs, 99), Continents.DELAY_MS + 50);
+    }
+
+    private void harm() {
+        rig.giveWay(standby);
+        rig.signal(standby, "STOP");
+        measure("stalled");
+        rig.signal(standby, "CONT");
+        final ActiveLinkFault loss = rig.links().impose(
+            LinkFault.lossy(330_000), Link.between(List.of(standby.name()), Continents.names(world.members)));
+        measure("behind a lossy link");
+        loss.close();
+        flood();
+        rig.kill(standby);
+        measure("without");
+        Workspace.remove(rig.workspace().site(standby.name()));
+        rig.start(standby);
+        measure("catching up");
+        world.awaitCaughtUp();
+    }
+
+    /** The stranger yields to the sites, so the flood counts only if enough of it has arrived. */
+    private void flood() {
+        stage.clients().flow(false);
+        final long before = arrived();
+        final Process stranger = rig.flood(standby, 10 * PHASE_S, FLOOD);
+        try {
+            stage.require(stage.watch(() -> arrived() - before > 10 * FLOOD, Operator.PATIENCE_MS), "no flood came");
+            final long begun = arrived();
+            measure("flooded");
+            final long perSecond = (arrived() - begun) / PHASE_S;
+            stage.measured("datagrams a second of the flood", perSecond);
+            stage.requireTiming(perSecond >= LEAST_FLOOD,
+                "the flood was one of " + perSecond + " datagrams a second");
+        } finally {
+            stranger.destroyForcibly();
+        }
+    }
+
+    private long arrived() {
+        return rig.links().counts().get(new Link(ClientHost.NAME, standby.name())).forwarded();
+    }
+
+    private void loseTheSource() {
+        final String name = world.operator.await(world.operator.type(standby, "status")).getAsJsonArray("sites")
+            .get(standby.member()).getAsJsonObject().get("source").getAsString();
+        final SiteProcess source = world.members.get(Continents.names(world.members).indexOf(name));
+        final SiteProcess other = world.members.get((source.member() + 1) % world.members.size());
+        world.operator.atMost("longest lag ms when its source is killed", lag(other, () -> {
+            rig.kill(source);
+            stage.steady(3_000);
+        }).behindMemberUs.getMaxValue() / 1e3, 1_000);
+        rig.start(source);
+        world.awaitCaughtUp();
+    }
+
+    private void measure(final String when) {
+        stage.clients().takeRoundTrips();
+        rates.put(when, world.rate(PHASE_S));
+        stage.measured(when, rates.get(when) + "/s, half within "
+            + stage.clients().takeRoundTrips().getValueAtPercentile(50) / 1_000 + " µs");
+    }
+
+    private static double ms(final Histogram us, final int percentile) {
+        return us.getValueAtPercentile(percentile) / 1e3;
+    }
+
+    private JournalLag lagOver(final int seconds) {
+        return lag(rig.leader().orElseThrow(), () -> stage.steady(TimeUnit.SECONDS.toMillis(seconds)));
+    }
+
+    private JournalLag lag(final SiteProcess member, final Runnable meanwhile) {
+        return new JournalLag()
+            .during(rig.workspace().journal(member.name()), rig.workspace().journal(standby.name()), meanwhile);
+    }
+}

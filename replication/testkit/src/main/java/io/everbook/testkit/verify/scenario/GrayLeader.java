@@ -1,0 +1,28 @@
+package io.everbook.testkit.verify.scenario;
+
+import io.everbook.testkit.verify.fault.FaultKind;
+import io.everbook.testkit.verify.run.ActiveFault;
+import io.everbook.testkit.verify.run.RunContext;
+
+/**
+ * What the scenarios of a leader that is slow and alive share.
+ */
+final class GrayLeader {
+    private static final long LASTS_MS = 12_000;
+    private static final long SECOND_MS = 1_000;
+
+    private GrayLeader() {
+    }
+
+    static void play(final RunContext stage, final FaultKind kind) {
+        stage.rig().snapshot();
+        final Rates rates = new Rates(stage);
+        final ActiveFault struck = stage.strike(kind);
+        final double share = rates.during(() -> struck.last(LASTS_MS));
+        final String leader = stage.rig().leader().map(site -> site.name()).orElse("none");
+        struck.recover();
+        stage.require(share > 0, "no answer while the leader was slow");
+        stage.measured("leadership moved", !leader.equals(struck.target()));
+        stage.steady(SECOND_MS);
+    }
+}

@@ -1,0 +1,129 @@
+package io.everbook.testkit.verify.scenario;
+
+import com.google.gson.JsonObject;
+import io.everbook.api.RaiseLimits;
+import io.everbook.engine.EngineConfig;
+import io.everbook.site.Participants;
+import io.everbook.site.SiteConfig;
+import io.everbook.testkit.process.SiteGroup;
+import io.everbook.testkit.process.SiteProcess;
+import io.everbook.testkit.verify.check.Invariant;
+import io.everbook.testkit.verify.run.RunContext;
+import io.everbook.testkit.verify.run.RunScript;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Properties;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Everything about the exchange changes while it trades.
+ *
+ * <p><b>What happened.</b> Nothing that made the news: venues close for maintenance, for hours, to change what was
+ * fixed when they started.
+ *
+ * <p><b>What is injected.</b> The limits double. Three rounds of restarts take the timers from LAN to WAN and back,
+ * turn the sites' secret over, and change durability, the log's terms and the participants. A site is replaced by one
+ * on another machine, another moves to other ports with its disk, and three sites become five and three again. Clients
+ * know the first three addresses alone.
+ *
+ * <p><b>What must hold.</b> Nothing is lost or done twice. No silence is longer than 0.4 s, or 1 s where the members
+ * change.
+ */
+final class Growing implements RunScript {
+    private static final long ROLLING_MS = 400;
+    private static final long MEMBERS_MS = 1_000;
+    private static final int OTHER_PORT = 19_000;
+    private static final String SECRET = "cluster.secret";
+    private static final String ALSO = "cluster.secretAlso";
+
+    private RunContext stage;
+    private Operator operator;
+    private List<SiteProcess> first;
+
+    @Override
+    public void play(final RunContext on) {
+        stage = on;
+        operator = new Operator(stage);
+        first = stage.rig().sites().stream().filter(site -> !SiteGroup.isSpare(site.name())).toList();
+        stage.rig().links().bypassSoundLinks();
+        new KeyOperator(stage);
+        stage.passOn();
+        operator.quietly("limits double", ROLLING_MS, this::doubleTheLimits);
+        roll();
+        changeSites(stage.rig().sites().stream().filter(site -> SiteGroup.isSpare(site.name())).toList());
+        stage.check(Invariant.I1, stage.clients().losses().isEmpty(), () -> "lost: " + stage.clients().losses());
+    }
+
+    private void doubleTheLimits() {
+        final EngineConfig began = config(first.get(0)).engine();
+        stage.clients().administer(new RaiseLimits().maxOrders(2 * began.maxOrders())
+            .maxParticipants(2 * began.maxParticipants()).maxSessions(2 * began.maxSessions())
+            .maxConnections(2 * began.maxConnections()).maxInstruments(2 * began.maxInstruments())
+            .maxAccounts(2 * began.maxAccounts()));
+    }
+
+    private void roll() {
+        roll("to WAN, a second secret, disks", file -> file.putAll(Map.of("timers.profile", "WAN", ALSO, "the-next",
+            "durability", "DISK_QUORUM", "log.termLength", "4194304", "divergence.interval", "500",
+            "auth.99", Participants.digest("one more"))));
+        roll("to LAN, the secrets swapped", file -> file.putAll(Map.of("timers.profile", "LAN", SECRET, "the-next",
+            ALSO, file.get(SECRET), "durability", "MEMORY_QUORUM")));
+        roll("the old secret out", file -> file.remove(ALSO));
+    }
+
+    /** The spare machines get each new file too, as copies. */
+    private void roll(final String what, final Consumer<Properties> change) {
+        stage.rig().sites().forEach(site -> operator.edit(site, change));
+        operator.quietly(what, ROLLING_MS, () -> first.forEach(site -> {
+            operator.check(site);
+            operator.restart(site, first);
+        }));
+    }
+
+    private void changeSites(final List<SiteProcess> spare) {
+        operator.quietly("a site replaced", MEMBERS_MS, () -> replace(first.subList(0, 1), spare.subList(0, 1)));
+        operator.quietly("a site moved", MEMBERS_MS, () -> move(first.get(1)));
+        operator.quietly("three to five", MEMBERS_MS, () -> replace(List.of(), spare.subList(1, 3)));
+        operator.quietly("five to three", MEMBERS_MS, () -> replace(List.of(spare.get(0), spare.get(1)), List.of()));
+        final JsonObject status = operator.await(operator.type(spare.get(2), "status"));
+        final int orders = 2 * config(first.get(0)).engine().maxOrders();
+        stage.require(status.get("ready").getAsBoolean() && status.getAsJsonArray("sites").asList().stream()
+            .map(site -> site.getAsJsonObject().getAsJsonObject("figures").get("limitOrders").getAsInt()).toList()
+            .equals(List.of(orders, orders, orders)), "not three sites, ready and with twice the limits: " + status);
+    }
+
+    private void replace(final List<SiteProcess> leaving, final List<SiteProcess> coming) {
+        coming.forEach(stage.rig()::start);
+        operator.done(operator.type(first.get(2), Stream.concat(Stream.concat(Stream.of("replace"),
+            leaving.stream().map(site -> "--site=" + site.name())),
+            coming.stream().map(site -> "--with=" + site.name() + "@" + config(site).self().ingress()))
+            .collect(Collectors.joining(" "))));
+        for (final SiteProcess site : leaving) {
+            stage.require(
+                stage.watch(() -> Continents.isSuperseded(site), RunContext.BOUND_MS), site.name() + " serves on");
+            operator.stop(site);
+            stage.excuse(site.name());
+        }
+    }
+
+    private void move(final SiteProcess site) {
+        final String before = config(site).self().render();
+        final String endpoint = stage.rig().address(site.name()) + ":" + OTHER_PORT;
+        final CompletableFuture<JsonObject> command =
+            operator.type(first.get(2), "replace --site=" + site.name() + " --with=" + site.name() + "@" + endpoint);
+        stage.watch(() -> site.state().role().equals("STANDBY") || command.isDone(), Operator.PATIENCE_MS);
+        operator.stop(site);
+        operator.edit(site, file -> file.put("cluster.members",
+            file.getProperty("cluster.members").replace(before, site.name() + "=" + site.member() + "@" + endpoint)));
+        stage.rig().start(site);
+        operator.done(command);
+    }
+
+    private SiteConfig config(final SiteProcess site) {
+        return SiteConfig.load(stage.rig().workspace().configuration(site.name()));
+    }
+}

@@ -1,0 +1,38 @@
+package io.everbook.testkit.verify.scenario;
+
+import io.everbook.api.Command;
+import io.everbook.api.DefineKey;
+import io.everbook.api.RevokeKey;
+import io.everbook.site.access.NewKey;
+import io.everbook.testkit.verify.run.RunContext;
+
+/**
+ * The operator at work on the keys of a participant that trades meanwhile.
+ */
+final class KeyOperator {
+    private static final int PARTICIPANT = 11;
+
+    private final RunContext stage;
+
+    /** Switches to the newest rules, once the sites have had time to tell that they know them. */
+    KeyOperator(final RunContext stage) {
+        this.stage = stage;
+        stage.upgradeLogic();
+    }
+
+    /** Adds or changes a key, and gives its credentials. */
+    String define(final String name, final long expireTimeNs) {
+        final NewKey key = NewKey.pair();
+        send(new DefineKey().participant(PARTICIPANT).name(name).proof(key.known()).expireTimeNs(expireTimeNs));
+        return PARTICIPANT + ":" + key.own();
+    }
+
+    void revoke(final String name) {
+        send(new RevokeKey().participant(PARTICIPANT).name(name));
+    }
+
+    private void send(final Command<?> command) {
+        stage.clients().administer(command);
+        stage.look();
+    }
+}

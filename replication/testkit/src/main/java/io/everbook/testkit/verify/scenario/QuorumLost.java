@@ -1,0 +1,69 @@
+package io.everbook.testkit.verify.scenario;
+
+import com.google.gson.JsonObject;
+import io.everbook.testkit.fault.network.ActiveLinkFault;
+import io.everbook.testkit.process.SiteProcess;
+import io.everbook.testkit.process.Workspace;
+import io.everbook.testkit.verify.check.Invariant;
+import io.everbook.testkit.verify.fault.FaultTargets;
+import io.everbook.testkit.verify.run.RunContext;
+import io.everbook.testkit.verify.run.RunScript;
+
+import java.util.Comparator;
+import java.util.List;
+
+/**
+ * Two of three members are gone at once, with their disks.
+ *
+ * <p><b>What happened.</b> On 7 May 2026 Coinbase lost three of the five nodes of a quorum that stood in one zone. All
+ * books were back after eight hours.
+ *
+ * <p><b>What is injected.</b> The leader and a follower are killed amid the flow, and their files removed. In half of
+ * the runs a cable was cut 200 ms before, so that the third member and the standbys lack what was acknowledged last.
+ * Three seconds later an operator types {@code promote}. In the end the lost members come back empty, as standbys.
+ *
+ * <p><b>What must hold.</b> The command is refused while a leader answers. Then there is a leader within 1 s of the
+ * standby's receiving it, and every session is answered within 2 s. Lost is only what lies above the report's numbers,
+ * and its client is told (I1). All five journals are equal (I2).
+ */
+final class QuorumLost implements RunScript {
+    private static final long CUT_MS = 200;
+    private static final long OPERATOR_MS = 3_000;
+
+    @Override
+    public void play(final RunContext stage) {
+        final Continents world = new Continents(stage);
+        final SiteProcess heir = world.standbys.get(0);
+        final JsonObject early = world.operator.await(world.operator.type(heir, "promote --reason=rash"));
+        stage.check(Invariant.I6, String.valueOf(early.get("refused")).contains(" leads"),
+            () -> "a promotion beside a leader came to " + early);
+
+        stage.passOn();
+        burn(stage, world);
+        stage.steady(OPERATOR_MS);
+        final JsonObject report = world.operator.done(world.operator.type(heir, "promote --reason=fire"));
+        world.operator.atMost("leader after ms", report.get("leaderMs").getAsLong(), 1_000);
+        world.operator.atMost("all sessions answered after ms", world.answeredMs(report), 2_000);
+        stage.measured("acknowledged, lost and told", world.lostAsReported(report));
+
+        world.reopenAtOnce();
+        world.bringBack(heir);
+    }
+
+    private static void burn(final RunContext stage, final Continents world) {
+        final FaultTargets rig = stage.rig();
+        final List<SiteProcess> lost = world.members.stream()
+            .sorted(Comparator.comparing(site -> !site.state().isLeader())).limit(2).toList();
+        final boolean isCut = stage.random().nextBoolean();
+        final ActiveLinkFault cable =
+            world.cut(lost, rig.sites().stream().filter(site -> isCut && !lost.contains(site)).toList());
+        stage.steady(CUT_MS);
+        stage.measured("cable cut", isCut);
+        stage.measured("in flight", stage.clients().amid(8, () -> lost.forEach(rig::kill)));
+        for (final SiteProcess site : lost) {
+            site.kill();
+            Workspace.remove(rig.workspace().site(site.name()));
+        }
+        cable.close();
+    }
+}

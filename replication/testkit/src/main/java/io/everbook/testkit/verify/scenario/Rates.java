@@ -1,0 +1,41 @@
+package io.everbook.testkit.verify.scenario;
+
+import io.everbook.testkit.verify.run.RunContext;
+
+/**
+ * Answers a second, before a fault and while it lasts.
+ */
+final class Rates {
+    private static final long BEFORE_MS = 3_000;
+    private final RunContext stage;
+    private final double before;
+
+    /**
+     * Measures the rate before.
+     *
+     * @param stage without a fault.
+     */
+    Rates(final RunContext stage) {
+        this.stage = stage;
+        this.before = measure("before", () -> stage.steady(BEFORE_MS));
+    }
+
+    /**
+     * Measures the rate meanwhile.
+     *
+     * @param fault that lasts as long as this runs.
+     * @return the share of the rate before.
+     */
+    double during(final Runnable fault) {
+        return measure("meanwhile", fault) / before;
+    }
+
+    private double measure(final String when, final Runnable time) {
+        final long startNs = System.nanoTime();
+        final long start = stage.clients().answered();
+        time.run();
+        final double rate = (stage.clients().answered() - start) * 1e9 / (System.nanoTime() - startNs);
+        stage.measured("answers a second " + when, Math.round(rate));
+        return rate;
+    }
+}

@@ -1,0 +1,197 @@
+package io.everbook.testkit.verify.scenario;
+
+import io.everbook.cli.support.SystemCommand;
+import io.everbook.client.ExchangeClient;
+import io.everbook.testkit.fault.network.Tunnels;
+import io.everbook.testkit.process.ControlledSite;
+import io.everbook.testkit.process.ReleasedBuild;
+import io.everbook.testkit.process.RunComponents;
+import io.everbook.testkit.verify.run.RunScript;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.Supplier;
+
+/**
+ * The scenarios by name; each one's class tells its story.
+ */
+public enum Scenario {
+    /** {@link ProviderLost}. */
+    PROVIDER_LOST(ProviderLost::new),
+    /** {@link NoControlPlane}. */
+    NO_CONTROL_PLANE(NoControlPlane::new),
+    /** {@link AllPowerLost}. */
+    ALL_POWER_LOST(AllPowerLost::new, null, Map.of("durability", "DISK_QUORUM")),
+    /** {@link SecondProviderLost}. */
+    SECOND_PROVIDER_LOST(SecondProviderLost::new),
+    /** {@link GraySlowCpu}. */
+    GRAY_SLOW_PROCESSOR(GraySlowCpu::new),
+    /** {@link GrayDelay}. */
+    GRAY_DELAY(GrayDelay::new),
+    /** {@link GrayLoss}. */
+    GRAY_LOSS(GrayLoss::new),
+    /** {@link LostRoute}. */
+    LOST_ROUTE(LostRoute::new),
+    /** {@link ClientNetworkLost}. */
+    FRONT_DOOR_LOST(ClientNetworkLost::new),
+    /** {@link InTunnels}. */
+    TUNNELS(InTunnels::new),
+    /** {@link UnauthenticatedTraffic}. */
+    STRANGERS(UnauthenticatedTraffic::new, null, Map.of("readers", "market-data,drop-copy")),
+    /** {@link KeysChanged}. */
+    KEYS_CHANGED(KeysChanged::new),
+    /** {@link BusyNeighbour}. */
+    BUSY_NEIGHBOUR(BusyNeighbour::new),
+    /** {@link StalledConsumer}. */
+    STALLED_CONSUMER(StalledConsumer::new),
+    /** {@link FloodBySession}. */
+    FLOOD_BY_SESSION(FloodBySession::new),
+    /** {@link StaleSite}. */
+    STALE_SITE(StaleSite::new),
+    /** {@link OldDisk}. */
+    OLD_DISK(OldDisk::new),
+    /** {@link SessionPhase}. */
+    SESSION_PHASE(SessionPhase::new),
+    /** {@link OtherConfiguration}. */
+    OTHER_CONFIGURATION(OtherConfiguration::new),
+    /** {@link ClockSteps}. */
+    CLOCK_STEPS(ClockSteps::new),
+    /** {@link PoisonCommand}. */
+    POISON_COMMAND(PoisonCommand::new, "POISONED", Map.of()),
+    /** {@link QuorumLost}. */
+    QUORUM_LOST(QuorumLost::new),
+    /** {@link MoveAndBack}. */
+    PLANNED_MOVE(MoveAndBack::new),
+    /** {@link Superseded}. */
+    SUPERSEDED(Superseded::new),
+    /** {@link FarStandby}. */
+    FAR_STANDBY(FarStandby::new),
+    /** {@link StagedReopening}. */
+    REOPEN(StagedReopening::new),
+    /** {@link Growing}. */
+    GROWING(Growing::new, null, Map.of("timers.profile", "LAN", "site.warmUp", "1000")),
+    /** {@link RollingUpgrade}. */
+    ROLLING_UPGRADE(RollingUpgrade::new);
+
+    /** A thousand of them are decided: unruly sessions spend a part of theirs on repeats. */
+    private static final int BUSY = 1_200;
+    private static final int THOUSAND = 1_000;
+    /** Sites warm up as they do by default. On shared processors none is quicker than a leader that is slow. */
+    private static final Map<String, String> HEAVY = Map.of("site.warmUp", "", "gray.commitMs", "0");
+
+    private final Supplier<RunScript> plays;
+    private final String mistake;
+    private final Map<String, String> settings;
+
+    Scenario(final Supplier<RunScript> plays) {
+        this(plays, null, Map.of());
+    }
+
+    Scenario(final Supplier<RunScript> plays, final String mistake, final Map<String, String> settings) {
+        this.plays = plays;
+        this.mistake = mistake;
+        this.settings = settings;
+    }
+
+    /**
+     * {@return what the sites are made of}
+     *
+     * @param rate commands a second.
+     */
+    public RunComponents parts(final int rate) {
+        if (this == ROLLING_UPGRADE) {
+            return new RunComponents(ReleasedBuild.siteJava(), ControlledSite.class.getName(), ExchangeClient::new,
+                Map.of("site.warmUp", "", "site.idleUs", "1000"));
+        }
+        if (isHeavy(rate)) {
+            return new RunComponents(
+                RunComponents.measuredSiteJava(), ControlledSite.class.getName(), ExchangeClient::new,
+                HEAVY);
+        }
+        return (mistake == null ? RunComponents.real() : RunComponents.mistaken(mistake)).with(settings);
+    }
+
+    /**
+     * Why it can't be played on this machine.
+     *
+     * @return the reason and what to do about it, or null if it can.
+     */
+    public String unavailable() {
+        if (this == ROLLING_UPGRADE) {
+            return ReleasedBuild.unavailable();
+        }
+        if (this == STRANGERS && !SystemCommand.exists("nft")) {
+            return "no nft on the path: install nftables";
+        }
+        return this == TUNNELS || this == STRANGERS ? Tunnels.unavailable() : null;
+    }
+
+    /**
+     * How busy the exchange is.
+     *
+     * @param asked commands a second.
+     * @return the same, or what the scenario's story names if that is more.
+     */
+    public int rate(final int asked) {
+        return Math.max(asked, this == STRANGERS || this == KEYS_CHANGED ? BUSY : isOrderly() ? THOUSAND : 0);
+    }
+
+    /** {@return whether its clients send in batches and none is unruly, which leaves a small machine to the sites} */
+    public boolean isOrderly() {
+        return this == ROLLING_UPGRADE || !moreSites().isEmpty();
+    }
+
+    /** {@return the names of the sites that it has beside the three members} */
+    public List<String> moreSites() {
+        return this == GROWING ? List.of("spare-a", "spare-b", "spare-c")
+            : List.of("standby-a", "standby-b", "standby-c").subList(0, standbys());
+    }
+
+    /**
+     * {@return whether its sites take all of a small machine at a rate}
+     *
+     * @param rate commands a second.
+     */
+    public boolean isHeavy(final int rate) {
+        return standbys() > 0 && rate >= Continents.HEAVY;
+    }
+
+    private int standbys() {
+        return switch (this) {
+            case PLANNED_MOVE -> 3;
+            case QUORUM_LOST, SUPERSEDED -> 2;
+            case FAR_STANDBY, REOPEN -> 1;
+            default -> 0;
+        };
+    }
+
+    /**
+     * A fresh play of it.
+     *
+     * @return the play.
+     */
+    public RunScript play() {
+        return plays.get();
+    }
+
+    /**
+     * Its name on the command line.
+     *
+     * @return in small letters.
+     */
+    public String label() {
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
+    /**
+     * Finds one.
+     *
+     * @param label of it.
+     * @return the scenario.
+     * @throws IllegalArgumentException if there is none of that name.
+     */
+    public static Scenario of(final String label) {
+        return valueOf(label.toUpperCase(Locale.ROOT).replace('-', '_'));
+    }
+}

@@ -1,0 +1,147 @@
+package io.everbook.testkit.verify.scenario;
+
+import com.google.gson.JsonObject;
+import io.everbook.api.EverbookException;
+import io.everbook.client.ClientState;
+import io.everbook.client.ExchangeClient;
+import io.everbook.journal.JournalChains;
+import io.everbook.journal.JournalReader;
+import io.everbook.testkit.fault.network.ActiveLinkFault;
+import io.everbook.testkit.fault.network.Link;
+import io.everbook.testkit.fault.network.LinkFault;
+import io.everbook.testkit.process.SiteProcess;
+import io.everbook.testkit.verify.check.Invariant;
+import io.everbook.testkit.verify.fault.FaultTargets;
+import io.everbook.testkit.verify.run.RunContext;
+import io.everbook.testkit.verify.run.RunScript;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
+
+/**
+ * Whatever comes back, and whoever types what, there is one exchange.
+ *
+ * <p><b>What happened.</b> On 24 January 2023 the NYSE's recovery site had been left running beside the main one, and
+ * 4,341 trades were busted.
+ *
+ * <p><b>What is injected.</b> The members are cut off from the standbys, trade on, and are killed. The standbys are cut
+ * off from each other, and an operator at each types {@code promote}. The members return all at once, first without a
+ * way to the standbys, then with one, and again one by one, while a client that knows nothing else tries to log on.
+ * They come back by {@code --seed-from}. Then the promoted site is lost too, while its heir holds less than the others.
+ *
+ * <p><b>What must hold.</b> Only the standby with the right is promoted. No old member leads or lets the client in
+ * (I6); each says that it is superseded, and keeps its records as evidence. Clients are told what was lost, and the
+ * second promotion keeps all that any standby held (I1).
+ */
+final class Superseded implements RunScript {
+    private static final long UNHEARD_MS = 400;
+    private static final long WATCH_MS = 12_000;
+
+    private RunContext stage;
+    private FaultTargets rig;
+    private Continents world;
+
+    @Override
+    public void play(final RunContext on) {
+        stage = on;
+        rig = stage.rig();
+        world = new Continents(stage);
+        final SiteProcess first = world.standbys.get(0);
+        final SiteProcess second = world.standbys.get(1);
+        stage.passOn();
+        final ActiveLinkFault ocean = world.cut(world.members, world.standbys);
+        stage.steady(UNHEARD_MS);
+        world.members.forEach(rig::kill);
+
+        final JsonObject report = promoteBoth(first, second);
+        returnOfTheOld(ocean);
+        world.bringBack(first);
+        world.members.forEach(site -> requireEvidence(site, first, report));
+        promoteThePoorer(first, second);
+    }
+
+    private JsonObject promoteBoth(final SiteProcess heir, final SiteProcess rival) {
+        stage.steady(1_000);
+        final ActiveLinkFault split = world.cut(List.of(heir), List.of(rival));
+        final CompletableFuture<JsonObject> other = world.operator.type(rival, "promote --reason=split");
+        final JsonObject report =
+            world.operator.done(world.operator.type(heir, "promote --reason=split --keep-trading"));
+        stage.check(Invariant.I6, String.valueOf(world.operator.await(other).get("refused")).contains("has the right"),
+            () -> "the standby without the right came to " + other.join());
+        world.answeredMs(report);
+        stage.measured("acknowledged, lost and told", world.lostAsReported(report));
+        split.close();
+        return report;
+    }
+
+    private void returnOfTheOld(final ActiveLinkFault ocean) {
+        try (ExchangeClient client = stage.clients().oldClient()) {
+            world.members.forEach(rig::start);
+            stage.watch(noneLeads(client, () -> false), WATCH_MS);
+            stage.require(world.operator.await(world.operator.type(world.members.get(0), "status --timeout=1000"))
+                .toString()
+                .contains("OUTAGE"), "the members don't say that they wait for the standbys");
+            ocean.close();
+            world.await(noneLeads(client, () -> world.members.stream().allMatch(Continents::isSuperseded)),
+                "the old members don't say that they are superseded");
+            final ActiveLinkFault again = world.cut(world.members, world.standbys);
+            world.members.forEach(rig::kill);
+            for (final SiteProcess member : world.members) {
+                rig.start(member);
+                world.await(noneLeads(client, () -> Continents.isSuperseded(member)),
+                    member.name() + " has forgotten that it is superseded");
+            }
+            again.close();
+        }
+    }
+
+    /** The same condition, which looks for a second exchange each time it is asked. */
+    private BooleanSupplier noneLeads(final ExchangeClient client, final BooleanSupplier until) {
+        return () -> {
+            client.poll();
+            final boolean isOne = client.state() != ClientState.LOGGED_ON
+                && world.members.stream().noneMatch(site -> site.isAlive() && site.state().isLeader());
+            stage.check(Invariant.I6, isOne, () -> "an old member leads beside the promoted standby");
+            if (!isOne) {
+                throw new EverbookException("there are two exchanges");
+            }
+            return until.getAsBoolean();
+        };
+    }
+
+    private void requireEvidence(final SiteProcess site, final SiteProcess promoted, final JsonObject report) {
+        final Path kept = rig.workspace().site(site.name()).resolve("evidence-" + report.get("generation"));
+        try (JournalReader old = JournalReader.open(kept.resolve("journal"));
+            JournalReader now = JournalReader.open(rig.workspace().journal(promoted.name()))) {
+            stage.require(JournalChains.firstDifference(old, now) == report.get("lastSequence").getAsLong() + 1,
+                kept + " doesn't part from the exchange where the report says");
+        }
+    }
+
+    /** What the heir asks for is two seconds on its way, until the order has reached it. */
+    private void promoteThePoorer(final SiteProcess leader, final SiteProcess heir) {
+        final ActiveLinkFault slow = rig.links().impose(LinkFault.delayed(Duration.ofSeconds(2), Duration.ZERO),
+            world.members.stream().map(site -> new Link(heir.name(), site.name())).toList());
+        stage.steady(5_000);
+        final ActiveLinkFault cable = world.cut(List.of(leader), List.of(heir));
+        stage.steady(UNHEARD_MS);
+        rig.kill(leader);
+        final CompletableFuture<JsonObject> command =
+            world.operator.type(heir, "promote --reason=again --keep-trading");
+        stage.steady(UNHEARD_MS);
+        final long most = world.members.stream().mapToLong(site -> site.state().sequence()).max().orElseThrow();
+        stage.measured("records that the second heir lacked", most - heir.state().sequence());
+        stage.watch(command::isDone, 3_000);
+        slow.close();
+        cable.close();
+        final JsonObject report = world.operator.done(command);
+        stage.check(Invariant.I1, report.get("lastSequence").getAsLong() >= most,
+            () -> "promoted at sequence " + report.get("lastSequence") + ", though another standby held " + most);
+        world.answeredMs(report);
+        world.lostAsReported(report);
+        world.bringBack(heir);
+    }
+}

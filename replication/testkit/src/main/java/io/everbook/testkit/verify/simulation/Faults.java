@@ -1,0 +1,97 @@
+package io.everbook.testkit.verify.simulation;
+
+import io.everbook.site.protocol.SiteIds;
+
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.concurrent.TimeUnit;
+
+/** Applies faults. In a covered run it skips those that would damage a second site before the first has recovered. */
+final class Faults {
+    private final World world;
+
+    Faults(final World world) {
+        this.world = world;
+    }
+
+    /** Returns whether the fault has struck. */
+    boolean strike(final Action action, final SimulatedMachine target, final SplittableRandom random) {
+        final int ticks = 1 + random.nextInt(random.nextBoolean() ? 20 : 150);
+        final int until = world.tick + ticks;
+        final int some = random.nextInt(1 << World.NODES);
+        switch (action) {
+            case CRASH -> target.kill(ticks);
+            case CRASH_MID_STEP -> target.crashCountdown = random.nextInt(1, 9);
+            case QUORUM_DOWN -> members().forEach(member -> member.kill(30 + ticks + random.nextInt(20)));
+            case SITE_ISOLATED -> cut(1 << target.id | some & -1 << World.SITES, until);
+            case STANDBYS_CUT_OFF -> cut(SiteIds.bits(world.members()) | some & -1 << World.SITES, until + 50);
+            case PARTITION -> cut(some, until);
+            case ONE_WAY_PARTITION -> world.network.outOf(some, link -> link.cutUntil = until);
+            case PACKET_LOSS -> world.network.outOf(some, link -> link.lossyUntil = until);
+            case PACKET_DELAY -> world.network.outOf(some, link -> link.slowUntil = until);
+            case PROCESS_STALL -> target.stalledUntil = until;
+            case JOURNAL_STALL -> world.machines.stream().filter(each -> each != target == (some % 2 == 0))
+                .forEach(each -> each.journalStalledUntil = until);
+            case CLOCK_STEP -> target.clockOffsetNs += TimeUnit.SECONDS.toNanos(random.nextInt(-60, 60));
+            case RETENTION -> applyRetention(random.nextInt(10, 60));
+            default -> {
+                return damage(action, target, random, ticks);
+            }
+        }
+        return true;
+    }
+
+    private boolean damage(
+        final Action action, final SimulatedMachine target, final SplittableRandom random, final int ticks) {
+        final List<SimulatedMachine> victims = switch (action) {
+            case POWER_CUT_EVERYWHERE -> world.machines;
+            case ALL_DISKS_RESTORED -> members();
+            case MAJORITY_WIPED -> members().subList(0, members().size() / 2 + 1);
+            default -> List.of(target);
+        };
+        final boolean isPowerCut = action == Action.POWER_CUT || action == Action.POWER_CUT_EVERYWHERE;
+        final boolean isHarmless = isPowerCut && world.schedule.syncsLog();
+        if (!isHarmless && !world.mayDamage(victims)) {
+            return false;
+        }
+        for (final SimulatedMachine victim : victims) {
+            final int down = ticks / 2 + random.nextInt(10);
+            victim.isDestroyed |= action == Action.SITE_DESTROYED;
+            if (isPowerCut) {
+                victim.disk.cutPower(random, world.schedule.syncsLog());
+            }
+            if (isHarmless) {
+                victim.kill(down);
+            } else if (isPowerCut) {
+                victim.damage(victim.disk, down);
+            } else if (action == Action.DISK_RESTORED || action == Action.ALL_DISKS_RESTORED) {
+                victim.damage(victim.backup.copy(), down);
+            } else {
+                victim.wipe(down);
+            }
+        }
+        return true;
+    }
+
+    /** In a covered run, retention is longer than any site has been away. */
+    private void applyRetention(final int kept) {
+        final int limit = !world.schedule.isCovered() ? Integer.MAX_VALUE : world.machines.stream()
+            .filter(each -> each.disk.journal.length > 0).mapToInt(each -> each.disk.journalSynced).min().orElse(0);
+        for (final SimulatedProcess site : world.running()) {
+            final int deleted = Math.min(limit, site.disk.journal.length - kept);
+            site.disk.journalSynced = site.disk.journal.length;
+            if (deleted > Math.max(site.disk.deleted, SimulatedService.FIRST_RECORDS)) {
+                site.disk.deleted = deleted;
+            }
+        }
+    }
+
+    private void cut(final int nodes, final int until) {
+        world.network.outOf(nodes, link -> link.cutUntil = until);
+        world.network.outOf(~nodes, link -> link.cutUntil = until);
+    }
+
+    private List<SimulatedMachine> members() {
+        return world.members().stream().map(world.machines::get).toList();
+    }
+}

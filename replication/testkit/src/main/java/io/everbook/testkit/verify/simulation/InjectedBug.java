@@ -1,0 +1,30 @@
+package io.everbook.testkit.verify.simulation;
+
+import io.everbook.site.protocol.Safeguard;
+
+import java.util.Locale;
+import java.util.Set;
+
+/** Faults of the protocol that a run can put back, to show that the simulator finds them. */
+enum InjectedBug {
+    HASTY_HAND_OVER(Safeguard.DURABLE_HAND_OVER),
+    HIGHER_NUMBER_WINS(Safeguard.ANCESTRY),
+    /** This one is in the model of the log: a new leader counts the stale tail of a voter as a copy of its own log. */
+    STALE_TAIL_COUNTED(null),
+    STANDBY_RECORDS_IGNORED(Safeguard.STANDBY_RECORDS),
+    BACKUP_TRUSTED(Safeguard.COPY_DETECTION),
+    SILENT_LOST_TAIL(Safeguard.LOST_TAIL_GENERATION),
+    REMOVED_SITES_IGNORED(Safeguard.REMOVED_SITES),
+    NO_GENERATION_CHECK(Safeguard.GENERATION_FENCE),
+    PROMOTION_BELOW(Safeguard.COPY_BEFORE_PROMOTION);
+
+    final Set<Safeguard> disabled;
+
+    InjectedBug(final Safeguard missing) {
+        disabled = missing == null ? Set.of() : Set.of(missing);
+    }
+
+    String label() {
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+}

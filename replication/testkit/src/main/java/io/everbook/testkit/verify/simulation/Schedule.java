@@ -1,0 +1,66 @@
+package io.everbook.testkit.verify.simulation;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * Everything that decides a run.
+ *
+ * @param isCovered whether the faults stay within what the durability setting covers, so that nothing may be lost.
+ */
+record Schedule(long seed, int members, int standbys, boolean syncsLog, boolean isCovered, List<Step> steps) {
+    /**
+     * One action.
+     *
+     * @param delay   the ticks since the step before.
+     * @param reacts  whether it comes earlier if a site changes its generation, and then strikes that site.
+     * @param choices the seed of its targets and durations.
+     */
+    record Step(int delay, boolean reacts, Action action, long choices) {
+    }
+
+    /** Each run uses a random subset of the actions, which reaches rare combinations sooner than a uniform mix. */
+    static Schedule of(final long seed) {
+        final SplittableRandom random = new SplittableRandom(seed);
+        final boolean isCovered = random.nextInt(3) == 0;
+        final int members = random.nextInt(8) > 0 ? 3 : isCovered || random.nextBoolean() ? 5 : 1;
+        final List<Action> mix = new ArrayList<>(List.of(Action.CRASH));
+        for (final Action action : Action.values()) {
+            if (random.nextInt(5) < (action.kind == Action.Kind.FAULT ? 2 : 3)
+                && !(isCovered && action.kind == Action.Kind.LOSSY_OPERATOR)) {
+                mix.addAll(Collections.nCopies(action.weight, action));
+            }
+        }
+        final List<Step> steps = Stream.generate(() -> new Step(random.nextInt(random.nextInt(4) == 0 ? 50 : 15),
+            random.nextInt(3) == 0, mix.get(random.nextInt(mix.size())), random.nextLong()))
+            .limit(random.nextInt(4, 22)).toList();
+        return new Schedule(seed, members, Math.min(World.SITES - members, random.nextInt(1, 6) / 2),
+            random.nextBoolean(), isCovered, steps);
+    }
+
+    /** Removes steps for as long as the schedule still fails. */
+    Schedule shrink(final Predicate<Schedule> fails) {
+        for (int i = steps.size() - 1; i >= 0; i--) {
+            final List<Step> fewer = new ArrayList<>(steps);
+            final Step removed = fewer.remove(i);
+            if (i < fewer.size()) {
+                final Step next = fewer.get(i);
+                fewer.set(i, new Step(next.delay + removed.delay, next.reacts, next.action, next.choices));
+            }
+            final Schedule smaller = new Schedule(seed, members, standbys, syncsLog, isCovered, fewer);
+            if (fails.test(smaller)) {
+                return smaller.shrink(fails);
+            }
+        }
+        return this;
+    }
+
+    String describe() {
+        return members + " members, " + standbys + " standbys, " + (syncsLog ? "DISK_QUORUM" : "MEMORY_QUORUM")
+            + (isCovered ? ", only faults that it covers" : "");
+    }
+}

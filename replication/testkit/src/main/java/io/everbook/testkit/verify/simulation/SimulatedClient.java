@@ -1,0 +1,110 @@
+package io.everbook.testkit.verify.simulation;
+
+import io.everbook.api.Epoch;
+import io.everbook.api.EventListener;
+import io.everbook.api.NewOrder;
+import io.everbook.client.ClientConfig;
+import io.everbook.client.ClientCounter;
+import io.everbook.client.ClientObserver;
+import io.everbook.client.ClientState;
+import io.everbook.client.ClientTimeouts;
+import io.everbook.client.ExchangeClient;
+import io.everbook.client.Loss;
+import io.everbook.protocol.MessageHeaderDecoder;
+import io.everbook.protocol.OrderExecutedDecoder;
+import io.everbook.protocol.Side;
+
+import java.nio.ByteBuffer;
+import java.util.NavigableMap;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.LongStream;
+
+/** A trader on the production client. It keeps what it was told, less what a {@link Loss} has declared void. */
+final class SimulatedClient implements EventListener, ClientObserver {
+    static final int WINDOW = 8;
+
+    /** Also its node in the network. */
+    final int session;
+    final ClientLink link;
+    final ExchangeClient client;
+    /** The sequence that decided each acknowledged command. */
+    final NavigableMap<Long, Long> acknowledged = new TreeMap<>();
+    /** The bytes of each fill, by event number. */
+    final NavigableMap<Long, ByteBuffer> fills = new TreeMap<>();
+    final Set<Long> lost = new TreeSet<>();
+    int answeredAt = -1;
+    int refusedAt = -1;
+    String lastReason = "";
+
+    private final World world;
+    private final NewOrder order = new NewOrder().instrument(SimulatedService.INSTRUMENT);
+    private long refusals;
+
+    SimulatedClient(final World world, final int session) {
+        this.world = world;
+        this.session = session;
+        link = new ClientLink(world, session);
+        final ClientConfig config = new ClientConfig().member(0, "127.0.0.1:1", "127.0.0.1:2").session(session)
+            .participant(SimulatedService.PARTICIPANT).secret("simulated").window(WINDOW).heldEventsLength(4_096)
+            .aeronDirectory("unused").nanoClock(world::nowNs).epochClock(world::nowNs)
+            .listener(this).observer(this).lossListener(this::onLoss)
+            .timeouts(new ClientTimeouts().logonTimeoutNs(6 * World.TICK_NS).answerTimeoutNs(8 * World.TICK_NS));
+        client = new ExchangeClient(config.conclude(), link, new ReplayLink(world, session));
+    }
+
+    void step() {
+        world.network.deliver(session);
+        if (world.random.nextInt(4) == 0 && client.state() == ClientState.LOGGED_ON) {
+            client.submit(order.clientOrderId(session, client.nextCommandNumber())
+                .side(session == World.SITES ? Side.BUY : Side.SELL).limit(5).quantity(world.random.nextInt(1, 4)));
+        }
+        client.poll();
+        if (refusals != client.counter(ClientCounter.LOWER_GENERATIONS_REFUSED)) {
+            refusals = client.counter(ClientCounter.LOWER_GENERATIONS_REFUSED);
+            refusedAt = world.tick;
+        }
+    }
+
+    @Override
+    public void onAnswered(final long commandNumber, final long sequence, final boolean replayed) {
+        answeredAt = world.tick;
+        world.checks.require(Violation.Check.EXACTLY_ONCE, acknowledged.put(commandNumber, sequence) == null,
+            () -> this + " got two answers to command " + commandNumber);
+    }
+
+    @Override
+    public void onOrderExecuted(final OrderExecutedDecoder event) {
+        fills.put(event.header().eventNumber(), ByteBuffer.wrap(SimulatedService.bytes(event.buffer(),
+            event.offset() - MessageHeaderDecoder.ENCODED_LENGTH,
+            MessageHeaderDecoder.ENCODED_LENGTH + OrderExecutedDecoder.BLOCK_LENGTH)));
+    }
+
+    @Override
+    public void onState(final ClientState from, final ClientState to, final String reason) {
+        lastReason = reason;
+        if (to == ClientState.LOGGED_ON) {
+            world.trace(() -> this + " logs on in generation " + Epoch.generation(client.epoch()));
+        } else if (to.isFinal()) {
+            world.trace(() -> this + " " + to + ": " + reason);
+            world.checks.onClientEnded(this, reason);
+        }
+    }
+
+    @Override
+    public String toString() {
+        return "client" + session;
+    }
+
+    private void onLoss(final Loss loss) {
+        world.trace(() -> this + " " + loss);
+        world.checks.onLoss(this, loss);
+        LongStream.rangeClosed(loss.firstCommand(), loss.lastCommand()).forEach(number -> {
+            acknowledged.remove(number);
+            lost.add(number);
+        });
+        acknowledged.entrySet().removeIf(each -> lost.contains(each.getKey()) && each.getValue() > loss.lastSequence());
+        LongStream.rangeClosed(loss.firstEvent(), loss.lastEvent()).forEach(fills::remove);
+    }
+}

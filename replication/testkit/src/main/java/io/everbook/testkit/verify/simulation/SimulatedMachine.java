@@ -1,0 +1,97 @@
+package io.everbook.testkit.verify.simulation;
+
+import io.everbook.site.protocol.Beacon;
+
+import java.util.concurrent.TimeUnit;
+
+/** The machine of a site: its disk, its clock, and the supervisor that starts its process again. */
+final class SimulatedMachine {
+    static final int NEVER = Integer.MAX_VALUE;
+
+    final int id;
+    final World world;
+    SimulatedDisk disk = new SimulatedDisk(this::crashPoint);
+    SimulatedDisk backup;
+    /** Null while the site is down. */
+    SimulatedProcess process;
+    int startAt = NEVER;
+    int stalledUntil;
+    int journalStalledUntil;
+    /** The process dies at this many more crash points; 0 if it does not. */
+    int crashCountdown;
+    long clockOffsetNs;
+    boolean acceptsLostTail;
+    boolean isDestroyed;
+    /** Whether it has lost data and has not caught up since. */
+    boolean isDamaged;
+    int damagedAt = -1;
+
+    /** Ends the process wherever it is. */
+    static final class Crash extends RuntimeException {
+        private static final long serialVersionUID = 1L;
+
+        Crash() {
+            super(null, null, false, false);
+        }
+    }
+
+    SimulatedMachine(final World world, final int id) {
+        this.world = world;
+        this.id = id;
+    }
+
+    void step() {
+        try {
+            if (process == null && world.tick >= startAt && !isDestroyed) {
+                world.network.onStart(id);
+                process = new SimulatedProcess(this);
+            }
+            if (process != null && world.tick >= stalledUntil) {
+                process.step();
+                isDamaged &= process.protocol.beacon().hops() == Beacon.NONE;
+            }
+        } catch (final Crash crash) {
+            world.trace(() -> "site" + id + " dies");
+            kill(world.random.nextInt(20));
+        }
+    }
+
+    void crashPoint() {
+        if (crashCountdown > 0 && --crashCountdown == 0) {
+            throw new Crash();
+        }
+    }
+
+    /** A machine that was never started stays off. */
+    void kill(final int downTicks) {
+        process = null;
+        stalledUntil = 0;
+        startAt = startAt == NEVER ? NEVER : world.tick + 5 + downTicks;
+    }
+
+    void stop(final int downTicks) {
+        if (process != null) {
+            disk.onCleanStop();
+        }
+        kill(downTicks);
+    }
+
+    void damage(final SimulatedDisk left, final int downTicks) {
+        kill(downTicks);
+        disk = left;
+        isDamaged = true;
+        damagedAt = world.tick;
+    }
+
+    void wipe(final int downTicks) {
+        damage(new SimulatedDisk(this::crashPoint), downTicks);
+    }
+
+    boolean isJournalStalled() {
+        return world.tick < journalStalledUntil;
+    }
+
+    long wallNs() {
+        return TimeUnit.DAYS.toNanos(20_000) + world.nowNs() + clockOffsetNs + id;
+    }
+}

@@ -1,0 +1,149 @@
+package io.everbook.testkit.verify.simulation;
+
+import io.everbook.site.protocol.Beacon;
+import io.everbook.site.protocol.GenerationState;
+import io.everbook.site.protocol.History;
+import io.everbook.site.protocol.Peers;
+import io.everbook.site.protocol.Ports;
+import io.everbook.site.protocol.ProtocolSettings;
+import io.everbook.site.protocol.SiteIds;
+import io.everbook.site.protocol.SiteProtocol;
+
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/** One life of a site's process: the production state machine with simulated ports, and what its status would show. */
+final class SimulatedProcess implements Ports.Observer {
+    final int id;
+    final World world;
+    final SimulatedMachine machine;
+    final SimulatedDisk disk;
+    final int startTick;
+    final GenerationState shared = new GenerationState();
+    final Peers peers = new Peers();
+    final SimulatedLists lists;
+    final SimulatedJournal journal;
+    final SimulatedService service;
+    final RaftLog log;
+    final SiteProtocol protocol;
+    String waitingFor = "";
+    boolean isOutage;
+    String fork = "";
+    String notReady = "";
+
+    private History history;
+    private boolean wasLeader;
+
+    SimulatedProcess(final SimulatedMachine machine) {
+        this.machine = machine;
+        id = machine.id;
+        world = machine.world;
+        disk = machine.disk;
+        startTick = world.tick;
+        lists = new SimulatedLists(this);
+        journal = new SimulatedJournal(this);
+        service = new SimulatedService(this);
+        log = new RaftLog(this);
+        protocol = new SiteProtocol(
+            new ProtocolSettings(id, world.firstMembers, 0, List::of, machine.acceptsLostTail, false,
+                disk.seededGeneration, toString(), world.bug == null ? Set.of() : world.bug.disabled),
+            new Ports(machine::wallNs, disk, journal, log, lists, this), shared, peers, world.nowNs());
+        history = shared.history();
+    }
+
+    void step() {
+        world.network.deliver(id);
+        log.step();
+        journal.step();
+        protocol.poll(world.nowNs());
+        if (wasLeader != log.leads()) {
+            wasLeader = log.leads();
+            world.trace(() -> this + (wasLeader ? " leads" : " stops leading") + " at sequence " + disk.journal.length);
+        }
+        final Beacon beacon = protocol.beacon();
+        for (int other = 0; other < World.SITES; other++) {
+            if (lists.reaches(other)
+                && protocol.contacts(other, lists.current().ids().contains(other), world.nowNs())) {
+                send(other, to -> to.onBeacon(beacon));
+                final Peers.Heard heard = peers.of(other);
+                if (heard != null && heard.isRecent(world.nowNs()) && beacon.feeds(heard.beacon())) {
+                    journal.feed(heard.beacon());
+                }
+            }
+        }
+    }
+
+    void send(final int to, final Consumer<SimulatedProcess> message) {
+        final SimulatedProcess receiver = world.machines.get(to).process;
+        if (receiver != null) {
+            world.network.send(id, to, () -> message.accept(receiver));
+        }
+    }
+
+    List<Integer> members() {
+        return shared.history().number() == 0 ? world.firstMembers : SiteIds.of(shared.generation().members());
+    }
+
+    boolean isServing() {
+        return log.leads() && shared.isOpen();
+    }
+
+    @Override
+    public void onTransition(final SiteProtocol.State from, final SiteProtocol.State to, final String reason) {
+        notReady = "";
+        world.coverage.onTransition(from, to);
+        world.trace(() -> this + " " + from + " -> " + to + " at sequence " + disk.journal.length + ": " + reason);
+        if (to == SiteProtocol.State.HANDING_OVER || to == SiteProtocol.State.ABSTAINING) {
+            world.changing = machine;
+        }
+    }
+
+    @Override
+    public void onEvent(final String text) {
+        world.trace(() -> this + " " + text);
+        if (shared.history().number() != history.number()) {
+            world.checks.onGeneration(this, history);
+            history = shared.history();
+            world.changing = machine;
+        }
+    }
+
+    @Override
+    public void onWaiting(final String what, final boolean mayOverride) {
+        waitingFor = what;
+        isOutage = mayOverride && !what.isEmpty();
+    }
+
+    @Override
+    public void onFork(final String description) {
+        fork = description;
+        if (!fork.isEmpty()) {
+            world.coverage.onOutcome("fork-reported");
+            world.trace(() -> this + " FORK: " + description);
+        }
+    }
+
+    @Override
+    public void onCopying(final int source, final Beacon furthest, final boolean isCaughtUp, final String why) {
+        notReady = why;
+    }
+
+    String status() {
+        return this + " " + shared.state() + " generation " + shared.history().number() + " " + members() + " of "
+            + lists.current().ids() + " sequence " + disk.journal.length + " " + waitingFor + notReady + " " + fork;
+    }
+
+    @Override
+    public String toString() {
+        return "site" + id;
+    }
+
+    private void onBeacon(final Beacon beacon) {
+        final boolean isSameList = beacon.list().matches(lists.current().version());
+        if (!isSameList) {
+            lists.offer(beacon.list());
+        }
+        peers.put(beacon, isSameList && lists.knows(beacon.site()), 0, world.nowNs(), world.nowNs());
+    }
+}

@@ -1,0 +1,161 @@
+package io.everbook.testkit.verify.simulation;
+
+import io.everbook.engine.EventBuffer;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** One run: five machines, two clients and an operator, advanced tick by tick in a random but repeatable order. */
+final class World {
+    static final int SITES = 5;
+    static final int NODES = SITES + 2;
+    /** The interval between beacons. */
+    static final long TICK_NS = TimeUnit.MILLISECONDS.toNanos(100);
+
+    private static final int START_TICKS = 22;
+
+    final Schedule schedule;
+    /** Null unless the run is meant to fail. */
+    final InjectedBug bug;
+    final SplittableRandom random;
+    final Coverage coverage;
+    final EventBuffer events = new EventBuffer();
+    final Checks checks = new Checks(this);
+    final Operator operator = new Operator(this);
+    final SimulatedNetwork network = new SimulatedNetwork(this);
+    final List<Integer> firstMembers;
+    final List<SimulatedMachine> machines;
+    final List<SimulatedClient> clients;
+    int tick;
+    /** The machine that has most recently taken a step towards another generation. */
+    SimulatedMachine changing;
+
+    private final Faults faults = new Faults(this);
+    private final List<String> trace;
+
+    /** The trace is null if nobody wants to read it. */
+    World(final Schedule schedule, final InjectedBug bug, final Coverage coverage, final List<String> trace) {
+        this.schedule = schedule;
+        this.bug = bug;
+        this.coverage = coverage;
+        this.trace = trace;
+        random = new SplittableRandom(~schedule.seed());
+        firstMembers = IntStream.range(0, schedule.members()).boxed().toList();
+        machines = IntStream.range(0, SITES).mapToObj(id -> new SimulatedMachine(this, id)).toList();
+        clients = IntStream.range(SITES, NODES).mapToObj(node -> new SimulatedClient(this, node)).toList();
+    }
+
+    /** Plays the schedule, ends all faults and follows the runbook. Returns null if every invariant has held. */
+    Violation play() {
+        try {
+            machines.subList(0, schedule.members() + schedule.standbys()).forEach(machine -> machine.startAt = 0);
+            run(START_TICKS);
+            machines.forEach(machine -> machine.backup = machine.disk.copy());
+            schedule.steps().forEach(this::take);
+            run(random.nextInt(20));
+            heal();
+            new Runbook(this).follow();
+            coverage.onCheck(Violation.Check.NO_EXCEPTION);
+            return null;
+        } catch (final Violation violation) {
+            if (checks.isBeyondTheGuarantees(violation)) {
+                coverage.onOutcome("new-exchange-met-a-running-member");
+                return null;
+            }
+            return violation;
+        } catch (final RuntimeException ex) {
+            return new Violation(
+                Violation.Check.NO_EXCEPTION, ex + " at " + Stream.of(ex.getStackTrace()).limit(5).toList());
+        } finally {
+            running().forEach(site -> trace(site::status));
+            clients.forEach(each -> trace(() -> each + " " + each.client.state() + ": " + each.lastReason));
+        }
+    }
+
+    void run(final int ticks) {
+        for (int i = 0; i < ticks; i++) {
+            tick++;
+            // The number of sites is prime, so every stride visits all of them.
+            final int first = random.nextInt(SITES);
+            final int stride = random.nextInt(1, SITES);
+            for (int turn = 0; turn < SITES; turn++) {
+                machines.get((first + turn * stride) % SITES).step();
+            }
+            clients.forEach(SimulatedClient::step);
+            operator.step();
+        }
+    }
+
+    long nowNs() {
+        return tick * TICK_NS;
+    }
+
+    List<SimulatedProcess> running() {
+        return machines.stream().map(machine -> machine.process).filter(Objects::nonNull).toList();
+    }
+
+    /** The leader of the highest generation, or null. */
+    SimulatedProcess leader() {
+        return newest(SimulatedProcess::isServing).orElse(null);
+    }
+
+    /** The members of the highest generation that a running site knows. */
+    List<Integer> members() {
+        return newest(site -> true).map(SimulatedProcess::members).orElse(firstMembers);
+    }
+
+    boolean mayDamage(final List<SimulatedMachine> victims) {
+        return !schedule.isCovered()
+            || machines.stream().filter(each -> each.isDamaged || victims.contains(each)).count() == 1;
+    }
+
+    void trace(final Supplier<String> line) {
+        if (trace != null) {
+            trace.add(tick / 10 + "." + tick % 10 + " s " + line.get());
+        }
+    }
+
+    private void take(final Schedule.Step step) {
+        final SplittableRandom choices = new SplittableRandom(step.choices());
+        changing = null;
+        for (int i = 0; i < step.delay() && !(step.reacts() && changing != null); i++) {
+            run(1);
+        }
+        final List<SimulatedMachine> used =
+            machines.stream().filter(each -> each.startAt != SimulatedMachine.NEVER).toList();
+        final SimulatedMachine target = step.reacts() && changing != null ? changing
+            : choices.nextInt(3) == 0 && leader() != null ? leader().machine : used.get(choices.nextInt(used.size()));
+        if (step.action().kind == Action.Kind.FAULT ? faults.strike(step.action(), target, choices)
+            : operator.act(step.action(), target, choices)) {
+            coverage.onAction(step.action());
+            trace(() -> "* " + step.action().label() + " (site" + target.id + ")");
+        }
+    }
+
+    private void heal() {
+        trace(() -> "* all faults end");
+        network.heal();
+        operator.interrupt();
+        for (final SimulatedMachine machine : machines) {
+            machine.stalledUntil = 0;
+            machine.journalStalledUntil = 0;
+            machine.crashCountdown = 0;
+            if (machine.startAt != SimulatedMachine.NEVER) {
+                machine.startAt = Math.min(machine.startAt, tick + 5);
+            }
+        }
+    }
+
+    private Optional<SimulatedProcess> newest(final Predicate<SimulatedProcess> condition) {
+        return running().stream().filter(condition)
+            .max(Comparator.comparingInt(site -> site.shared.history().number()));
+    }
+}

@@ -1,0 +1,136 @@
+package io.everbook;
+
+import com.tngtech.archunit.base.DescribedPredicate;
+import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.junit.AnalyzeClasses;
+import com.tngtech.archunit.junit.ArchTest;
+import com.tngtech.archunit.lang.ArchRule;
+import com.tngtech.archunit.library.Architectures.LayeredArchitecture;
+import io.everbook.journal.JournalCompare;
+import io.everbook.logging.ConsoleLoggerFinder;
+import io.everbook.site.BareSite;
+import io.everbook.site.Site;
+
+import java.util.Arrays;
+import java.util.List;
+import java.util.Random;
+
+import static com.tngtech.archunit.base.DescribedPredicate.not;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
+import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Which package may know which, over all modules.
+ */
+@AnalyzeClasses(packages = "io.everbook", importOptions = ProductClasses.class)
+class ModulesTest {
+    private static final String TEST_KIT = "io.everbook.testkit.*..";
+    /** From the top down. The root package holds both entry points and value types, so it has no place here. */
+    private static final List<String> SITE_LAYERS = List.of(
+        "lifecycle", "promotion", "health", "service", "recovery", "inquiry", "consensus", "log", "driver", "state",
+        "idle", "replication", "protocol", "generation", "access", "validation", "aeron");
+
+    @ArchTest
+    static final LayeredArchitecture PACKAGES_POINT_ONE_WAY = layeredArchitecture()
+        .consideringOnlyDependenciesInLayers()
+        .layer("api").definedBy("io.everbook.api..", "io.everbook.protocol..")
+        .layer("engine").definedBy("io.everbook.engine..")
+        .layer("journal").definedBy("io.everbook.journal..")
+        .layer("embedded").definedBy("io.everbook.embedded..")
+        .layer("feed").definedBy("io.everbook.feed..")
+        .layer("outcome").definedBy("io.everbook.outcome..")
+        .layer("publish").definedBy("io.everbook.publish..")
+        .layer("standby").definedBy("io.everbook.standby..")
+        .layer("site").definedBy("io.everbook.site..")
+        .layer("client").definedBy("io.everbook.client..")
+        .layer("gateway").definedBy("io.everbook.gateway..")
+        .layer("console").definedBy("io.everbook.console..")
+        .layer("cli").definedBy("io.everbook.cli..", TEST_KIT)
+        .whereLayer("cli").mayNotBeAccessedByAnyLayer()
+        .whereLayer("gateway").mayOnlyBeAccessedByLayers("cli")
+        .whereLayer("console").mayOnlyBeAccessedByLayers("cli")
+        .whereLayer("standby").mayOnlyBeAccessedByLayers("cli")
+        .whereLayer("client").mayOnlyBeAccessedByLayers("site", "publish", "standby", "gateway", "cli")
+        .whereLayer("publish").mayOnlyBeAccessedByLayers("console", "cli")
+        .whereLayer("site").mayOnlyBeAccessedByLayers("publish", "standby", "gateway", "console", "cli")
+        .whereLayer("feed").mayOnlyBeAccessedByLayers("publish", "gateway", "console", "cli")
+        .whereLayer("outcome").mayOnlyBeAccessedByLayers("publish", "cli")
+        .whereLayer("embedded").mayOnlyBeAccessedByLayers("site", "standby", "gateway", "cli")
+        .whereLayer("engine")
+        .mayOnlyBeAccessedByLayers("embedded", "publish", "site", "standby", "gateway", "console", "cli")
+        .whereLayer("journal")
+        .mayOnlyBeAccessedByLayers("embedded", "outcome", "publish", "site", "standby", "gateway", "console", "cli");
+
+    @ArchTest
+    static final ArchRule THE_API_SHOWS_NO_THIRD_PARTY_TYPE_BUT_BUFFERS = classes()
+        .that().resideInAPackage("io.everbook.api..")
+        .should().onlyDependOnClassesThat().resideInAnyPackage(
+            "io.everbook.api..", "io.everbook.protocol..", "org.agrona..", "java..");
+
+    @ArchTest
+    static final ArchRule ONLY_WHAT_TALKS_KNOWS_AERON = noClasses()
+        .that(not(resideInAnyPackage(
+            "io.everbook.site..", "io.everbook.publish..", "io.everbook.client..", "io.everbook.cli..", TEST_KIT,
+            "io.everbook.standby..", "io.everbook.gateway.upstream..", "io.everbook.console..")))
+        .should().dependOnClassesThat().resideInAPackage("io.aeron..");
+
+    @ArchTest
+    static final ArchRule ONLY_ONE_PACKAGE_OF_THE_REPLICATION_MODULES_USES_REFLECTION = noClasses()
+        .that().resideOutsideOfPackages(
+            "io.everbook.site.aeron", "io.everbook.api..", "io.everbook.engine..",
+            "io.everbook.embedded..", "io.everbook.journal..", "io.everbook.outcome..", "io.everbook.testing..")
+        .should().dependOnClassesThat().haveNameMatching(
+            "java.lang.reflect..*|java.lang.invoke.MethodHandle.*|org.agrona.UnsafeApi|.*misc.Unsafe");
+
+    @ArchTest
+    static final ArchRule THE_STATE_MACHINE_USES_ONLY_ITS_PORTS = noClasses()
+        .that().resideInAPackage("io.everbook.site.protocol")
+        .should().dependOnClassesThat().resideInAnyPackage("io.aeron..", "java.io..", "java.nio.file..", "java.net..")
+        .orShould().dependOnClassesThat().belongToAnyOf(System.class, Thread.class, Random.class);
+
+    @ArchTest
+    static final ArchRule ONLY_JOURNAL_AND_OUTCOMES_KNOW_CHRONICLE = noClasses()
+        .that().resideOutsideOfPackages("io.everbook.journal..", "io.everbook.outcome..")
+        .should().dependOnClassesThat().resideInAPackage("net.openhft..");
+
+    /** The entry points of a site document that they print its status lines. */
+    @ArchTest
+    static final ArchRule NOTHING_BUT_PROGRAMS_WRITES_TO_STANDARD_OUTPUT = noClasses()
+        .that().resideOutsideOfPackages("io.everbook.cli..", TEST_KIT, "io.everbook.testing..")
+        .and().doNotBelongToAnyOf(JournalCompare.class, ConsoleLoggerFinder.class, Site.class, BareSite.class)
+        .should().accessField(System.class, "out");
+
+    @ArchTest
+    static final ArchRule LIBRARIES_LOG_THROUGH_THE_SYSTEM_LOGGER = noClasses()
+        .that().resideOutsideOfPackages("io.everbook.cli..", TEST_KIT)
+        .and().doNotBelongToAnyOf(ConsoleLoggerFinder.class)
+        .should().accessField(System.class, "err")
+        .orShould().accessTargetWhere(DescribedPredicate.describe("a stack trace goes to standard error",
+            access -> access.getTarget().getFullName().endsWith(".printStackTrace()")));
+
+    @ArchTest
+    static final ArchRule NO_PACKAGES_KNOW_EACH_OTHER_IN_A_CIRCLE =
+        slices().matching("io.everbook.(*)..").should().beFreeOfCycles();
+
+    @ArchTest
+    void shouldLetSitePackagesDependOnlyOnLowerLayers(final JavaClasses all) {
+        final String[] layers = SITE_LAYERS.stream().map(name -> "io.everbook.site." + name + "..")
+            .toArray(String[]::new);
+        classes().that().resideInAPackage("io.everbook.site.*..").should().resideInAnyPackage(layers).check(all);
+        for (int i = 1; i < layers.length; i++) {
+            noClasses().that().resideInAnyPackage(Arrays.copyOfRange(layers, i, layers.length))
+                .should().dependOnClassesThat().resideInAPackage(layers[i - 1]).check(all);
+        }
+    }
+
+    @ArchTest
+    void shouldHaveReadClassesOfEveryModule(final JavaClasses all) {
+        assertThat(all.containPackage("io.everbook.api")).isTrue();
+        assertThat(all.containPackage("io.everbook.engine")).isTrue();
+        assertThat(all.containPackage("io.everbook.cli")).isTrue();
+    }
+}

@@ -1,0 +1,115 @@
+package io.everbook.testkit.verify.gateway;
+
+import io.everbook.cli.support.SystemCommand;
+import io.everbook.gateway.sandbox.GatewayFixture;
+import io.everbook.gateway.sandbox.SandboxMarket;
+import io.everbook.gateway.sandbox.Signer;
+import io.everbook.site.access.NewKey;
+import io.everbook.testing.Suite;
+import io.everbook.testing.Tools;
+import io.everbook.testkit.process.ChildProcess;
+import io.everbook.testkit.process.JavaCommand;
+import io.everbook.testkit.process.RunComponents;
+import io.everbook.testkit.process.SiteProcess;
+import io.everbook.testkit.process.Workspace;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * The examples of the manual run as they stand there. Those of ccxt need Node.js, whose npm fetches the library.
+ */
+@Tag(Suite.SYSTEM)
+class ConnectPageTest extends GatewayFixture {
+    private static final Path ROOT = Path.of(System.getProperty("everbook.root"));
+    private static final long TIMEOUT_MS = 90_000;
+
+    @Test
+    void shouldTradeByTheExamplesForQuickFixAndCurl() throws IOException {
+        Tools.assumeInstalled("curl", "openssl");
+        final NewKey password = NewKey.secret();
+        served.administer(SandboxMarket.key(ANN, SandboxMarket.PASSWORD, password));
+
+        assertThat(run(directory, new JavaCommand().of(example("java", directory.resolve("FixExample.java")).toString(),
+            password.own(), directory.resolve("store").toString()), line -> { }))
+                .anyMatch(line -> line.contains("150=0"));
+        assertThat(run(directory, List.of("bash", example("sh", directory.resolve("example.sh")).toString()),
+            line -> { })).anyMatch(line -> line.contains("\"status\":\"NEW\""));
+    }
+
+    @Test
+    void shouldServeCcxtAsItComes() throws IOException {
+        Tools.assumeInstalled("node", "npm");
+        assertThat(
+            run(directory, List.of("node", example("js", ccxt().resolve("example.mjs")).toString()), line -> { }))
+            .contains("open", "canceled");
+        assertThat(run(directory, check(served.gateway().jsonPort(), signers.get(ANN)), line -> { })).contains("DONE");
+    }
+
+    @Test
+    void shouldServeCcxtOverAFailover() throws IOException {
+        Tools.assumeInstalled("node", "npm");
+        final Workspace workspace = new Workspace("ccxt", directory.resolve("providers"));
+        try (Providers providers = new Providers(workspace, RunComponents.siteJava())) {
+            providers.start(1, 1);
+            final SiteProcess leader = providers.leader();
+
+            assertThat(run(directory, check(providers.jsonPort(0), providers.signer(ANN)), line -> {
+                if ("HALFWAY".equals(line)) {
+                    leader.kill();
+                }
+            })).contains("DONE");
+            assertThat(providers.leader()).isNotSameAs(leader);
+        } finally {
+            workspace.removeMemory();
+        }
+    }
+
+    private List<String> check(final int port, final Signer signer) throws IOException {
+        final Path script = ccxt().resolve("check.mjs");
+        try (InputStream in = getClass().getResourceAsStream("check.mjs")) {
+            Files.write(script, in.readAllBytes());
+        }
+        return List.of("node", script.toString(), Integer.toString(port),
+            Files.writeString(directory.resolve("check.pem"), signer.pem()).toString());
+    }
+
+    private static Path ccxt() throws IOException {
+        final Path place = Files.createDirectories(Path.of("target", "ccxt").toAbsolutePath());
+        if (Files.notExists(place.resolve("node_modules/ccxt"))) {
+            SystemCommand.run("npm", "install", "--prefix", place.toString(), "--ignore-scripts", "ccxt@4.5.92");
+        }
+        return place;
+    }
+
+    /** The page's last block of a language, with this exchange's ports and key. */
+    private Path example(final String language, final Path file) throws IOException {
+        final String page = Files.readString(ROOT.resolve("docs/connect.md"));
+        final int start = page.indexOf('\n', page.lastIndexOf("```" + language + '\n'));
+        final Path key = Files.writeString(directory.resolve("2.pem"), signers.get(ANN).pem());
+        return Files.writeString(file, page.substring(start, page.indexOf("```", start))
+            .replace("9880", Integer.toString(served.gateway().fixPort()))
+            .replace("9881", Integer.toString(served.gateway().jsonPort()))
+                .replace("practice/keys/2.pem", key.toString())
+            .replace("=FIX44.xml", "=io/everbook/gateway/fix/FIX44.xml"));
+    }
+
+    private static List<String> run(final Path logs, final List<String> command, final Consumer<String> onLine)
+        throws IOException {
+        final List<String> lines = new CopyOnWriteArrayList<>();
+        try (ChildProcess process = ChildProcess.start("example", command, logs, onLine.andThen(lines::add))) {
+            assertThat(process.awaitExit(TIMEOUT_MS) && process.exitCode() == 0)
+                .as("%s%n%s", lines, Files.readString(logs.resolve("example.err"))).isTrue();
+        }
+        return lines;
+    }
+}

@@ -1,0 +1,50 @@
+package io.everbook.testkit.verify.simulation;
+
+import io.everbook.testing.Suite;
+import org.junit.jupiter.api.Test;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+class SimulationTest {
+    @Test
+    void shouldKeepEveryInvariant() {
+        assertThat(new Campaign(null).run(Suite.seed(), Suite.size(500, 20_000))).isNull();
+    }
+
+    @Test
+    void shouldRepeatARunFromItsSeed() {
+        assertThat(trace(7)).hasSizeGreaterThan(20).isEqualTo(trace(7)).isNotEqualTo(trace(8));
+    }
+
+    @Test
+    void shouldShrinkAFailingSchedule() {
+        final Campaign.Failure failure = new Campaign(InjectedBug.BACKUP_TRUSTED).run(1, 1_000);
+
+        assertThat(failure.steps()).isLessThan(Schedule.of(failure.seed()).steps().size());
+        assertThat(failure.trace()).anyMatch(line -> line.contains("-restored"));
+    }
+
+    @Test
+    void shouldCountTheTransitionsThatTheManualLists() throws IOException {
+        final Path page = Path.of(System.getProperty("everbook.root"), "docs", "protocol.md");
+        final Stream<String> listed = Pattern.compile("(?m)^\\| `(\\w+)` \\|.*\\| `(.*)` \\|$")
+            .matcher(Files.readString(page)).results()
+            .flatMap(row -> Stream.of(row.group(2).split("` `")).map(to -> row.group(1) + " to " + to));
+
+        assertThat(listed).containsExactlyInAnyOrderElementsOf(new Coverage().transitions.keySet());
+    }
+
+    private static List<String> trace(final long seed) {
+        final List<String> trace = new ArrayList<>();
+        new World(Schedule.of(seed), null, new Coverage(), trace).play();
+        return trace;
+    }
+}
