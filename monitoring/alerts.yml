@@ -1,4 +1,4 @@
-# Alerts for one exchange, over the consoles of all its sites. docs/failures.md says more of each.
+# Alerts for one exchange, over the consoles of all its sites. docs/operate/troubleshooting.md says more of each.
 groups:
   - name: everbook
     rules:

@@ -76,7 +76,7 @@ class RightsTest {
     }
 
     private static List<String> table() throws IOException {
-        final List<String> page = Files.readAllLines(ROOT.resolve("docs/rules.md"));
+        final List<String> page = Files.readAllLines(ROOT.resolve("docs/reference/rules/README.md"));
         assertThat(page).contains(TITLE);
         return page.subList(page.indexOf(TITLE) + 2, page.size()).stream().takeWhile(line -> !line.isEmpty()).toList();
     }

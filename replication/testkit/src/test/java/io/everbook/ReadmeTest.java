@@ -116,7 +116,7 @@ class ReadmeTest {
     }
 
     private static List<String> listed() throws IOException {
-        return Files.readAllLines(ROOT.resolve("docs").resolve("start.md")).stream()
+        return Files.readAllLines(ROOT.resolve("docs").resolve("start/embed.md")).stream()
             .filter(line -> line.matches(" {4}-\\S+")).map(String::strip).toList();
     }
 

@@ -22,7 +22,7 @@ class RuleTest {
     @Test
     void shouldHaveATestForEachRule() throws IOException {
         final Set<String> listed = new TreeSet<>();
-        Files.readAllLines(Path.of(System.getProperty("everbook.root"), "docs", "rules.md")).stream()
+        Files.readAllLines(Path.of(System.getProperty("everbook.root"), "docs", "reference/rules/README.md")).stream()
             .filter(line -> line.startsWith("|"))
             .forEach(line -> ID.matcher(line).results().forEach(id -> listed.add(id.group())));
         final Set<String> tested = new TreeSet<>();

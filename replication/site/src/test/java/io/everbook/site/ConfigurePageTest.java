@@ -92,13 +92,13 @@ class ConfigurePageTest {
         final String kind = SiteRules.differences(SiteProperties.of(file).conclude(), other).stream().findFirst()
             .map(difference -> difference.isAllowed() ? "rolling" : "log").orElse("own");
 
-        assertThat(ROOT.resolve("docs/configure.md")).content()
+        assertThat(ROOT.resolve("docs/reference/configuration.md")).content()
             .containsPattern("`" + key + "` \\|[^|]*\\| " + kind + " \\|");
     }
 
     private static Map<String, String> settings() throws IOException {
         final Map<String, String> settings = new TreeMap<>();
-        final Matcher row = SETTING.matcher(Files.readString(ROOT.resolve("docs/configure.md")));
+        final Matcher row = SETTING.matcher(Files.readString(ROOT.resolve("docs/reference/configuration.md")));
         while (row.find()) {
             settings.put(row.group(1), row.group(2).strip());
         }

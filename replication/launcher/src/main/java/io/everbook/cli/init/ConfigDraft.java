@@ -83,7 +83,7 @@ final class ConfigDraft {
     }
 
     String text() {
-        return "# This site's own. docs/configure.md has every key.\n" + lines(true)
+        return "# This site's own. docs/reference/configuration.md has every key.\n" + lines(true)
             + "\n# The same on every site. Whoever reads the secret can act as a site.\n" + lines(false);
     }
 

@@ -93,7 +93,7 @@ class ConnectPageTest extends GatewayFixture {
 
     /** The page's last block of a language, with this exchange's ports and key. */
     private Path example(final String language, final Path file) throws IOException {
-        final String page = Files.readString(ROOT.resolve("docs/connect.md"));
+        final String page = Files.readString(ROOT.resolve("docs/integrate/fix.md"));
         final int start = page.indexOf('\n', page.lastIndexOf("```" + language + '\n'));
         final Path key = Files.writeString(directory.resolve("2.pem"), signers.get(ANN).pem());
         return Files.writeString(file, page.substring(start, page.indexOf("```", start))

@@ -34,7 +34,7 @@ class SimulationTest {
 
     @Test
     void shouldCountTheTransitionsThatTheManualLists() throws IOException {
-        final Path page = Path.of(System.getProperty("everbook.root"), "docs", "protocol.md");
+        final Path page = Path.of(System.getProperty("everbook.root"), "docs", "internals/protocol.md");
         final Stream<String> listed = Pattern.compile("(?m)^\\| `(\\w+)` \\|.*\\| `(.*)` \\|$")
             .matcher(Files.readString(page)).results()
             .flatMap(row -> Stream.of(row.group(2).split("` `")).map(to -> row.group(1) + " to " + to));
