@@ -81,7 +81,7 @@ class ReadmeTest {
     }
 
     private static List<Path> pages() throws IOException {
-        try (Stream<Path> manual = Files.list(ROOT.resolve("docs"))) {
+        try (Stream<Path> manual = Files.walk(ROOT.resolve("docs"))) {
             return Stream.concat(Stream.of("README.md", "CONTRIBUTING.md", "SECURITY.md").map(ROOT::resolve),
                 manual.filter(file -> file.toString().endsWith(".md"))).toList();
         }

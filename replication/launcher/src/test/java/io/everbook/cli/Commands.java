@@ -10,7 +10,12 @@ public final class Commands {
     private Commands() {
     }
 
-    /** Returns all output of a command line, followed by its exit code. */
+    /**
+     * Runs a command.
+     *
+     * @param words the arguments, separated by spaces.
+     * @return all output, followed by the exit code.
+     */
     public static String run(final String words) {
         final StringWriter text = new StringWriter();
         final int exitCode = Everbook.commandLineFor(words.split(" "))
