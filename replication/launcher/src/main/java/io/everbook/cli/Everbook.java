@@ -23,6 +23,7 @@ import io.everbook.cli.run.ConsoleCommand;
 import io.everbook.cli.run.GatewayCommand;
 import io.everbook.cli.run.ReadersCommand;
 import io.everbook.cli.run.SiteCommand;
+import io.everbook.cli.serve.ServeCommand;
 import io.everbook.cli.support.ExitCode;
 import io.everbook.cli.tunnel.NetworkCommand;
 import picocli.CommandLine;
@@ -56,7 +57,7 @@ public final class Everbook implements Runnable {
         SiteCommand.class, StatusCommand.class, SwitchoverCommand.class, UpgradeCommand.class,
         PromoteCommand.class, ReopenCommand.class, StandbyCommand.class, GatewayCommand.class, ConsoleCommand.class,
         DoctorCommand.class, LimitsCommand.class, ReplaceCommand.class, ConfigCommand.class, InitCommand.class,
-        ClassesCommand.class);
+        ClassesCommand.class, ServeCommand.class);
 
     @Spec
     private CommandSpec spec;

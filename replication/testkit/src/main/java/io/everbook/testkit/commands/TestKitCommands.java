@@ -6,7 +6,6 @@ import io.everbook.testkit.demo.DemoCommand;
 import io.everbook.testkit.replay.ReplayCommand;
 import io.everbook.testkit.verify.PlanCommand;
 import io.everbook.testkit.verify.VerifyCommand;
-import io.everbook.testkit.verify.gateway.ServeCommand;
 
 import java.util.Collection;
 import java.util.List;
@@ -24,7 +23,6 @@ public final class TestKitCommands implements MoreCommands {
     @Override
     public Collection<Class<?>> classes() {
         return List.of(
-            BenchCommand.class, DemoCommand.class, PlanCommand.class, ReplayCommand.class, ServeCommand.class,
-            VerifyCommand.class);
+            BenchCommand.class, DemoCommand.class, PlanCommand.class, ReplayCommand.class, VerifyCommand.class);
     }
 }

@@ -1,8 +1,8 @@
 package io.everbook.testkit.demo;
 
 import io.everbook.api.EverbookException;
+import io.everbook.cli.csv.OrderRow;
 import io.everbook.protocol.Side;
-import io.everbook.testkit.replay.OrderRow;
 
 import java.nio.file.Path;
 import java.util.List;

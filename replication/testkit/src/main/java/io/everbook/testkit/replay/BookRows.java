@@ -1,5 +1,6 @@
 package io.everbook.testkit.replay;
 
+import io.everbook.cli.csv.CsvFile;
 import io.everbook.engine.BookView;
 import io.everbook.protocol.Side;
 

@@ -1,5 +1,8 @@
 package io.everbook.testkit.replay;
 
+import io.everbook.cli.csv.CsvFile;
+import io.everbook.cli.csv.CsvRow;
+import io.everbook.cli.csv.OrderRow;
 import io.everbook.protocol.Side;
 
 import java.nio.file.Path;

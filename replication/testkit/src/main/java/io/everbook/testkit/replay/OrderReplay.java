@@ -4,6 +4,7 @@ import io.everbook.api.AmendOrder;
 import io.everbook.api.CancelOrder;
 import io.everbook.api.Command;
 import io.everbook.api.NewOrder;
+import io.everbook.cli.csv.OrderRow;
 import io.everbook.cli.support.Progress;
 import io.everbook.engine.BookView;
 import io.everbook.protocol.TimeInForce;

@@ -1,6 +1,7 @@
 package io.everbook.testkit.replay;
 
 import io.everbook.api.EverbookException;
+import io.everbook.cli.csv.OrderRow;
 import io.everbook.cli.support.ExitCode;
 import io.everbook.cli.support.Report;
 import io.everbook.protocol.InstrumentState;

@@ -1,5 +1,6 @@
 package io.everbook.testkit.replay;
 
+import io.everbook.cli.csv.OrderRow;
 import org.agrona.collections.Long2LongHashMap;
 import org.agrona.collections.LongHashSet;
 

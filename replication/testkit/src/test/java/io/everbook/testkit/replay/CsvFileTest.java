@@ -1,6 +1,7 @@
 package io.everbook.testkit.replay;
 
 import io.everbook.api.EverbookException;
+import io.everbook.cli.csv.OrderRow;
 import io.everbook.protocol.Side;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

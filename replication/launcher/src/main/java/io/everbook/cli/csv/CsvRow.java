@@ -1,4 +1,4 @@
-package io.everbook.testkit.replay;
+package io.everbook.cli.csv;
 
 import java.math.BigDecimal;
 import java.util.Arrays;
@@ -14,7 +14,7 @@ import java.util.stream.IntStream;
 /**
  * One row of a CSV file. What can't be read, or could mean two things, is refused with its line and column.
  */
-final class CsvRow {
+public final class CsvRow {
     /** One comma or point before three digits may group them or end the whole number: that isn't guessed. */
     private static final Pattern SPELLED = Pattern.compile(
         "([-+]?(?:\\d+|\\d{1,3}(?:(?:[\\h'\u2019]\\d{3})+|(?:,\\d{3}){2,}|(?:\\.\\d{3}){2,})))(?:[.,]00?)?");
@@ -34,21 +34,44 @@ final class CsvRow {
         }
     }
 
-    /** Empty where the row ends before it. */
-    String text(final String column) {
+    /**
+     * Reads a cell as text.
+     *
+     * @param column the name of the column.
+     * @return the text, which is empty if the row ends before the column.
+     */
+    public String text(final String column) {
         final int place = layout.places().get(column);
         return place < 0 || place >= cells.length ? "" : cells[place].replace('\u00a0', ' ').strip();
     }
 
-    long number(final String column) {
+    /**
+     * Reads a cell as a 64-bit integer.
+     *
+     * @param column the name of the column.
+     * @return the value.
+     */
+    public long number(final String column) {
         return number(column, text(column));
     }
 
-    long numberOrZero(final String column) {
+    /**
+     * Reads an optional cell as a 64-bit integer.
+     *
+     * @param column the name of the column.
+     * @return the value, or 0 if the cell is empty.
+     */
+    public long numberOrZero(final String column) {
         return text(column).isEmpty() ? 0 : number(column);
     }
 
-    int index(final String column) {
+    /**
+     * Reads a cell as a 32-bit integer.
+     *
+     * @param column the name of the column.
+     * @return the value.
+     */
+    public int index(final String column) {
         final long index = number(column);
         if (index != (int) index) {
             throw fault(column, "too large:", text(column));
@@ -56,8 +79,13 @@ final class CsvRow {
         return (int) index;
     }
 
-    /** All cells, in groups of a size; an empty one is 0. */
-    long[] numbers(final int group) {
+    /**
+     * Reads all cells as integers. An empty cell is read as 0.
+     *
+     * @param group the row must consist of complete groups of this many cells.
+     * @return the values.
+     */
+    public long[] numbers(final int group) {
         final int count = cells.length - cells.length % group;
         if (count == 0 || !String.join("", Arrays.copyOfRange(cells, count, cells.length)).isEmpty()) {
             throw fault(cells.length, "the row ends amid a group of " + group + ", at", cells[cells.length - 1]);
@@ -65,8 +93,15 @@ final class CsvRow {
         return IntStream.range(0, count).mapToLong(i -> cells[i].isEmpty() ? 0 : number(i + 1, cells[i])).toArray();
     }
 
-    /** One of some words, which are given in capitals. */
-    <T> T choice(final String column, final Map<String, T> meanings) {
+    /**
+     * Reads a cell that holds one of a set of words, ignoring case.
+     *
+     * @param column   the name of the column.
+     * @param meanings the value of each word, with the words in upper case.
+     * @param <T>      the type of the values.
+     * @return the value of the word in the cell.
+     */
+    public <T> T choice(final String column, final Map<String, T> meanings) {
         final T meaning = meanings.get(text(column).toUpperCase(Locale.ROOT));
         if (meaning == null) {
             throw fault(column, "expected one of " + new TreeSet<>(meanings.keySet()) + ", not", text(column));
@@ -74,8 +109,14 @@ final class CsvRow {
         return meaning;
     }
 
-    /** For {@link #choice}. */
-    static <E extends Enum<E>> Map<String, E> byName(final Set<E> constants) {
+    /**
+     * Indexes enum constants for {@link #choice}.
+     *
+     * @param constants the constants to accept.
+     * @param <E>       the enum type.
+     * @return the constants by name.
+     */
+    public static <E extends Enum<E>> Map<String, E> byName(final Set<E> constants) {
         return constants.stream().collect(Collectors.toMap(Enum::name, constant -> constant));
     }
 

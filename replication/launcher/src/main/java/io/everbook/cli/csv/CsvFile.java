@@ -1,4 +1,4 @@
-package io.everbook.testkit.replay;
+package io.everbook.cli.csv;
 
 import io.everbook.api.EverbookException;
 import io.everbook.site.validation.PlainText;
@@ -25,7 +25,7 @@ import java.util.zip.GZIPInputStream;
  * Reads the rows of a CSV file as people and spreadsheets save it: gzipped or not, UTF-8 or UTF-16, with commas,
  * semicolons, tabs or bars, below a title, and with its columns in any order.
  */
-final class CsvFile {
+public final class CsvFile {
     private static final int BUFFER = 1 << 16;
 
     private CsvFile() {
@@ -42,7 +42,7 @@ final class CsvFile {
      * @return the rows in order, at least one.
      * @throws EverbookException naming line, column and cause.
      */
-    static <T> List<T> read(
+    public static <T> List<T> read(
         final Path file, final List<String> columns, final int required, final Function<CsvRow, T> parse) {
         try (InputStream bytes = Files.newInputStream(file); BufferedReader text = text(unzipped(bytes))) {
             final List<T> rows = rows(text, CsvLayout.find(beginning(text), columns, required), parse);

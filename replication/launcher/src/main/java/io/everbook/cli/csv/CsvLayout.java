@@ -1,4 +1,4 @@
-package io.everbook.testkit.replay;
+package io.everbook.cli.csv;
 
 import org.apache.commons.csv.CSVFormat;
 import org.apache.commons.csv.CSVParser;

@@ -1,4 +1,4 @@
-package io.everbook.testkit.replay;
+package io.everbook.cli.csv;
 
 import io.everbook.protocol.InstrumentState;
 import io.everbook.protocol.Side;
@@ -31,7 +31,11 @@ public record OrderRow(
     long quantity,
     long resting,
     InstrumentState state) {
-    static final Map<String, Side> SIDES = Map.of("B", Side.BUY, "BUY", Side.BUY, "S", Side.SELL, "SELL", Side.SELL);
+    /**
+     * The accepted spellings of a side.
+     */
+    public static final Map<String, Side> SIDES =
+        Map.of("B", Side.BUY, "BUY", Side.BUY, "S", Side.SELL, "SELL", Side.SELL);
 
     private static final List<String> COLUMNS =
         List.of("msg_index", "time", "action", "order_id", "side", "price", "qty", "expect_resting_id");
@@ -80,7 +84,7 @@ public record OrderRow(
      * @param rows of a file.
      * @return the tick, in the file's price unit; 1 where no row has a price.
      */
-    static long tick(final List<OrderRow> rows) {
+    public static long tick(final List<OrderRow> rows) {
         return Math.max(1, rows.stream().mapToLong(OrderRow::price).reduce(0, OrderRow::greatestDivisor));
     }
 
@@ -90,11 +94,17 @@ public record OrderRow(
      * @param rows of a file.
      * @return that of the first row if it is a STATE, else CONTINUOUS.
      */
-    static InstrumentState firstState(final List<OrderRow> rows) {
+    public static InstrumentState firstState(final List<OrderRow> rows) {
         return rows.isEmpty() || rows.get(0).action != Action.STATE ? InstrumentState.CONTINUOUS : rows.get(0).state;
     }
 
-    boolean sameSweep(final OrderRow next) {
+    /**
+     * Checks whether two rows are executions of the same aggressive order.
+     *
+     * @param next the following row.
+     * @return true if both are IOC rows with the same side and time.
+     */
+    public boolean sameSweep(final OrderRow next) {
         return action == Action.IOC && next.action == Action.IOC && side == next.side && time.equals(next.time);
     }
 

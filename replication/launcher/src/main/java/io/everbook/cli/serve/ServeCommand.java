@@ -1,5 +1,6 @@
-package io.everbook.testkit.verify.gateway;
+package io.everbook.cli.serve;
 
+import io.everbook.cli.csv.OrderRow;
 import io.everbook.cli.support.ExitCode;
 import io.everbook.cli.support.OptionRange;
 import io.everbook.cli.support.Report;
@@ -9,7 +10,6 @@ import io.everbook.gateway.Gateway;
 import io.everbook.gateway.sandbox.SandboxExchange;
 import io.everbook.gateway.sandbox.SandboxMarket;
 import io.everbook.site.access.NewKey;
-import io.everbook.testkit.replay.OrderRow;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -81,7 +81,7 @@ public final class ServeCommand implements Callable<Integer> {
             if (Files.notExists(keys())) {
                 addTraders(served);
             }
-            tell(served.gateway());
+            printConnectionDetails(served.gateway());
             if (!rows.isEmpty()) {
                 MarketReplay.start(served.exchange().submitter(MAKER), rows, rate);
             }
@@ -107,7 +107,7 @@ public final class ServeCommand implements Callable<Integer> {
         return directory.toAbsolutePath().resolve("keys");
     }
 
-    static void warn(final String message) {
+    private static void warn(final String message) {
         System.err.println("WARN " + message);
     }
 
@@ -123,7 +123,7 @@ public final class ServeCommand implements Callable<Integer> {
         SandboxMarket.trader(MAKER).forEach(served::administer);
     }
 
-    private void tell(final Gateway gateway) throws IOException {
+    private void printConnectionDetails(final Gateway gateway) throws IOException {
         final String url = "http://127.0.0.1:" + gateway.jsonPort();
         report.line("BTC/USDT and ETH/USDT: FIX 4.4 at 127.0.0.1:%d, JSON at %s%n", gateway.fixPort(), url);
         for (int id = SandboxMarket.FIRST_TRADER; id < MAKER; id++) {

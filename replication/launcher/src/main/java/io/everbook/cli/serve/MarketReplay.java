@@ -1,14 +1,14 @@
-package io.everbook.testkit.verify.gateway;
+package io.everbook.cli.serve;
 
 import io.everbook.api.CancelOrder;
 import io.everbook.api.Command;
 import io.everbook.api.EverbookException;
 import io.everbook.api.MassCancel;
 import io.everbook.api.NewOrder;
+import io.everbook.cli.csv.OrderRow;
 import io.everbook.embedded.Submitter;
 import io.everbook.gateway.sandbox.SandboxMarket;
 import io.everbook.protocol.TimeInForce;
-import io.everbook.testkit.replay.OrderRow;
 
 import java.util.List;
 import java.util.concurrent.CompletionException;
