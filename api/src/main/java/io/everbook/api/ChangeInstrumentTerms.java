@@ -99,7 +99,7 @@ public final class ChangeInstrumentTerms extends Command<ChangeInstrumentTerms> 
      */
     public ChangeInstrumentTerms tickFrom(final long price, final long tick) {
         if (rows == ROWS) {
-            throw new IllegalStateException("a tick table has at most " + ROWS + " rows");
+            throw new IllegalStateException("a tick table can have at most " + ROWS + " rows");
         }
         tickFrom[rows] = price;
         tickSize[rows++] = tick;

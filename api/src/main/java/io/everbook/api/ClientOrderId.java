@@ -31,8 +31,8 @@ public final class ClientOrderId {
     public static UUID parse(final String text) {
         final UUID id = text.length() == UUID_TEXT_LENGTH ? parseUuid(text) : ofCharacters(text);
         if (id == null || !text(id).equals(text)) {
-            throw new IllegalArgumentException("'" + text + "' is no client order id: it has up to " + LENGTH
-                + " characters of ASCII, or is a UUID in lower case");
+            throw new IllegalArgumentException("'" + text + "' is not a valid client order id: expected up to " + LENGTH
+                + " ASCII characters, or a UUID in lower case");
         }
         return id;
     }

@@ -70,7 +70,8 @@ public abstract sealed class Command<C extends Command<C>> permits
     public final C memo(final byte[] memo) {
         final int room = MAX_ENCODED_LENGTH - HEADER_LENGTH - blockLength() - Memos.HEADER_LENGTH;
         if (memo != null && memo.length > room) {
-            throw new EverbookException("this command's memo has at most " + room + " bytes, not " + memo.length);
+            throw new EverbookException("this command's memo can have at most " + room + " bytes, but has "
+                + memo.length);
         }
         this.memo = memo;
         return self();

@@ -36,7 +36,7 @@ public final class DecimalStep {
     public static DecimalStep of(final String step) {
         final BigDecimal number = number(step);
         if (number.signum() <= 0 || number.unscaledValue().bitLength() >= Long.SIZE) {
-            throw new IllegalArgumentException("a step is above 0 and has up to 18 digits, not " + step);
+            throw new IllegalArgumentException("a step must be above 0 and have at most 18 digits, but is " + step);
         }
         return new DecimalStep(step, number.scale(), number.unscaledValue().longValueExact());
     }
@@ -73,12 +73,12 @@ public final class DecimalStep {
     }
 
     private IllegalArgumentException notInSteps(final String text) {
-        return new IllegalArgumentException(text + " is not a whole number of steps of " + step);
+        return new IllegalArgumentException(text + " is not a multiple of the step " + step);
     }
 
     private static BigDecimal number(final String text) {
         if (text == null || !NUMBER.matcher(text).matches()) {
-            throw new IllegalArgumentException("'" + text + "' is no number such as 100.05");
+            throw new IllegalArgumentException("'" + text + "' is not a valid decimal number, such as 100.05");
         }
         return new BigDecimal(text);
     }

@@ -86,7 +86,8 @@ public final class DefineKey extends Command<DefineKey> {
     public DefineKey sessions(final int... sessions) {
         if (sessions.length > DefineKeyEncoder.sessionsLength()) {
             throw new EverbookException(
-                "a key names at most " + DefineKeyEncoder.sessionsLength() + " sessions, not " + sessions.length);
+                "a key can name at most " + DefineKeyEncoder.sessionsLength() + " sessions, but " + sessions.length
+                + " were given");
         }
         this.sessions = sessions.clone();
         return this;

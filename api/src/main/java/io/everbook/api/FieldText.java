@@ -12,7 +12,7 @@ final class FieldText {
 
     static String ascii(final String what, final String text, final int length) {
         if (text.length() > length || !text.chars().allMatch(code -> code >= ' ' && code <= '~')) {
-            throw new EverbookException(what + " has at most " + length + " characters, all printable ASCII");
+            throw new EverbookException(what + " must have at most " + length + " characters, all printable ASCII");
         }
         return text;
     }
@@ -21,7 +21,8 @@ final class FieldText {
     static byte[] utf8(final String what, final String text, final int length) {
         final byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
         if (bytes.length > length) {
-            throw new EverbookException(what + " has at most " + length + " bytes of UTF-8, not " + bytes.length);
+            throw new EverbookException(what + " must have at most " + length + " bytes of UTF-8, but has "
+                + bytes.length);
         }
         return Arrays.copyOf(bytes, length);
     }

@@ -75,9 +75,9 @@ public final class JvmFlags {
         final List<String> missing = missing();
         if (!missing.isEmpty()) {
             throw new EverbookException(EverbookException.Category.FATAL,
-                "start the JVM with " + String.join(" ", missing)
-                + (isOnModulePath() ? " (on the module path, ALL-UNNAMED does not cover libraries that are modules)"
-                : " (a jar's manifest can say the same by Add-Opens and Add-Exports, if it is run by java -jar)"));
+                "start the JVM with " + String.join(" ", missing) + (isOnModulePath() ? " (on the module path,"
+                + " ALL-UNNAMED does not cover libraries that are modules)" : " (with java -jar, Add-Opens and"
+                + " Add-Exports in the jar's manifest have the same effect)"));
         }
     }
 
@@ -128,7 +128,7 @@ public final class JvmFlags {
             return list;
         } catch (final IOException e) {
             throw new EverbookException(EverbookException.Category.FATAL,
-                "cannot read " + LIST + " of the api's jar", e);
+                "cannot read " + LIST + " from the everbook-api jar", e);
         }
     }
 }

@@ -75,7 +75,8 @@ public final class MassQuote extends Command<MassQuote> {
         final long askPrice,
         final long askQuantity) {
         if (count == MAX_QUOTES) {
-            throw new IllegalStateException("a mass quote holds " + MAX_QUOTES + " quotes: send it, then clear it");
+            throw new IllegalStateException("a mass quote can hold at most " + MAX_QUOTES + " quotes: submit it, then"
+                + " call clear()");
         }
         final int index = count++ * FIELDS;
         quotes[index] = instrument;

@@ -88,7 +88,7 @@ public final class NewOrderList extends Command<NewOrderList> {
     @Override
     CommandHeaderEncoder encodeBody(final MutableDirectBuffer buffer, final int offset) {
         if (null == contingency) {
-            throw new IllegalStateException("an order list without orders: call oco, oto or otoco first");
+            throw new IllegalStateException("the order list has no orders: call oco, oto or otoco first");
         }
         encoder.wrapAndApplyHeader(buffer, offset, messageHeader)
             .contingency(contingency)

@@ -67,7 +67,7 @@ public final class Reopen extends Command<Reopen> {
      */
     public Reopen step(final InstrumentState state, final long durationNs, final int loggedOn, final int band) {
         if (steps == MAX_STEPS) {
-            throw new EverbookException("a plan has at most " + MAX_STEPS + " steps");
+            throw new EverbookException("a reopening plan can have at most " + MAX_STEPS + " steps");
         }
         states[steps] = state.value();
         durationsNs[steps] = durationNs;

@@ -83,7 +83,7 @@ public final class SnapshotDownload {
             }
             return true;
         } catch (final EverbookException e) {
-            warnings.accept("a site's snapshot is skipped for an older one or the journal: " + e.getMessage());
+            warnings.accept("skipping a site's snapshot and trying an older one or the journal: " + e.getMessage());
             ceiling = SnapshotInput.peekSequence(file, ceiling) - 1;
             restart();
             return ceiling < 1;

@@ -114,19 +114,20 @@ public final class SnapshotInput implements AutoCloseable {
         }
         if (discarded + position == 0) {
             check(fill(Long.BYTES) && buffer.getLong(0, ByteOrder.LITTLE_ENDIAN) == MAGIC,
-                "it does not begin as a snapshot does");
+                "it does not start with the magic number of a snapshot");
             position = Long.BYTES;
         }
-        check(fill(FRAME + Long.BYTES), "it is cut short");
+        check(fill(FRAME + Long.BYTES), "it is truncated");
         length = buffer.getInt(position, ByteOrder.LITTLE_ENDIAN);
         if (length == 0) {
-            check(!fill(FRAME + Long.BYTES + 1), "it does not end where its last record does");
-            check(buffer.getLong(position + FRAME, ByteOrder.LITTLE_ENDIAN) == hash, "its hash is wrong");
+            check(!fill(FRAME + Long.BYTES + 1), "it has extra bytes after its last record");
+            check(buffer.getLong(position + FRAME, ByteOrder.LITTLE_ENDIAN) == hash, "its hash does not match its"
+                + " contents");
             isAtEnd = true;
             return false;
         }
-        check(length >= HEADER && length <= CAPACITY - FRAME, "a record has an impossible length");
-        check(fill(FRAME + length), "it is cut short");
+        check(length >= HEADER && length <= CAPACITY - FRAME, "a record has an invalid length");
+        check(fill(FRAME + length), "it is truncated");
         hash = Xxh64.hash(buffer, position, FRAME + length, hash);
         position += FRAME + length;
         return true;

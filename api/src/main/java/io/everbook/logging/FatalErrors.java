@@ -22,7 +22,8 @@ public final class FatalErrors {
         final Thread thread = new Thread(() -> handler.onFatalError(cause), "everbook-fatal-error");
         thread.setDaemon(false);
         thread.setUncaughtExceptionHandler(
-            (failed, ex) -> Log.of(FatalErrors.class).log(System.Logger.Level.ERROR, "the fatal error handler threw",
+            (failed, ex) -> Log.of(FatalErrors.class).log(System.Logger.Level.ERROR, "the fatal error handler threw an"
+                + " exception",
                 ex));
         thread.start();
     }

@@ -49,7 +49,7 @@ class ClientOrderIdTest {
         final NewOrder order = new NewOrder().clientOrderId("kept");
 
         assertThatThrownBy(() -> order.clientOrderId(text)).hasMessageContaining(text)
-            .hasMessageContaining("up to 16 characters");
+            .hasMessageContaining("up to 16 ASCII characters");
         order.encode(buffer, 0, 1, 2, 3, 4);
         assertThat(ClientOrderId.text(newOrderId())).isEqualTo("kept");
     }

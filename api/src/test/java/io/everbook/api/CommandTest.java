@@ -95,7 +95,7 @@ class CommandTest {
         assertThatThrownBy(() -> new DefineKey().name("Zoë")).hasMessageContaining("printable ASCII");
         assertThatThrownBy(() -> new RevokeKey().name("x".repeat(33))).hasMessageContaining("at most 32");
         assertThatThrownBy(() -> new DefineKey().sessions(new int[17])).hasMessageContaining("at most 16");
-        assertThatThrownBy(() -> new Explain().text("ë".repeat(129))).hasMessageContaining("not 258");
+        assertThatThrownBy(() -> new Explain().text("ë".repeat(129))).hasMessageContaining("but has 258");
         assertThat(decode(new Explain().text("ë".repeat(128)), new ExplainDecoder()::wrapAndApplyHeader).text())
             .isEqualTo("ë".repeat(128));
     }

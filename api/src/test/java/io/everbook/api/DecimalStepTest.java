@@ -34,13 +34,13 @@ class DecimalStepTest {
     @ValueSource(strings = {"100.03", "100.051", "0.04", "0.0000000000000000001"})
     void shouldRefuseWhatIsNoWholeNumberOfStepsAndNameTheStep(final String text) {
         assertThatThrownBy(() -> DecimalStep.of("0.05").parse(text))
-            .hasMessage(text + " is not a whole number of steps of 0.05");
+            .hasMessage(text + " is not a multiple of the step 0.05");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", "abc", "1e5", "1,5", ".5", "1.", "NaN", "+1", " 1", "٣"})
     void shouldRefuseWhatIsNoNumber(final String text) {
-        final String message = "'" + text + "' is no number";
+        final String message = "'" + text + "' is not a valid decimal number";
         assertThatThrownBy(() -> DecimalStep.of("0.05").parse(text)).hasMessageContaining(message);
         assertThatThrownBy(() -> DecimalStep.of(text)).hasMessageContaining(message);
     }

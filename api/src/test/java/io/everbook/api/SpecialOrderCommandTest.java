@@ -125,7 +125,7 @@ class SpecialOrderCommandTest {
             assertThat(oco.buffer().getByte(oco.leg3().offset() + i)).isZero();
         }
         assertThatThrownBy(() -> CommandTest.decode(new NewOrderList(), new NewOrderListDecoder()::wrapAndApplyHeader))
-            .isInstanceOf(IllegalStateException.class).hasMessageContaining("without orders");
+            .isInstanceOf(IllegalStateException.class).hasMessageContaining("has no orders");
     }
 
     @Test

@@ -145,7 +145,7 @@ class SnapshotFollowerTest {
         try (SnapshotFollower follower = follower(0)) {
             assertThat(follower.take(exchange.sequence()).join().fullHash()).isEqualTo(exchange.fullHash());
         }
-        assertThat(messages).singleElement().asString().contains("passed over").contains("its hash is wrong");
+        assertThat(messages).singleElement().asString().contains("passed over").contains("hash does not match");
         assertThat(halfWritten).doesNotExist();
     }
 

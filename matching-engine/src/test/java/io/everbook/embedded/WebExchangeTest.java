@@ -53,8 +53,8 @@ class WebExchangeTest {
         assertThat(post(port, "buy", "0.020 100.10").body())
             .startsWith("accepted ").endsWith(" executed 0.020 at 100.0625 leaves 0.000");
         assertThat(post(port, "buy", "0.020 100.03").statusCode()).isEqualTo(400);
-        assertThat(post(port, "buy", "0.020 100.03").body()).isEqualTo("100.03 is not a whole number of steps of 0.05");
-        assertThat(post(port, "buy", "").body()).contains("is no number such as");
+        assertThat(post(port, "buy", "0.020 100.03").body()).isEqualTo("100.03 is not a multiple of the step 0.05");
+        assertThat(post(port, "buy", "").body()).contains("is not a valid decimal number, such as");
         assertThat(post(port, "buy", "0 100").body()).startsWith("INVALID_FIELD");
 
         final List<CompletableFuture<HttpResponse<String>>> answers = new ArrayList<>();

@@ -153,6 +153,6 @@ abstract class TickRules extends Venue {
         operator(terms);
 
         assertThat(mine("a", bid(1).limit(21L << 19))).isEqualTo("PRICE_OFF_TICK");
-        assertThatThrownBy(() -> terms.tickFrom(10L << 21, 1)).hasMessage("a tick table has at most 20 rows");
+        assertThatThrownBy(() -> terms.tickFrom(10L << 21, 1)).hasMessage("a tick table can have at most 20 rows");
     }
 }

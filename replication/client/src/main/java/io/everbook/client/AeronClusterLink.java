@@ -58,7 +58,7 @@ final class AeronClusterLink implements ClusterLink {
         }
         final Aeron aeron = holder.aeron();
         if (null == aeron) {
-            return failed("no media driver");
+            return failed("the media driver is not available");
         }
         try {
             final List<SiteAddress> movedTo = holder.sites().takeMovedTo();
@@ -128,7 +128,7 @@ final class AeronClusterLink implements ClusterLink {
 
     private static String explained(final String reason) {
         return reason.contains(ConsensusModule.Configuration.SESSION_LIMIT_MSG)
-            ? "the exchange has as many connections as its engine.maxConnections lets in" : reason;
+            ? "the exchange has reached its connection limit, engine.maxConnections" : reason;
     }
 
     private int failed(final String reason) {

@@ -467,27 +467,29 @@ public final class ClientConfig {
     }
 
     private void checkIdentity() {
-        check(!members.isEmpty(), "no member is given");
-        check(isForJournal || session > 0, "session must be above 0, is " + session);
-        check(participant > 0, "participant must be above 0, is " + participant);
-        check(null != secret && StandardCharsets.US_ASCII.newEncoder().canEncode(secret), "secret must be ASCII");
-        check(isForJournal || null != listener, "listener is not given");
-        check(null != aeron || null != aeronDirectory, "give an Aeron client or the directory of a media driver");
-        check(IP.matcher(localAddress).matches(), "localAddress must be an IP address, is " + localAddress);
+        check(!members.isEmpty(), "no member is configured; call member() or members()");
+        check(isForJournal || session > 0, "session must be above 0, but is " + session);
+        check(participant > 0, "participant must be above 0, but is " + participant);
+        check(null != secret && StandardCharsets.US_ASCII.newEncoder().canEncode(secret), "secret is required and must"
+            + " be ASCII");
+        check(isForJournal || null != listener, "listener is required");
+        check(null != aeron || null != aeronDirectory, "either aeron (an Aeron client) or aeronDirectory (the"
+            + " directory of a media driver) is required");
+        check(IP.matcher(localAddress).matches(), "localAddress must be an IP address, but is " + localAddress);
     }
 
     private void checkNumbers() {
-        check(partition > 0 && partition <= Short.MAX_VALUE, "partition must be in 1..32767, is " + partition);
+        check(partition > 0 && partition <= Short.MAX_VALUE, "partition must be in 1..32767, but is " + partition);
         check(window > 0 && window <= MAX_WINDOW && Integer.bitCount(window) == 1,
-            "window must be a power of two in 1.." + MAX_WINDOW + ", is " + window);
-        check(resumeFromEvent >= 0, "resumeFromEvent must not be negative, is " + resumeFromEvent);
+            "window must be a power of two in 1.." + MAX_WINDOW + ", but is " + window);
+        check(resumeFromEvent >= 0, "resumeFromEvent must not be negative, but is " + resumeFromEvent);
         check(heldEventsLength >= MIN_HELD_EVENTS_LENGTH,
-            "heldEventsLength must be at least " + MIN_HELD_EVENTS_LENGTH + ", is " + heldEventsLength);
+            "heldEventsLength must be at least " + MIN_HELD_EVENTS_LENGTH + ", but is " + heldEventsLength);
         timeouts.check();
     }
 
     private void checkOpen() {
-        check(!concluded, "the settings are concluded");
+        check(!concluded, "the settings are concluded and cannot be changed");
     }
 
     static void check(final boolean holds, final String message) {

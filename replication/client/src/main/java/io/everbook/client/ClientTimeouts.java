@@ -203,12 +203,12 @@ public final class ClientTimeouts {
 
     void check() {
         ClientConfig.check(minBackoffNs > 0 && maxBackoffNs >= minBackoffNs,
-            "minBackoffNs must be above 0 and maxBackoffNs not below it");
+            "minBackoffNs must be above 0 and at most maxBackoffNs (" + maxBackoffNs + "), but is " + minBackoffNs);
         ClientConfig.check(connectTimeoutNs > 0 && newLeaderTimeoutNs > 0 && logonTimeoutNs > 0 && answerTimeoutNs > 0,
-            "connect, new leader, logon and answer timeout must be above 0");
-        ClientConfig.check(outcomeTimeoutNs > 0, "outcome timeout must be above 0");
+            "connectTimeoutNs, newLeaderTimeoutNs, logonTimeoutNs and answerTimeoutNs must be above 0");
+        ClientConfig.check(outcomeTimeoutNs > 0, "outcomeTimeoutNs must be above 0, but is " + outcomeTimeoutNs);
         ClientConfig.check(
             testIntervalNs > 0 && silenceTimeoutNs > 0 && replayTimeoutNs > 0 && keepAliveIntervalNs > 0,
-            "test interval, silence timeout, replay timeout and keep-alive interval must be above 0");
+            "testIntervalNs, silenceTimeoutNs, replayTimeoutNs and keepAliveIntervalNs must be above 0");
     }
 }

@@ -75,12 +75,12 @@ final class ClusterConnection implements EgressListener, AutoCloseable {
 
     private String whyItEnds() {
         if (cluster.context().aeron().isClosed()) {
-            return "no media driver";
+            return "the media driver is not available";
         }
         if (ingress.isUsedUp()) {
-            return "its position is used up";
+            return "the ingress publication has reached its maximum position";
         }
-        return isWaiting && clock.nanoTime() - deadlineNs >= 0 ? "no leader in time" : null;
+        return isWaiting && clock.nanoTime() - deadlineNs >= 0 ? "timed out waiting for a leader" : null;
     }
 
     private void onFragment(final DirectBuffer buffer, final int offset, final int length, final Header header) {

@@ -75,8 +75,8 @@ public final class Credentials implements CredentialsSupplier {
         try {
             return KeyFactory.getInstance("Ed25519").generatePrivate(new PKCS8EncodedKeySpec(pkcs8(secret)));
         } catch (final IllegalArgumentException | GeneralSecurityException ex) {
-            throw new EverbookException("the private key behind '" + KEY + "' can't be read: it has 64 hexadecimal "
-                + "digits, as './everbook key' writes them", ex);
+            throw new EverbookException("cannot read the private key after '" + KEY + "': expected 64 hexadecimal"
+                + " digits, as written by './everbook key'", ex);
         }
     }
 
@@ -151,7 +151,8 @@ public final class Credentials implements CredentialsSupplier {
             signature.update(message);
             return signature.sign();
         } catch (final GeneralSecurityException ex) {
-            throw new EverbookException("this Java runtime can't sign with Ed25519; use one that can", ex);
+            throw new EverbookException("this Java runtime cannot sign with Ed25519; use a runtime that supports it",
+                ex);
         }
     }
 

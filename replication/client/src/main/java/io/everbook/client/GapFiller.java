@@ -168,7 +168,7 @@ final class GapFiller implements EgressAdapter.Handler {
             onProgress();
         } else if (nowNs - progressNs >= patienceNs()) {
             silences++;
-            onFailed("no answer in time");
+            onFailed("timed out");
         }
     }
 

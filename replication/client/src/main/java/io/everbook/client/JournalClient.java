@@ -56,7 +56,8 @@ public final class JournalClient implements AutoCloseable {
     public JournalClient(final ClientConfig config, final Path snapshot, final JournalListener listener) {
         this.config = config.concludeForJournal();
         this.listener = listener;
-        ClientConfig.check(config.secret().startsWith(Credentials.KEY), "the journal is read by an Ed25519 key alone");
+        ClientConfig.check(config.secret().startsWith(Credentials.KEY), "reading the journal requires an Ed25519 key,"
+            + " not a shared secret");
         holder = new AeronHolder(config);
         link = new AeronClusterLink(holder, config);
         probes = new SessionPublisher(link, config);
@@ -95,7 +96,7 @@ public final class JournalClient implements AutoCloseable {
         if (hasMoved || nowNs - heardNs >= timeouts.testIntervalNs() + timeouts.silenceTimeoutNs()) {
             link.disconnect();
             fromLink.onLost(hasMoved ? "the exchange has moved to other sites"
-                : "the leader sends no records; has the key the right JOURNAL?");
+                : "the leader sends no records; check that the key has the right JOURNAL");
             return;
         }
         final boolean isQuiet = !records.isHeard() || nowNs - heardNs >= timeouts.testIntervalNs();

@@ -147,7 +147,7 @@ final class LeaderSearch implements AutoCloseable {
         limitNs = reachedNow > reached ? Math.max(limitNs, ageNs + patienceNs * 3 / 4) : limitNs;
         reached = reachedNow;
         if (ageNs > limitNs) {
-            throw new EverbookException("no site leads, or none that leads answers");
+            throw new EverbookException("no leader was found: there is none, or it does not respond");
         }
     }
 
@@ -166,7 +166,7 @@ final class LeaderSearch implements AutoCloseable {
     private AeronCluster unlessShunned(final AeronCluster cluster) {
         if (cluster.leaderMemberId() == shunned) {
             cluster.close();
-            throw new EverbookException("the leader is of a lower generation");
+            throw new EverbookException("the leader belongs to a superseded generation");
         }
         return cluster;
     }

@@ -77,7 +77,7 @@ final class RecordCopier implements AutoCloseable {
             progressNs = now;
             link.renew(); // an answer that comes late would take its share of the time of the next
             if (++silences % link.sites() == 0) {
-                listener.onTrouble("no site answers the request for records");
+                listener.onTrouble("no site responds to the request for records");
             }
             site = isResuming() ? site : (site + 1) % link.sites();
         }

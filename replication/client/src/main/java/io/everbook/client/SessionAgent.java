@@ -125,17 +125,17 @@ final class SessionAgent implements ClusterLink.Listener, EgressAdapter.Handler 
         if (ClientState.LOGGED_ON == state) {
             send();
         }
-        state(ClientState.CLOSED, now, "closed by its owner");
+        state(ClientState.CLOSED, now, "closed by the application");
     }
 
     /** A logon's record may be deleted while the session is still logged on by it. */
     private void lookForDeleted() {
         if (holes.isDeleted() && isListening()) {
             if (holes.renews()) {
-                drop("no site has the record of this logon, or of the missed events, any more");
+                drop("the sites have deleted the record of this logon or the records of the missed events");
             } else {
                 end(ClientState.DIVERGED, "the sites have deleted the records of missed events from " + events.next()
-                    + " on: ask what became of commands, then begin with the session's newest event");
+                    + " on: query the outcomes of the commands, then start a client with resumeFromEvent(NEW_EVENTS)");
             }
         }
     }
@@ -154,17 +154,17 @@ final class SessionAgent implements ClusterLink.Listener, EgressAdapter.Handler 
             return 0;
         }
         link.connect();
-        state(ClientState.CONNECTING, nowNs, "time to try again");
+        state(ClientState.CONNECTING, nowNs, "retrying after the backoff");
         return 1;
     }
 
     private int pollLogon() {
         if (!link.hasLeader()) {
-            state(ClientState.AWAITING_LEADER, nowNs, "the leader went away during the logon");
+            state(ClientState.AWAITING_LEADER, nowNs, "the leader was lost during the logon");
             return 1;
         }
         if (watch.isSilent(nowNs)) {
-            giveUp("no answer to the logon");
+            giveUp("no response to the logon");
             return 1;
         }
         return logonTimer.isDue(nowNs) && publisher.logon(logon.sharedGeneration()) ? onLogonSent() : 0;
@@ -179,11 +179,11 @@ final class SessionAgent implements ClusterLink.Listener, EgressAdapter.Handler 
 
     private int pollSession() {
         if (!link.hasLeader()) {
-            state(ClientState.AWAITING_LEADER, nowNs, "the leader went away");
+            state(ClientState.AWAITING_LEADER, nowNs, "the leader was lost");
             return 1;
         }
         if (watch.isQuestionIgnored(nowNs)) {
-            giveUp("silence");
+            giveUp("no response to the test request");
             return 1;
         }
         keepAlive();
@@ -312,7 +312,7 @@ final class SessionAgent implements ClusterLink.Listener, EgressAdapter.Handler 
         leader = member;
         observer.onLeaderChange(connection, member, term);
         if (!state.isFinal()) {
-            logOn("another leader");
+            logOn("the leader changed");
         }
     }
 
@@ -346,7 +346,7 @@ final class SessionAgent implements ClusterLink.Listener, EgressAdapter.Handler 
         if (logon.isOutdated(event)) {
             counters.increment(ClientCounter.LOWER_GENERATIONS_REFUSED);
             link.shun(leader);
-            drop("the site's generation is below one already seen");
+            drop("the site's generation is superseded by one already seen");
         } else if (ClientState.LOGGING_ON == state) {
             onAnswer(event);
         } else if (isGenerationKnown) {
@@ -360,7 +360,7 @@ final class SessionAgent implements ClusterLink.Listener, EgressAdapter.Handler 
             case OUTDATED -> counters.increment(ClientCounter.LOGON_REPEATS);
             case BEHIND -> end(ClientState.DIVERGED, logon.whyBehind());
             case USABLE -> onLoggedOn(event, isNewGeneration);
-            default -> throw new IllegalStateException("verdict without an action");
+            default -> throw new IllegalStateException("unhandled logon verdict");
         }
     }
 
@@ -423,7 +423,7 @@ final class SessionAgent implements ClusterLink.Listener, EgressAdapter.Handler 
             return;
         }
         if (logonTimer.takeStray()) {
-            logOn("a logon of an earlier connection came late");
+            logOn("a delayed logon from an earlier connection was sequenced");
         } else {
             listener.onBlock(event.buffer(), event.offset());
             end(ClientState.FENCED, "another logon took the session over");

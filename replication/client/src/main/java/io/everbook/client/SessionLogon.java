@@ -139,13 +139,14 @@ final class SessionLogon {
         }
         if (null != restated) {
             return restated.lastSequence() < 0
-                ? "the exchange doesn't descend from generation " + generation() + ", or has forgotten it"
-                : "the exchange has less than was answered, and no loss listener is set: " + restated;
+                ? "the exchange does not descend from generation " + generation() + ", or no longer has a record of it"
+                : "the exchange has lost acknowledged commands or events, and no loss listener is set: " + restated;
         }
         return resumesTooLate()
-            ? "the client resumes from event " + config.resumeFromEvent() + ", but the session's last is "
-                + answer.lastEventNumber() + ": either the number is not this session's, or the exchange lost events"
-            : "the exchange has less than was answered: " + answer;
+            ? "the client resumes from event " + config.resumeFromEvent() + ", but the session's last event is "
+                + answer.lastEventNumber() + ": either the number belongs to another session, or the exchange lost"
+                + " events"
+            : "the exchange has lost acknowledged commands or events: " + answer;
     }
 
     private void start() {

@@ -51,12 +51,14 @@ record SiteAddress(int id, String ingress, String inquiry) {
         }
         final String[] parts = entry.trim().split(",");
         ClientConfig.check(8 == parts.length,
-            key + " has an entry that is neither name=id@address:port nor has eight parts: " + entry);
+            key + " has an invalid entry; expected name=id@address:port or eight comma-separated parts, but found: "
+                + entry);
         return new SiteAddress(Integer.parseInt(parts[0].trim()), parts[2].trim(), parts[7].trim());
     }
 
     private static void check(final String endpoint) {
         ClientConfig.check(
-            IP_AND_PORT.matcher(endpoint).matches(), "not ip:port, names are not resolved: " + endpoint);
+            IP_AND_PORT.matcher(endpoint).matches(), "an endpoint must be ip:port (host names are not resolved), but"
+                + " is " + endpoint);
     }
 }

@@ -188,7 +188,7 @@ class SessionAgentTest {
 
         assertThat(c.client.state()).isEqualTo(ClientState.DIVERGED);
         assertThat(c.submit()).isEqualTo(TradingSession.CLOSED);
-        assertThat(reasons).last().asString().contains("resumes from event 7").contains("last is 5");
+        assertThat(reasons).last().asString().contains("resumes from event 7").contains("last event is 5");
     }
 
     @Test

@@ -42,7 +42,7 @@ public final class Gateway implements AutoCloseable {
      * @throws EverbookException if a setting is wrong, or a port or the directory is taken.
      */
     public static Gateway launch(final GatewayConfig config) {
-        GatewayConfig.require(config.sites != null, "no sites are given");
+        GatewayConfig.require(config.sites != null, "no sites are configured");
         config.engine.requirePolicies();
         final AtomicReference<ClusterExchangeLink> link = new AtomicReference<>();
         return new Gateway(config, config.engine.partition(), venue -> {

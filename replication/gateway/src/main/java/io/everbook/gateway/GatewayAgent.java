@@ -103,7 +103,7 @@ final class GatewayAgent implements AutoCloseable {
                 StandardOpenOption.CREATE, StandardOpenOption.WRITE);
             GatewayConfig.require(lock.tryLock() != null, "another gateway uses " + config.directory);
         } catch (final IOException | OverlappingFileLockException ex) {
-            throw new EverbookException("the gateway can't have " + config.directory + " for itself: " + ex, ex);
+            throw new EverbookException("the gateway cannot lock " + config.directory + ": " + ex, ex);
         }
     }
 
@@ -119,7 +119,7 @@ final class GatewayAgent implements AutoCloseable {
             loop.runNow();
         }
         if (!bound.isSuccess()) {
-            throw new EverbookException("can't listen at " + address.getHostString() + ":" + address.getPort() + ": "
+            throw new EverbookException("cannot listen on " + address.getHostString() + ":" + address.getPort() + ": "
                 + bound.cause().getMessage(), bound.cause());
         }
         fixServer = door == fix ? bound.channel() : fixServer;
@@ -197,7 +197,7 @@ final class GatewayAgent implements AutoCloseable {
 
     @Override
     public void close() {
-        obstacle = "the gateway has ended";
+        obstacle = "the gateway has shut down";
         status = new GatewayStatus(obstacle, venue.sequence(), 0, 0, 0, 0);
         if (desk != null) {
             desk.abandon(obstacle);

@@ -161,7 +161,8 @@ public final class GatewayConfig {
      * @return this.
      */
     public GatewayConfig compId(final String compId) {
-        require(COMP_ID.matcher(compId).matches(), "fix.compId=" + compId + " isn't up to 32 letters and digits");
+        require(COMP_ID.matcher(compId).matches(), "fix.compId=" + compId + " must have 1 to 32 letters, digits, dots,"
+            + " dashes and underscores");
         this.compId = compId;
         return this;
     }
@@ -245,7 +246,8 @@ public final class GatewayConfig {
      * @return this.
      */
     public GatewayConfig maxConnections(final int all, final int perAddress) {
-        require(all > 0 && perAddress > 0, "the limits of connections must be above 0");
+        require(all > 0 && perAddress > 0, "the connection limits must be above 0, but are " + all + " in total and "
+            + perAddress + " per address");
         maxConnections = all;
         maxConnectionsOfAddress = perAddress;
         return this;
@@ -258,7 +260,7 @@ public final class GatewayConfig {
      * @return this.
      */
     public GatewayConfig spoolMb(final int megabytes) {
-        require(megabytes > 0, "fix.spoolMb must be above 0");
+        require(megabytes > 0, "fix.spoolMb must be above 0, but is " + megabytes);
         spoolMb = megabytes;
         return this;
     }
@@ -271,7 +273,8 @@ public final class GatewayConfig {
      * @return this.
      */
     public GatewayConfig jsonLimits(final int weight, final int orders) {
-        require(weight >= 0 && orders >= 0, "json.weight and json.orders must not be negative");
+        require(weight >= 0 && orders >= 0, "json.weight and json.orders must not be negative, but are " + weight
+            + " and " + orders);
         weightLimit = weight;
         orderLimit = orders;
         return this;
@@ -312,8 +315,8 @@ public final class GatewayConfig {
     }
 
     void check() {
-        require(directory != null, "gateway.dir is not given");
-        require(fix != null || json != null, "neither fix.listen nor json.listen is given");
+        require(directory != null, "gateway.dir is required");
+        require(fix != null || json != null, "at least one of fix.listen and json.listen is required");
         require(!symbols.isEmpty(), "no instrument has a name; add a line such as symbol.1=BTC/USDT");
     }
 

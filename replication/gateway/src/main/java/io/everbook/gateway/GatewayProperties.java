@@ -62,7 +62,7 @@ final class GatewayProperties {
     private ClientConfig sites() {
         final Path file = Path.of(required("gateway.credentialsFile"));
         final Matcher key = CREDENTIALS.matcher(SavedText.secret("gateway.credentialsFile", file));
-        GatewayConfig.require(key.matches(), file + " holds no Ed25519 key as './everbook key' writes it");
+        GatewayConfig.require(key.matches(), file + " does not contain an Ed25519 key as written by './everbook key'");
         final ClientConfig client = new ClientConfig().members(required("cluster.members"))
             .localAddress(required("gateway.host")).participant(Integer.parseInt(key.group(1))).secret(key.group(2));
         optional("cluster.standbys", client::standbys);
@@ -77,7 +77,7 @@ final class GatewayProperties {
     private static InetSocketAddress endpoint(final String key, final String text) {
         final Matcher endpoint = ENDPOINT.matcher(text);
         GatewayConfig.require(endpoint.matches() && Integer.parseInt(endpoint.group(2)) <= PORT_MAX,
-            key + "=" + text + " is no IP address with a port, such as 0.0.0.0:9880");
+            key + "=" + text + " is not a valid IP address and port, such as 0.0.0.0:9880");
         return new InetSocketAddress(endpoint.group(1), Integer.parseInt(endpoint.group(2)));
     }
 
@@ -90,7 +90,7 @@ final class GatewayProperties {
     }
 
     private String required(final String key) {
-        GatewayConfig.require(!unread.getOrDefault(key, "").isEmpty(), key + " is not given");
+        GatewayConfig.require(!unread.getOrDefault(key, "").isEmpty(), key + " is required");
         return unread.remove(key);
     }
 
@@ -103,12 +103,12 @@ final class GatewayProperties {
     }
 
     private static boolean flag(final String key, final String text) {
-        GatewayConfig.require(text.matches("(?i)true|false"), key + " is neither true nor false");
+        GatewayConfig.require(text.matches("(?i)true|false"), key + " must be true or false, but is '" + text + "'");
         return Boolean.parseBoolean(text);
     }
 
     private static int parse(final String key, final String text) {
-        GatewayConfig.require(text.matches("\\d{1,9}"), key + ": '" + text + "' is no whole number");
+        GatewayConfig.require(text.matches("\\d{1,9}"), key + ": '" + text + "' is not an integer from 0 to 999999999");
         return Integer.parseInt(text);
     }
 }

@@ -53,11 +53,11 @@ class BadInputTest extends GatewayFixture {
 
     @Test
     void shouldRefuseWhatIsNoRequest() {
-        assertThat(http("\u0016\u0003\u0001 nonsense\r\n\r\n").readUntil("}")).contains(" 400 ", "can't be read");
+        assertThat(http("\u0016\u0003\u0001 nonsense\r\n\r\n").readUntil("}")).contains(" 400 ", "cannot be parsed");
         assertThat(http("GET /" + "a".repeat(5_000) + " HTTP/1.1\r\n\r\n").readUntil("}")).contains(" 413 ");
         assertThat(http("GET /api/v3/depth?symbol=%zz HTTP/1.1\r\n\r\n").readUntil("}")).contains("URL-encoded");
         assertThat(http("POST /api/v3/order HTTP/1.1\r\nContent-Length: 9999999\r\n\r\n").readUntil("}"))
-            .contains(" 413 ", "up to 16384 bytes");
+            .contains(" 413 ", "exceed 16384 bytes");
         assertThatThrownBy(() -> socket("/ws/none@trade")).hasMessageContaining(" 400 ");
 
         final JsonClient api = socket("/ws-api/v3");
@@ -87,7 +87,7 @@ class BadInputTest extends GatewayFixture {
         expect(trader(BOB).send("D", FixClient.order("1", 1, "1")), "150=0");
 
         expectEnd(silent, "not logged on within 10 s");
-        assertThat(halfHttp.readUntil("}")).contains(" 408 ", "wasn't whole within 10 s");
+        assertThat(halfHttp.readUntil("}")).contains(" 408 ", "was not complete within 10 s");
     }
 
     @Test

@@ -48,9 +48,9 @@ class ManualTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = ';', value = {
-        "fix.port=1; unknown keys: [fix.port]", "symbol.2=btc; neither BASE/QUOTE", "symbol.2=BTCU/SDT; the same name",
-        "json.listen=localhost:80; no IP address", "json.weight=many; 'many' is no whole number",
-        "tls.key=k; tls.certificate is not given", "engine.maxOrder=3; not a setting of the engine"})
+        "fix.port=1; unknown keys: [fix.port]", "symbol.2=btc; expected BASE/QUOTE", "symbol.2=BTCU/SDT; the same name",
+        "json.listen=localhost:80; not a valid IP address", "json.weight=many; 'many' is not an integer",
+        "tls.key=k; tls.certificate is required", "engine.maxOrder=3; not a setting of the engine"})
     void shouldNameWhatIsWrongWithAFile(final String line, final String cause) throws IOException {
         final Path key = Files.writeString(directory.resolve("key"), "1:ed25519:" + "0".repeat(64) + "\r\n");
         final Path file = directory.resolve("gateway.properties");

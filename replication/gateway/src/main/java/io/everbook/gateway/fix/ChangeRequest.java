@@ -57,7 +57,7 @@ final class ChangeRequest extends RequestFields {
         require(order.isLive(), UNKNOWN_ORDER, Reason.UNKNOWN_ORDER.name());
         requireSupportedTags();
         final OrderTerms terms = order.terms();
-        require(terms.attribute(Memo.QUOTE_ID) == null, OTHER, "a quote is changed by a MassQuote");
+        require(terms.attribute(Memo.QUOTE_ID) == null, OTHER, "a quote can only be changed by a MassQuote");
         checkFixedTerms(terms, terms.instructions());
         checkPeg(terms.instructions());
         final long stopPrice = changed(Tags.STOP_PX, this::price, terms.stopPrice());

@@ -124,7 +124,7 @@ public final class FixAcceptor implements ProtocolServer, AutoCloseable {
     @Override
     public void onLoggedOut(final int participant) {
         connections.stream().filter(each -> each.key() != null && each.key().participant() == participant).toList()
-            .forEach(connection -> connection.logOut("the operator has ended the participant's connections"));
+            .forEach(connection -> connection.logOut("the operator has disconnected the participant"));
     }
 
     @Override

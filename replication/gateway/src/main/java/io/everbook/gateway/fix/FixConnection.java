@@ -124,7 +124,7 @@ final class FixConnection extends SimpleChannelInboundHandler<FixFrameDecoder.Fr
     /** A newer connection takes the session over. No request of this one may enter the log after that one's Logon. */
     void replace() {
         isReplaced = true;
-        refuse("the session has logged on by another connection");
+        refuse("the session has logged on through another connection");
     }
 
     boolean isReplaced() {

@@ -78,7 +78,7 @@ final class MarketData extends TransientService implements ExchangeViewListener 
             reject(id, "7", "books are aggregated by price");
         } else if (kind == '1'
             && symbols.stream().anyMatch(symbol -> subscriptions(symbol.id()).size() == SUBSCRIPTIONS_PER_SYMBOL)) {
-            reject(id, "2", "at most " + SUBSCRIPTIONS_PER_SYMBOL + " subscriptions to one symbol");
+            reject(id, "2", "at most " + SUBSCRIPTIONS_PER_SYMBOL + " subscriptions to one symbol are allowed");
         } else {
             final BookSubscription.Terms terms = new BookSubscription.Terms(
                 id, types, depth, depth == 0 && !"0".equals(request.getOptionalString(Tags.MD_UPDATE_TYPE).orElse("")));

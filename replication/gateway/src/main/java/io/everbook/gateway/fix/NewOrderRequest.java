@@ -46,7 +46,7 @@ final class NewOrderRequest extends RequestFields {
         final NewSpecialOrder order = typed(new NewSpecialOrder()).clientOrderId(id(Tags.CL_ORD_ID)).account(account())
             .side(side()).timeInForce(timeInForce());
         require(!has(Tags.ORDER_QTY) || !has(Tags.CASH_ORDER_QTY), UNSUPPORTED,
-            "OrderQty (38) and CashOrderQty (152) exclude each other");
+            "OrderQty (38) and CashOrderQty (152) are mutually exclusive");
         if (has(Tags.CASH_ORDER_QTY)) {
             order.quoteAmount(quoteAmount());
         } else {
@@ -70,7 +70,7 @@ final class NewOrderRequest extends RequestFields {
         final String allowed = letter(Tags.ORD_TYPE) == 'P' ? "6E MPRa" : "6E ";
         for (final char instruction : instructions().toCharArray()) {
             require(allowed.indexOf(instruction) >= 0, UNSUPPORTED,
-                "ExecInst (18) " + instruction + " isn't supported with this OrdType");
+                "ExecInst (18) " + instruction + " is not supported with this OrdType");
         }
         final NewSpecialOrder passive = instructions().contains("6") ? order.postOnly() : order;
         return instructions().contains("E") ? passive.reduceOnly() : passive;
@@ -80,7 +80,7 @@ final class NewOrderRequest extends RequestFields {
         final char type = letter(Tags.ORD_TYPE);
         require(type == 'P' || !has(Tags.PEG_OFFSET_VALUE), UNSUPPORTED, "a peg needs OrdType (40) P");
         require(type != '1' && type != '2' || !has(Tags.STOP_PX), UNSUPPORTED,
-            "this OrdType (40) takes no StopPx (99)");
+            "StopPx (99) is not allowed with this OrdType (40)");
         return switch (type) {
             case '1', '2' -> hasLimit() ? order.limit(price(Tags.PRICE)) : order.market();
             case '3', '4' ->
@@ -96,7 +96,7 @@ final class NewOrderRequest extends RequestFields {
     private boolean hasLimit() {
         final boolean hasLimit = "24".indexOf(letter(Tags.ORD_TYPE)) >= 0;
         require(hasLimit || !has(Tags.PRICE) || price(Tags.PRICE) == 0, UNSUPPORTED,
-            "this OrdType (40) takes no Price (44)");
+            "Price (44) is not allowed with this OrdType (40)");
         return hasLimit;
     }
 
@@ -104,7 +104,7 @@ final class NewOrderRequest extends RequestFields {
         require("1".equals(text(Tags.PEG_OFFSET_TYPE)), UNSUPPORTED,
             "a trailing stop needs PegOffsetType (836) 1, basis points");
         require(instructions().matches("[^MPR]*") && !"1".equals(text(Tags.PEG_MOVE_TYPE)), UNSUPPORTED,
-            "a trailing stop takes neither M, P or R in ExecInst (18) nor PegMoveType (835) 1");
+            "a trailing stop must not have M, P or R in ExecInst (18), or PegMoveType (835) 1");
         final int distance = trailingDelta();
         final NewSpecialOrder stop =
             has(Tags.PRICE) ? order.trailingLimit(distance, price(Tags.PRICE)) : order.trailing(distance);
@@ -115,7 +115,7 @@ final class NewOrderRequest extends RequestFields {
         final String peg = instructions().replaceAll("[^MPR]", "");
         require(peg.length() == 1 && !has(Tags.STOP_PX) && text(Tags.PEG_OFFSET_TYPE).matches("0?"),
             UNSUPPORTED,
-            "a peg needs one of M, P and R in ExecInst (18), and no offset but a price");
+            "a peg needs one of M, P and R in ExecInst (18), no StopPx (99), and PegOffsetType (836) 0 or absent");
         order.pegged("M".equals(peg) ? PegPrice.MID : "P".equals(peg) ? PegPrice.MARKET : PegPrice.PRIMARY,
             has(Tags.PEG_OFFSET_VALUE) ? price(Tags.PEG_OFFSET_VALUE) : 0);
         final NewSpecialOrder moving = "1".equals(text(Tags.PEG_MOVE_TYPE)) ? order : order.following();

@@ -46,12 +46,13 @@ final class OrderEntry extends PersistentService implements RequestCallback {
     public void open(final Message logon, final IntConsumer nextIncoming) {
         final String grace = logon.getOptionalString(Tags.CANCEL_ON_DISCONNECT).orElse("0");
         if (!grace.matches("0|[1-9]\\d{3,7}")) {
-            connection.refuse("CancelOnDisconnect (9013) is 0, or from 1000 to 99999999 milliseconds");
+            connection.refuse("CancelOnDisconnect (9013) must be 0, or from 1000 to 99999999 milliseconds");
             return;
         }
         final String number = numberOf(logon);
         if (nextOutgoing() == 0 && Integer.parseInt(number) > 1) {
-            connection.refuse("the session's numbers are older than the journal; log on with ResetSeqNumFlag (141)");
+            connection.refuse("the session's sequence numbers are older than the journal; log on with ResetSeqNumFlag"
+                + " (141)");
             return;
         }
         final String refusal = ReportReplay.ORDER_ENTRY.refusal(logon, outbox, lobby.venue());

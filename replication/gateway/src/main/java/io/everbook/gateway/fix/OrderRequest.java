@@ -249,7 +249,7 @@ final class OrderRequest implements BooleanSupplier {
     private String name(final int tag) throws FieldNotFound {
         final String name = message.getString(tag);
         if (!ClientIds.isName(name)) {
-            throw new FieldException(SessionRejectReason.VALUE_IS_INCORRECT, "an id has " + ClientIds.FORM, tag);
+            throw new FieldException(SessionRejectReason.VALUE_IS_INCORRECT, "an id must have " + ClientIds.FORM, tag);
         }
         return name;
     }

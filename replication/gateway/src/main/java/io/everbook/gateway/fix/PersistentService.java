@@ -70,7 +70,7 @@ abstract class PersistentService implements Service, Outbox.Reader {
 
     @Override
     public void onSuperseded() {
-        connection.refuse("the session has logged on by another connection");
+        connection.refuse("the session has logged on through another connection");
     }
 
     @Override

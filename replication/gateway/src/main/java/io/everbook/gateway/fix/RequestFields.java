@@ -74,7 +74,7 @@ class RequestFields {
     final void requireSupportedTags() {
         for (final int tag : UNSUPPORTED_TAGS) {
             if (has(tag)) {
-                throw new RequestRefusal(UNSUPPORTED, "tag " + tag + " isn't supported");
+                throw new RequestRefusal(UNSUPPORTED, "tag " + tag + " is not supported");
             }
         }
     }

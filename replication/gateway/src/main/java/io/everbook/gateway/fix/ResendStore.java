@@ -152,7 +152,7 @@ final class ResendStore implements AutoCloseable {
 
     private ByteBuffer at(final long position) {
         if (!holds(position)) {
-            throw new IllegalStateException("the spool does not hold position " + position);
+            throw new IllegalStateException("the resend store does not hold position " + position);
         }
         return ByteBuffer.wrap((position / PAGE == tailPage ? tail : cached).array()).position((int) (position % PAGE));
     }

@@ -91,7 +91,7 @@ final class TradingStatus {
                 .add(Tags.SECURITY_TRADING_STATUS, SECURITY_UNKNOWN)
                 .add(Tags.TEXT, "unknown Symbol (55)"));
         } else if (kind == '1' && ids(symbol).size() == SUBSCRIPTIONS_MAX) {
-            rejectSecurityRequest(id, 0, "at most " + SUBSCRIPTIONS_MAX + " subscriptions to one symbol");
+            rejectSecurityRequest(id, 0, "at most " + SUBSCRIPTIONS_MAX + " subscriptions to one symbol are allowed");
         } else {
             if (kind == '1') {
                 instrumentById.put(id, symbol.id());
@@ -157,7 +157,7 @@ final class TradingStatus {
         } else if (reportedSessionStatus.containsKey(id)) {
             output.accept('h', rejection.add(Tags.TEXT, "TradSesReqID (335) is in use"));
         } else if (kind == '1' && reportedSessionStatus.size() == SUBSCRIPTIONS_MAX) {
-            output.accept('h', rejection.add(Tags.TEXT, "at most " + SUBSCRIPTIONS_MAX + " subscriptions"));
+            output.accept('h', rejection.add(Tags.TEXT, "at most " + SUBSCRIPTIONS_MAX + " subscriptions are allowed"));
         } else {
             final int status = sessionStatus();
             if (kind == '1') {

@@ -13,7 +13,7 @@ import java.util.function.IntConsumer;
  */
 final class TransientDropCopy extends TransientService {
     private static final int ROWS_PER_CYCLE = 256;
-    private static final String TOO_SLOW = "the drop copy has fallen behind what is kept";
+    private static final String TOO_SLOW = "the drop copy has fallen behind the oldest stored report";
 
     private final ResendStore spool;
     private final DropCopyOutboxes copies;

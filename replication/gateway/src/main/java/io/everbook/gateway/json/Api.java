@@ -142,7 +142,7 @@ final class Api {
         final Method method = methods.get(name);
         weigh(call.address, method == null ? 1 : method.weight());
         if (method == null) {
-            throw ApiError.UNSUPPORTED.of("There is no " + Memo.printable(name) + ".");
+            throw ApiError.UNSUPPORTED.of("Unknown endpoint or method: " + Memo.printable(name) + ".");
         }
         requireReady();
         if (!method.isSigned()) {
@@ -163,7 +163,7 @@ final class Api {
     void requireReady() {
         final String obstacle = lobby.obstacle().get();
         if (obstacle != null) {
-            throw ApiError.UNAVAILABLE.of("Not taken: " + obstacle + ".");
+            throw ApiError.UNAVAILABLE.of("Not submitted: " + obstacle + ".");
         }
     }
 }

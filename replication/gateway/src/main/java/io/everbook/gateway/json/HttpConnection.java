@@ -79,7 +79,7 @@ final class HttpConnection extends Peer<FullHttpRequest> {
         final Throwable malformed = request.decoderResult().cause();
         if (malformed != null) {
             end((malformed instanceof TooLongFrameException ? ApiError.TOO_LARGE : ApiError.MALFORMED)
-                .of("The request can't be read: " + Memo.printable(String.valueOf(malformed.getMessage()))));
+                .of("The request cannot be parsed: " + Memo.printable(String.valueOf(malformed.getMessage()))));
         } else if (waiting.isEmpty() && request.headers().containsValue(HttpHeaderNames.UPGRADE, "websocket", true)) {
             upgrade(request);
         } else {
@@ -176,7 +176,7 @@ final class HttpConnection extends Peer<FullHttpRequest> {
         if (isEnding ? isLate : !isServing && nowNs - heardNs > IDLE_NS) {
             channel.close();
         } else if (isBegun && waiting.isEmpty() && isLate) {
-            end(ApiError.TOO_SLOW.of("The request wasn't whole within " + PATIENCE_S + " s."));
+            end(ApiError.TOO_SLOW.of("The request was not complete within " + PATIENCE_S + " s."));
         }
     }
 
@@ -219,7 +219,7 @@ final class HttpConnection extends Peer<FullHttpRequest> {
                 all.forEach((name, values) -> values.forEach(value -> params.put(name, value)));
                 return query.path();
             } catch (final IllegalArgumentException ex) {
-                throw ApiError.MALFORMED.of("The parameters aren't URL-encoded.");
+                throw ApiError.MALFORMED.of("The parameters are not URL-encoded.");
             }
         }
 
@@ -274,7 +274,7 @@ final class HttpConnection extends Peer<FullHttpRequest> {
 
         @Override
         protected void handleOversizedMessage(final ChannelHandlerContext context, final HttpMessage oversized) {
-            end(ApiError.TOO_LARGE.of("A request's body has up to " + LENGTH_MAX + " bytes."));
+            end(ApiError.TOO_LARGE.of("The request body must not exceed " + LENGTH_MAX + " bytes."));
         }
     }
 }

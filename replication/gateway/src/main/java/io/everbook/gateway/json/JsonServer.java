@@ -111,7 +111,7 @@ public final class JsonServer implements ProtocolServer {
         for (final Peer<?> peer : List.copyOf(peers)) {
             if (peer instanceof WebSocketConnection socket && socket.isOf(participant)) {
                 socket.end(WebSocketCloseStatus.POLICY_VIOLATION,
-                    "the operator has ended the participant's connections");
+                    "the operator has disconnected the participant");
             }
         }
     }

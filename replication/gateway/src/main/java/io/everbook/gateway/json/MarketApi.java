@@ -151,7 +151,7 @@ final class MarketApi {
         final Symbol symbol = params.symbol(venue);
         final String interval = params.text("interval");
         if (!INTERVAL.matcher(interval).matches()) {
-            throw Params.malformed("interval", "doesn't match " + INTERVAL);
+            throw Params.malformed("interval", "does not match " + INTERVAL);
         }
         final char unit = interval.charAt(interval.length() - 1);
         final long lengthMs = Long.parseLong(interval.substring(0, interval.length() - 1))

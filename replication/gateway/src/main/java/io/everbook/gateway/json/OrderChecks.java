@@ -96,7 +96,7 @@ final class OrderChecks {
     }
 
     private static void requireKnown(final boolean isKnown) {
-        ApiError.UNAVAILABLE.unless(isKnown, "Not taken: this gateway has read less than 5 minutes of the journal,"
+        ApiError.UNAVAILABLE.unless(isKnown, "Not submitted: this gateway has read less than 5 minutes of the journal,"
             + " and could not recognise a retry. Use another gateway, or wait.");
     }
 

@@ -62,7 +62,7 @@ final class Params {
     String word(final String name, final String... words) {
         final String word = text(name, words[0]);
         if (!Arrays.asList(words).contains(word)) {
-            throw malformed(name, "is none of " + String.join(", ", words));
+            throw malformed(name, "must be one of " + String.join(", ", words));
         }
         return word;
     }

@@ -55,7 +55,7 @@ final class Streams implements ExchangeViewListener {
     void subscribe(final WebSocketConnection socket, final List<String> names) {
         final List<Symbol> symbols = names.stream().map(this::symbolOf).toList();
         ApiError.TOO_LARGE.unless(socket.streams().size() + names.size() <= STREAMS_MAX,
-            "A connection follows up to " + STREAMS_MAX + " streams.");
+            "A connection may subscribe to at most " + STREAMS_MAX + " streams.");
         for (int i = 0; i < names.size(); i++) {
             final Symbol symbol = symbols.get(i);
             final Followed followed = markets.computeIfAbsent(symbol.id(), (IntFunction<Followed>) id -> begin(symbol));

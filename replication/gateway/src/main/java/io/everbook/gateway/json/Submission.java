@@ -119,7 +119,7 @@ final class Submission implements RequestCallback {
         final ApiException error = isInDoubt || call.isPartlyDone
             ? ApiError.IN_DOUBT.of("Execution status unknown: " + reason + ". Send it again within 5 minutes with the"
                 + " same client order id, to any gateway: it is carried out once.")
-            : ApiError.UNAVAILABLE.of("Not taken: " + reason + ".");
+            : ApiError.UNAVAILABLE.of("Not submitted: " + reason + ".");
         call.answer(error.status(), error.json());
     }
 }

@@ -70,7 +70,8 @@ final class WebSocketConnection extends Peer<WebSocketFrame> {
     void begin(final HttpConnection before, final FullHttpRequest request, final QueryStringDecoder uri) {
         final WebSocketServerHandshaker handshaker = new WebSocketServerHandshakerFactory(path, null,
             WebSocketDecoderConfig.newBuilder().maxFramePayloadLength(LENGTH_MAX).build()).newHandshaker(request);
-        ApiError.MALFORMED.unless(handshaker instanceof WebSocketServerHandshaker13, "WebSocket has the version 13.");
+        ApiError.MALFORMED.unless(handshaker instanceof WebSocketServerHandshaker13, "Sec-WebSocket-Version must be"
+            + " 13.");
         returnsLimits = !List.of("false").equals(uri.parameters().get("returnRateLimits"));
         usesMicros = uri.parameters().getOrDefault("timeUnit", List.of()).stream().anyMatch(Timestamp::isMicros);
         final String named = isCombined() ? String.join("/", uri.parameters().getOrDefault("streams", List.of()))
@@ -109,14 +110,14 @@ final class WebSocketConnection extends Peer<WebSocketFrame> {
         } else if (frame instanceof CloseWebSocketFrame) {
             end(WebSocketCloseStatus.NORMAL_CLOSURE, "");
         } else if (!(frame instanceof PongWebSocketFrame)) {
-            end(WebSocketCloseStatus.INVALID_MESSAGE_TYPE, "requests are text");
+            end(WebSocketCloseStatus.INVALID_MESSAGE_TYPE, "requests must be text frames");
         }
     }
 
     @Override
     public void exceptionCaught(final ChannelHandlerContext context, final Throwable cause) {
         if (cause instanceof TooLongFrameException) {
-            end(WebSocketCloseStatus.MESSAGE_TOO_BIG, "a request has up to " + LENGTH_MAX + " bytes");
+            end(WebSocketCloseStatus.MESSAGE_TOO_BIG, "a request must not exceed " + LENGTH_MAX + " bytes");
         } else {
             super.exceptionCaught(context, cause);
         }
@@ -131,7 +132,7 @@ final class WebSocketConnection extends Peer<WebSocketFrame> {
             channel.flush();
         }
         if (!channel.isWritable()) {
-            end(WebSocketCloseStatus.POLICY_VIOLATION, "not read fast enough");
+            end(WebSocketCloseStatus.POLICY_VIOLATION, "messages are not read fast enough");
         }
         if (isEnding) {
             frame.release();
@@ -163,7 +164,7 @@ final class WebSocketConnection extends Peer<WebSocketFrame> {
         if (subscriptions.values().stream().anyMatch(each -> !door.holds(each.customer().key()))) {
             end(WebSocketCloseStatus.POLICY_VIOLATION, "the key is revoked or has expired");
         } else if (nowNs - heardNs > SILENCE_NS) {
-            end(WebSocketCloseStatus.POLICY_VIOLATION, "neither a whole request nor a pong for a minute");
+            end(WebSocketCloseStatus.POLICY_VIOLATION, "no complete request or pong was received for a minute");
         } else if (nowNs - pingedNs > PING_NS) {
             pingedNs = nowNs;
             write(new PingWebSocketFrame());
@@ -234,7 +235,7 @@ final class WebSocketConnection extends Peer<WebSocketFrame> {
         private void take(final String text) {
             final JsonObject request = parse(text);
             id = request.get("id") instanceof JsonPrimitive given ? given : id;
-            ApiError.MISSING.unless(request.get("method") instanceof JsonPrimitive, "A request has a 'method'.");
+            ApiError.MISSING.unless(request.get("method") instanceof JsonPrimitive, "A request must have a 'method'.");
             final String method = request.get("method").getAsString();
             if (isOfApi) {
                 ApiError.UNSUPPORTED.unless(!method.contains(" "), "There is no such method.");
@@ -256,12 +257,12 @@ final class WebSocketConnection extends Peer<WebSocketFrame> {
             } catch (final JsonParseException ex) {
                 door.api().weigh(address, 1);
             }
-            throw ApiError.MALFORMED.of("A request is one JSON object.");
+            throw ApiError.MALFORMED.of("A request must be one JSON object.");
         }
 
         private void read(final JsonElement given) {
             ApiError.MALFORMED.unless(given == null || given.isJsonObject() || given.isJsonNull(),
-                "'params' is an object.");
+                "'params' must be an object.");
             if (given instanceof JsonObject all) {
                 all.asMap().forEach((name, value) ->
                     params.put(name, value.isJsonPrimitive() ? value.getAsString() : value.toString()));
@@ -275,7 +276,7 @@ final class WebSocketConnection extends Peer<WebSocketFrame> {
                 case "SUBSCRIBE" -> door.streams().subscribe(WebSocketConnection.this, names);
                 case "UNSUBSCRIBE" -> door.streams().unsubscribe(WebSocketConnection.this, names);
                 default -> ApiError.UNSUPPORTED.unless("LIST_SUBSCRIPTIONS".equals(method),
-                    "Methods here are SUBSCRIBE, UNSUBSCRIBE and LIST_SUBSCRIPTIONS.");
+                    "This endpoint supports only SUBSCRIBE, UNSUBSCRIBE and LIST_SUBSCRIPTIONS.");
             }
             return "LIST_SUBSCRIPTIONS".equals(method) ? Json.array(streams.keySet().stream()) : JsonNull.INSTANCE;
         }

@@ -24,11 +24,11 @@ public record Decimals(int places) {
     /** {@return the units of a text; throws IllegalArgumentException with what is wrong with it} */
     public long parse(final String text) {
         if (!NUMBER.matcher(text).matches()) {
-            throw new NumberFormatException("is no decimal number");
+            throw new NumberFormatException("is not a valid decimal number");
         }
         final BigDecimal units = new BigDecimal(text).movePointRight(places).stripTrailingZeros();
         if (units.scale() > 0) {
-            throw new IllegalArgumentException("is finer than " + format(1));
+            throw new IllegalArgumentException("is not a multiple of " + format(1));
         }
         if (units.abs().compareTo(BigDecimal.valueOf(Long.MAX_VALUE)) > 0) {
             throw new NumberFormatException("is too large");

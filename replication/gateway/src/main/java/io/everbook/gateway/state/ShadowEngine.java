@@ -41,7 +41,7 @@ final class ShadowEngine {
         computed.wrap(events.buffer(), events.eventsOffset(), events.eventsLength());
         if (!recorded.equals(computed)) {
             throw new EverbookException("the gateway diverged from the exchange at sequence " + record.sequence()
-                + ": start it again with the build and the policies that the sites have");
+                + ": restart it with the same build and policies as the sites");
         }
     }
 

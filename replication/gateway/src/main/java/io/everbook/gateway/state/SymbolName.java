@@ -21,8 +21,9 @@ public record SymbolName(String base, String quote, Decimals price, Decimals qua
     public static SymbolName parse(final String key, final String text) {
         final Matcher form = FORM.matcher(text);
         if (!form.matches()) {
-            throw new EverbookException(key + "=" + text + " is neither BASE/QUOTE in capitals, such as BTC/USDT, nor"
-                + " that with the decimals of prices and of quantities, such as BTC/USDT,2,8");
+            throw new EverbookException(key + "=" + text + " is not a valid symbol: expected BASE/QUOTE in capitals,"
+                + " such as BTC/USDT, optionally followed by the decimals of prices and of quantities, such as"
+                + " BTC/USDT,2,8");
         }
         return new SymbolName(form.group(1), form.group(2), decimals(form.group(3)), decimals(form.group(4)));
     }

@@ -7,11 +7,11 @@ public enum Refusal {
     /** The key is valid, but the password or signature does not match it. */
     WRONG_PROOF(Refusal.WRONG),
     /** Too many checks are waiting. The proof was not examined. */
-    OVERLOAD("too many proofs wait to be checked; try again"),
+    OVERLOAD("too many authentication checks are pending; try again"),
     /** Too many checks from this address have failed. The proof was not examined. */
-    THROTTLED("too many wrong proofs came from this address; try again in a second");
+    THROTTLED("too many authentication failures from this address; try again in a second");
 
-    private static final String WRONG = "unknown key, wrong proof, or a key that doesn't open this";
+    private static final String WRONG = "unknown key, wrong credentials, or the key is not authorised for this service";
 
     private final String text;
 

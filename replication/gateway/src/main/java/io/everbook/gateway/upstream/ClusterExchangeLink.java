@@ -121,17 +121,18 @@ public final class ClusterExchangeLink extends ExchangeLink implements ResumingJ
             return Math.min(WINDOW,
                 probe.setOption(StandardSocketOptions.SO_RCVBUF, WINDOW).getOption(StandardSocketOptions.SO_RCVBUF));
         } catch (final IOException ex) {
-            throw new EverbookException("no UDP socket can be opened: " + ex, ex);
+            throw new EverbookException("cannot open a UDP socket: " + ex, ex);
         }
     }
 
     @Override
     public int poll() {
         if (driverLoss != null) {
-            throw new EverbookException(driverLoss + ": start the gateway again");
+            throw new EverbookException(driverLoss + ": restart the gateway");
         }
         if (aeron.isClosed()) {
-            throw new EverbookException("the gateway stood still for so long that its media driver gave it up");
+            throw new EverbookException("the gateway was paused for so long that its media driver timed it out:"
+                + " restart the gateway");
         }
         polledNs = System.nanoTime();
         caughtUpNs = client.isLevel() ? polledNs : caughtUpNs;

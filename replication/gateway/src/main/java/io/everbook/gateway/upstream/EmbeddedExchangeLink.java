@@ -152,10 +152,10 @@ public final class EmbeddedExchangeLink extends ExchangeLink implements Exchange
             return step.call();
         } catch (final Exception ex) {
             if (ex instanceof AgentTerminationException || !exchange.isAlive()) {
-                throw new EverbookException("the exchange has ended: " + (ex.getCause() == null ? ex : ex.getCause()),
+                throw new EverbookException("the exchange has stopped: " + (ex.getCause() == null ? ex : ex.getCause()),
                     ex);
             }
-            messages.accept("a listener threw on the gateway's thread, which goes on: " + ex);
+            messages.accept("a listener threw an exception on the gateway's thread, which continues: " + ex);
             return 1;
         }
     }
@@ -178,7 +178,7 @@ public final class EmbeddedExchangeLink extends ExchangeLink implements Exchange
     /** Returns 0 if the request has to wait, otherwise 1. */
     private int offer(final Unsent next, final List<Request> inFlight) {
         final Request request = next.request();
-        String refusal = "it was withdrawn";
+        String refusal = "the request was withdrawn";
         if (request.isWanted().getAsBoolean()) {
             final Command<?> command = request.checkedCommand(inFlight);
             if (command == null) {
@@ -204,7 +204,7 @@ public final class EmbeddedExchangeLink extends ExchangeLink implements Exchange
             }
             result = sessions.get(request.session()).submit(command);
         }
-        return result > 0 ? null : "the exchange is short of disk space, and takes cancels alone";
+        return result > 0 ? null : "the exchange is short of disk space, and accepts only cancellations";
     }
 
     @Override

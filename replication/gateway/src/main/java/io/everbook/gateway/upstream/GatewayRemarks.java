@@ -112,8 +112,9 @@ public final class GatewayRemarks {
         }
         if (!remark.isAccepted() && !isRefused) {
             isRefused = true;
-            messages.accept("the exchange refused a GatewayRemark, so drop copies have no lasting sequence numbers and"
-                + " cancel-on-disconnect writes more records; give the gateway's key the rights GATEWAY and JOURNAL");
+            messages.accept("the exchange refused a GatewayRemark, so drop copies have no persistent sequence numbers"
+                + " and cancel-on-disconnect writes more records; give the gateway's key the rights GATEWAY and"
+                + " JOURNAL");
         }
         pending.onRecorded().run();
     }

@@ -69,7 +69,7 @@ final class SessionSendQueue {
         int count = 0;
         while (state == State.BOUND && !unsent.isEmpty() && sent.size() < IN_FLIGHT_MAX) {
             if (!unsent.getFirst().isWanted().getAsBoolean()) {
-                back.accept(unsent.removeFirst(), "it was withdrawn");
+                back.accept(unsent.removeFirst(), "the request was withdrawn");
                 continue;
             }
             final Command<?> command = unsent.getFirst().checkedCommand(sent);
@@ -91,7 +91,7 @@ final class SessionSendQueue {
      */
     private int logOn(final Batch batch, final long nowNs) {
         if (Stream.concat(sent.stream(), unsent.stream()).noneMatch(request -> request.isWanted().getAsBoolean())) {
-            handBack("it was withdrawn");
+            handBack("the request was withdrawn");
             return 0;
         }
         final long mark = batch.nextMark();
@@ -120,7 +120,7 @@ final class SessionSendQueue {
 
     void onLogonRefused(final long mark, final Reason reason) {
         if (state == State.LOGGING_ON && mark == logonMark) {
-            handBack("the gateway's key doesn't open session " + session + ": " + reason);
+            handBack("the gateway's key is not authorised for session " + session + ": " + reason);
         }
     }
 

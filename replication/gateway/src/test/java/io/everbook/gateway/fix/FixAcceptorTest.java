@@ -72,11 +72,11 @@ class FixAcceptorTest extends GatewayFixture {
     @Test
     void shouldRefuseWhatItCannotDoAndSayWhy() {
         final FixClient ann = trader(ANN);
-        Map.of("|38=1|40=2|44=1.001", "103=99|58=tag 44 is finer than 0.01",
+        Map.of("|38=1|40=2|44=1.001", "103=99|58=tag 44 is not a multiple of 0.01",
             "|38=1|40=2", "58=tag 44 is missing",
             "|38=0.000001|40=2|44=1", "103=13|58=QUANTITY_OFF_LOT",
             "|38=1|40=2|44=1|18=G", "103=11",
-            "|38=1|40=2|44=1|388=0", "103=11|58=tag 388 isn't supported",
+            "|38=1|40=2|44=1|388=0", "103=11|58=tag 388 is not supported",
             "|38=1|40=2|44=1|99=1", "103=11",
             "|38=1|40=1|44=5", "103=11",
             "|38=1|40=2|44=1|1=main", "103=15",
@@ -114,7 +114,7 @@ class FixAcceptorTest extends GatewayFixture {
         expect(again.send("D", FixClient.order(LONG, 2, "100")), "150=8|103=6");
         expectEnd(line(ANN, "EVERBOOK").next(8).logOn(signers.get(ANN), ""), "MsgSeqNum too low, expecting 9");
         expect(line(ANN, "EVERBOOK").logOn(signers.get(ANN), "|141=Y"), "35=A|34=1|141=Y");
-        expectEnd(again, "logged on by another connection");
+        expectEnd(again, "logged on through another connection");
     }
 
     @Test
@@ -179,7 +179,7 @@ class FixAcceptorTest extends GatewayFixture {
         assertThat(expect(copy, "448=2|797=Y")).contains(body(fill));
         order(ANN, "side=BUY&type=LIMIT&price=1&quantity=1&newClientOrderId=json");
         expect(copy, "11=json|150=0");
-        expectEnd(line(BOB, "EVERBOOK-DC").logOn(signers.get(ANN), "|141=Y"), "wrong proof");
+        expectEnd(line(BOB, "EVERBOOK-DC").logOn(signers.get(ANN), "|141=Y"), "wrong credentials");
     }
 
     @Test
@@ -205,9 +205,9 @@ class FixAcceptorTest extends GatewayFixture {
         final NewKey password = NewKey.secret();
         served.administer(SandboxMarket.key(ANN, "desk", password));
         served.administer(SandboxMarket.key(BOB, "far", NewKey.secret()).networks("10.0.0.0/8"));
-        expectEnd(line(ANN, "EVERBOOK").send("A", "98=0|108=30|553=desk|554=guess"), "wrong proof");
+        expectEnd(line(ANN, "EVERBOOK").send("A", "98=0|108=30|553=desk|554=guess"), "wrong credentials");
         expectEnd(line(BOB, "EVERBOOK").send("A", "98=0|108=30|553=desk|554=" + password.own()), "unknown key");
-        expectEnd(line(BOB, "EVERBOOK").logOn(signers.get(ANN), ""), "wrong proof");
+        expectEnd(line(BOB, "EVERBOOK").logOn(signers.get(ANN), ""), "wrong credentials");
         expectEnd(line(ANN, "OTHER").logOn(signers.get(ANN), ""), "TargetCompID");
 
         final FixClient ann = line(ANN, "EVERBOOK").send("A", "98=0|108=30|553=desk|554=" + password.own());
@@ -216,7 +216,7 @@ class FixAcceptorTest extends GatewayFixture {
         expectEnd(ann, "revoked");
         final FixClient bob = trader(BOB);
         served.administer(new LogOutParticipant().participant(BOB));
-        expectEnd(bob, "the operator has ended");
+        expectEnd(bob, "the operator has disconnected");
     }
 
     private static String terms(final String name, final int side) {

@@ -40,7 +40,7 @@ class SessionRecoveryTest extends GatewayFixture {
         expect(named.send("D", "43=Y|122=" + anHourAgo + '|' + FixClient.order("b", 1, "1")), "150=0");
         expect(copy, "11=b|56=ACME-RISK");
         expectEnd(line("ACME-RISK", "EVERBOOK").logOn(signers.get(ANN), ""), "SenderCompID (49) is unknown");
-        expectEnd(line("ACME", "EVERBOOK").logOn(signers.get(BOB), ""), "wrong proof");
+        expectEnd(line("ACME", "EVERBOOK").logOn(signers.get(BOB), ""), "wrong credentials");
         assertThatThrownBy(() -> doors().fixSession("3", ANN)).hasMessageContaining("must not be a number");
     }
 

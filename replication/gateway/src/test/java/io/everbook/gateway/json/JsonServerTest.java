@@ -99,7 +99,7 @@ class JsonServerTest extends GatewayFixture {
     void shouldNameWhatIsWrongAndEnterNothing() {
         Map.of(OFFER + "&stopLoss=5", "-1104,'msg':'Not all sent parameters were read: [stopLoss]",
             OFFER + "&price=3", "-1100,'msg':'Parameter 'price' was sent twice",
-            OFFER + "e3", "-1100,'msg':'Parameter 'quantity' is no decimal number",
+            OFFER + "e3", "-1100,'msg':'Parameter 'quantity' is not a valid decimal number",
             OFFER + ".000000001", "-1111", OFFER + ".000001", "-1013,'msg':'Filter failure: LOT_SIZE",
             "side=SELL&type=LIMIT&price=1", "-1102", "side=UP&type=MARKET&quantity=1", "-1100",
             OFFER + "&timestamp=" + (System.currentTimeMillis() - 6_000), "-1021",
