@@ -14,8 +14,8 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * What the build keeps beside the jars and in none of them: parts broken on purpose, the engine's naive reference, and
- * benchmarks with the libraries they compare with. Commands that need them run as another process.
+ * Build output that is not shipped in a jar: components with injected bugs, the reference engine, and the benchmarks
+ * with the libraries that they compare against. Commands that need these classes run them in a child process.
  */
 public enum BuildOutput {
     /** Of the matching engine. */
@@ -47,12 +47,12 @@ public enum BuildOutput {
     }
 
     /**
-     * Runs a main class of them and listens.
+     * Runs one of these classes in a child process and waits for it to exit.
      *
-     * @param main      the class.
-     * @param arguments of it.
-     * @param onLine    given every line of its standard output.
-     * @param flags     of its Java virtual machine, beside those of every process.
+     * @param main the main class.
+     * @param arguments the program arguments.
+     * @param onLine receives each line of standard output.
+     * @param flags additional JVM options.
      * @return the exit code.
      */
     public int run(

@@ -13,9 +13,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * A child of this process: told by lines on its standard input, heard by lines on its standard output, which a thread
- * of its own hands on and keeps in a file beside the errors. Its standard input ends when this process ends, however
- * it ends, and that is the child's sign to go.
+ * A child process that is controlled by lines on its standard input. A dedicated thread passes each line of its
+ * standard output to a consumer and to a log file. The child is expected to exit when its standard input closes, which
+ * happens however the parent ends.
  */
 public final class ChildProcess implements AutoCloseable {
     private static final long POLITE_MS = 5_000;
@@ -83,9 +83,9 @@ public final class ChildProcess implements AutoCloseable {
     }
 
     /**
-     * Says a line to it; a child that is gone does not hear.
+     * Writes a line to the child's standard input. Does nothing if the child has exited.
      *
-     * @param line to write to its standard input.
+     * @param line the line to write.
      */
     public synchronized void say(final String line) {
         try {
@@ -119,7 +119,7 @@ public final class ChildProcess implements AutoCloseable {
     public void kill() {
         killNow();
         if (!awaitExit(POLITE_MS)) {
-            throw new IllegalStateException(name + ", process " + pid() + ", outlived its kill");
+            throw new IllegalStateException(name + ", process " + pid() + ", is still running after it was killed");
         }
     }
 

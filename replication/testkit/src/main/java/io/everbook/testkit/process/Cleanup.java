@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
- * Sees to it that an end from outside, Ctrl-C included, leaves no process and nothing in shared memory: as a hook of
- * the process until it is closed.
+ * A shutdown hook that stops child processes and removes shared memory files when a run is interrupted, for example by
+ * Ctrl-C. The hook stays registered until this object is closed.
  */
 public final class Cleanup implements AutoCloseable {
     private final Workspace workspace;

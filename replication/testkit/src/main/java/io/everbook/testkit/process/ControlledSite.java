@@ -17,8 +17,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A site's process under the control of another, by lines on its standard input:
- *
+ * The main class of a site under test. The parent process controls it with these lines on standard input:
  * <pre>
  * status       print SITE name sequence=n gapMs=n
  * arm POINT    stop, all matching, at that point: prints STOPPED POINT sequence=n

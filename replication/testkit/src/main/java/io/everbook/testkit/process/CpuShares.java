@@ -15,10 +15,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Gives hosts on one machine equal shares of its processors, so that a host's neighbour takes from that host alone: a
- * control group for each, of either version, named {@code everbook-PID-HOST}. Each has eight times the weight of what
- * else the machine does, a build beside it for one. Without control groups hosts share as processes do:
- * {@link #unavailable}. Thread safe.
+ * Gives each simulated host an equal share of the CPUs, so that a noisy neighbour slows down only its own host. Each
+ * host gets a control group (version 1 or 2) named {@code everbook-PID-HOST}, with eight times the weight of other work
+ * on the machine. Without control groups, hosts compete as ordinary processes; see {@link #unavailable}. Thread-safe.
  */
 public final class CpuShares implements AutoCloseable {
     private static final List<Path> VERSION_1 =
@@ -58,7 +57,7 @@ public final class CpuShares implements AutoCloseable {
      */
     public static String unavailable() {
         return parent() != null ? null
-            : "this process may make no control group for processors under " + VERSION_2;
+            : "this process cannot create a CPU control group under " + VERSION_2;
     }
 
     /**

@@ -10,8 +10,8 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.IntSupplier;
 
 /**
- * A thread that does one duty again and again, and runs what others ask of it in between, so that what they count holds
- * at one instant.
+ * A thread that repeats a duty cycle and runs tasks from other threads between cycles, so that each task sees a
+ * consistent state.
  */
 public final class DutyLoop implements AutoCloseable {
     private static final long JOIN_MS = 10_000;

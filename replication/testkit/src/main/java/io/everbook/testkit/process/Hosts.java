@@ -3,7 +3,7 @@ package io.everbook.testkit.process;
 import java.util.List;
 
 /**
- * Where processes run: each host has an address that the others reach it by, and a way to run a command on it.
+ * The hosts on which a run starts its processes. Each host has a network address and can run commands.
  */
 public interface Hosts {
     /** This machine's loopback address for every host. */
@@ -33,9 +33,10 @@ public interface Hosts {
     String address(String host);
 
     /**
-     * Another address of a host, if it has one, for whoever has nothing to do with the trial's own programs there.
+     * Returns a second address of the host, if it has one, for traffic that must not appear to come from the run's
+     * sites or clients.
      *
-     * @param host by name.
+     * @param host the name of the host.
      * @return an IP address.
      */
     default String strangerAddress(final String host) {

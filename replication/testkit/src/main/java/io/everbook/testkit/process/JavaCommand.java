@@ -10,8 +10,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The command line of another Java process like this one: the same java, the same class path, Agrona's bounds checks on
- * or off as here, every flag spelled out, since a manifest's flags hold for {@code java -jar} alone.
+ * Builds the command line of a child JVM with this process's executable, class path and Agrona bounds-check setting.
+ * All JVM options are passed explicitly, because those in the manifest apply only to {@code java -jar}.
  */
 public final class JavaCommand {
     private static final int NATIVE_ACCESS_FLAGS_SINCE = 24;

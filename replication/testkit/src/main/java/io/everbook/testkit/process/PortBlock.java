@@ -8,7 +8,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 
 /**
- * Finds a run of UDP ports that nobody listens on.
+ * Finds a range of consecutive free UDP ports.
  */
 final class PortBlock {
     /** The ports of the demo, both included. */
@@ -34,7 +34,7 @@ final class PortBlock {
                 return first;
             }
         }
-        throw new EverbookException("no " + count + " free UDP ports in a row from " + FIRST + " to " + LAST);
+        throw new EverbookException("no " + count + " consecutive free UDP ports between " + FIRST + " and " + LAST);
     }
 
     private static boolean isFree(final int first, final int count) {

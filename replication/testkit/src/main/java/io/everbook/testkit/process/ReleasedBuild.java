@@ -5,7 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * The jar of the last release, to run beside this build.
+ * Locates the jar of the last release, for tests that run it together with this build.
  */
 public final class ReleasedBuild {
     private static final String VARIABLE = "EVERBOOK_RELEASED";
@@ -34,7 +34,8 @@ public final class ReleasedBuild {
 
     /** {@return why it can't be run, and what to do about it; null if it can} */
     public static String unavailable() {
-        return Files.isRegularFile(jar()) ? null : "no " + jar() + ": name the released everbook.jar in " + VARIABLE;
+        return Files.isRegularFile(jar()) ? null : "no " + jar() + ": set " + VARIABLE + " to the path of the released"
+            + " everbook.jar";
     }
 
     /** {@return the command line of a site that has nothing of this build} */

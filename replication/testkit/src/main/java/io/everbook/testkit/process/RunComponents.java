@@ -7,12 +7,12 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * What a run is made of, where another part can stand in for the real one.
+ * The components of a run that a test can replace, for example to inject a bug.
  *
- * @param java     command line of a site's process.
- * @param siteMain main class of a site's process, which behaves as {@link ControlledSite}.
- * @param opener   of clients.
- * @param settings of every site besides those that a run needs, as in its properties file.
+ * @param java the command line of a site process.
+ * @param siteMain the main class of a site process, which must behave like {@link ControlledSite}.
+ * @param opener creates the clients.
+ * @param settings additional configuration properties for every site.
  */
 public record RunComponents(JavaCommand java, String siteMain, SessionOpener opener, Map<String, String> settings) {
     /**

@@ -17,7 +17,8 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
 /**
- * Sites as processes, each on a host: started, asked, killed, started again, and gone when it is closed.
+ * The site processes of a run, one per host. The group starts, queries, kills and restarts them, and stops them all
+ * when it is closed.
  */
 public final class SiteGroup implements AutoCloseable {
     /** The readers' port for live data, where each site has an address of its own. */
@@ -97,9 +98,9 @@ public final class SiteGroup implements AutoCloseable {
     }
 
     /**
-     * {@return whether a site is a machine that stands ready, and that nobody knows of at first}
+     * {@return whether a site is a spare, which is not in the initial site list}
      *
-     * @param name of the site, which says so.
+     * @param name the name of the site, whose prefix marks a spare.
      */
     public static boolean isSpare(final String name) {
         return name.startsWith("spare-");
@@ -155,7 +156,7 @@ public final class SiteGroup implements AutoCloseable {
      * @param site that was started again.
      */
     public void awaitCaughtUp(final SiteProcess site) {
-        await(() -> site.state().ready(), site.name() + " to take part again");
+        await(() -> site.state().ready(), site.name() + " to rejoin");
         await(() -> leader().filter(leader -> leader != site).isPresent(), "a leader");
         final long target = leader().map(leader -> leader.state().sequence()).orElse(0L);
         await(() -> site.state().sequence() >= target, site.name() + " to catch up with sequence " + target);
@@ -182,7 +183,7 @@ public final class SiteGroup implements AutoCloseable {
      * Waits until all sites say that they are at one sequence, and say so still a while later.
      */
     public void awaitLevel() {
-        await(() -> isLevel() && !Waiting.holds(() -> !isLevel(), STILL_MS), "the sites to be at one sequence");
+        await(() -> isLevel() && !Waiting.holds(() -> !isLevel(), STILL_MS), "all sites to reach the same sequence");
     }
 
     private boolean isLevel() {
@@ -214,11 +215,11 @@ public final class SiteGroup implements AutoCloseable {
         return sites.stream().filter(site -> !isSpare(site.name()));
     }
 
-    /** A standby tells its gap once its dry run is over. */
+    /** A standby reports its expected failover time once its warm-up is complete. */
     private boolean isUp() {
         atFirst().filter(site -> !site.isAlive()).findFirst().ifPresent(site -> {
             throw new EverbookException(
-                site.name() + " ended at once; see " + workspace.logs().resolve(site.name() + ".err"));
+                site.name() + " exited during start-up; see " + workspace.logs().resolve(site.name() + ".err"));
         });
         askStates();
         return leader().isPresent() && atFirst().allMatch(site -> site.state().ready())

@@ -12,12 +12,11 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Looks through what the sites wrote to their error output: no error may stand there that nothing explains. Warnings
- * may: that a leader fell silent is one, and what a rehearsal is for. But for one: a site that cuts off of its log what
- * was committed.
+ * Searches the sites' error output for unexpected errors. Warnings are allowed, because injected faults cause them
+ * routinely. The exception is the warning that a site truncated committed log entries.
  */
 public final class SiteLogs {
-    /** Lines that go on with the error before them. */
+    /** Matches the continuation lines of a stack trace. */
     private static final Pattern CONTINUATION = Pattern.compile(
         "\\s+(at |\\.\\.\\. |Suppressed: ).*|Caused by: .*|"
             + "[a-z]\\w*(\\.[\\w$]*)*(Exception|Error|Event|StackTrace)\\b.*");
@@ -32,7 +31,7 @@ public final class SiteLogs {
         "(NOTE: )?Picked up (JDK_JAVA_OPTIONS|JAVA_TOOL_OPTIONS).*",
         // A follower that gave its catch-up up and began another: the archive still holds the first for a moment.
         "ERROR .*existing publication has clashing sessionId.*alias=catchup-.*",
-        // A site has copied what its log lacked and was not told so in time; its election begins anew.
+        // A site replicated missing log entries but received no confirmation in time, so its election restarts.
         "ERROR \\S+ consensus module: .* ERROR - log replication failed to stop",
         // A site that was to be sent the log fell silent before it was.
         "ERROR \\S+ archive: .* ERROR - no connection established for replayChannel=.*",

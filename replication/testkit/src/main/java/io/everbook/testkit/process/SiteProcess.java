@@ -8,8 +8,7 @@ import java.util.List;
 import java.util.function.Function;
 
 /**
- * A site as a process of its own, which can be told to stop at a point, killed outright, and started again on the same
- * files.
+ * A site in a child process. It can be suspended at a stop point, killed, and restarted on the same files.
  */
 public final class SiteProcess implements AutoCloseable {
     private static final long NOT_STOPPED = -1;
@@ -146,9 +145,7 @@ public final class SiteProcess implements AutoCloseable {
         process.say(ControlledSite.CLOCK + " " + offsetMs);
     }
 
-    /**
-     * Has it print what its threads do to its output, for whoever looks into a failure.
-     */
+    /** Makes the site print a thread dump, to help diagnose a failure. */
     public void printThreads() {
         if (isAlive()) {
             SystemCommand.succeeds("kill", "-QUIT", Long.toString(pid()));
@@ -183,9 +180,9 @@ public final class SiteProcess implements AutoCloseable {
     }
 
     /**
-     * How long it last said that a change of leader takes by the time limits in force.
+     * Returns the failover time that the site last reported for its current timeouts.
      *
-     * @return milliseconds, 0 before it said so.
+     * @return milliseconds, or 0 before the first report.
      */
     public long promisedGapMs() {
         return promisedGapMs;

@@ -4,13 +4,13 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * What a site last said of itself. Immutable.
+ * The state that a site last reported. Immutable.
  *
- * @param role     LEADER, FOLLOWER, or DOWN while there is no process.
- * @param epoch    of its consensus.
- * @param sequence last applied.
- * @param ready    whether it takes part.
- * @param caughtUp whether it has held, since its start, all that the leader then had.
+ * @param role LEADER, FOLLOWER, or DOWN while the process is not running.
+ * @param epoch the site's epoch.
+ * @param sequence the last applied sequence.
+ * @param ready whether the site has joined the cluster.
+ * @param caughtUp whether the site has caught up with the leader since it started.
  */
 public record SiteState(String role, long epoch, long sequence, boolean ready, boolean caughtUp) {
     /** Of a site without a process. */
@@ -43,7 +43,7 @@ public record SiteState(String role, long epoch, long sequence, boolean ready, b
         return line.startsWith("SITE ") ? with(fields(line)) : this;
     }
 
-    /** The sequence is what the site answers: a change of role is told beside that, and may be late. */
+    /** The sequence comes from status responses, because role changes are reported separately and may arrive late. */
     private SiteState with(final Map<String, String> fields) {
         return new SiteState(
             fields.getOrDefault("role", role), number(fields, "epoch", epoch),

@@ -6,7 +6,7 @@ import org.agrona.concurrent.SystemEpochNanoClock;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The machine's clock as a site sees it, which can be stepped. Safe for several threads.
+ * A site's wall clock with an offset that a fault can change. Thread-safe.
  */
 public final class SteppedClock implements EpochNanoClock {
     private volatile long offsetNs;

@@ -7,8 +7,8 @@ import java.io.PrintStream;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Stops the thread that comes to an armed point, says so, and holds it there for good: the process is meant to be
- * killed in that state.
+ * Reports that a thread has reached the armed stop point and blocks that thread permanently, so that the parent can
+ * kill the process in exactly that state.
  */
 final class StopGate implements StopPoints {
     private final PrintStream out;

@@ -25,7 +25,7 @@ public final class Waiting {
      */
     public static void until(final BooleanSupplier condition, final long timeoutMs, final Supplier<String> what) {
         if (!holds(condition, timeoutMs)) {
-            throw new EverbookException("waited " + timeoutMs + " ms in vain: " + what.get());
+            throw new EverbookException("timed out after " + timeoutMs + " ms waiting for " + what.get());
         }
     }
 

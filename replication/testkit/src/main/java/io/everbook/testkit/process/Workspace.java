@@ -11,9 +11,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 
 /**
- * Where a run keeps its things: a directory on disk for the sites' files, logs and the report, and one in memory for
- * Aeron's.
- *
+ * The directories of a run: one on disk for site data, logs and the report, and one in shared memory for Aeron.
  * <pre>
  *   disk/   sites/NAME/files/...   logs/NAME.out NAME.err   conf/NAME.properties   report.json
  *   shm/    NAME/ ...   client/
@@ -44,7 +42,7 @@ public final class Workspace {
                 Files.createDirectories(disk.resolve(directory));
             }
         } catch (final IOException e) {
-            throw new UncheckedIOException("cannot make the directories of the run", e);
+            throw new UncheckedIOException("cannot create the directories of the run", e);
         }
     }
 
@@ -115,11 +113,7 @@ public final class Workspace {
         return disk.resolve("conf").resolve(name + ".properties");
     }
 
-    /**
-     * The file of what the clients did and were told.
-     *
-     * @return the path.
-     */
+    /** {@return the file that records what the clients sent and received} */
     public Path history() {
         return disk().resolve("history.bin");
     }

@@ -1,5 +1,5 @@
 /**
- * What rehearsals on real processes share: sites started, told to stop at a point, killed and started again; their
- * files, output and states; order flow from a seed; and the reduction of events to what can be compared.
+ * Runs sites as child processes for tests and benchmarks. The classes here write site configurations, start, suspend,
+ * kill and restart the processes, and read their output.
  */
 package io.everbook.testkit.process;

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * The random schedule: safety mode, then liveness mode.
+ * The script of a random fault run: a {@link SafetyPhase} followed by a {@link LivenessPhase}.
  */
 final class Campaign implements RunScript {
     private final long faultyNs;
@@ -21,11 +21,11 @@ final class Campaign implements RunScript {
     private SafetyPhase safety;
 
     /**
-     * Prepares it.
+     * Creates the script.
      *
-     * @param faultyNs     time with a fault in force or being recovered from.
-     * @param kinds        of fault that strike.
-     * @param atPeriodsEnd whether to go on, asked after every period.
+     * @param faultyNs the total time with a fault active or in recovery.
+     * @param kinds the kinds of fault to inject.
+     * @param atPeriodsEnd called after each period; returns whether to continue.
      */
     Campaign(final long faultyNs, final List<FaultKind> kinds, final Predicate<RunContext> atPeriodsEnd) {
         this.faultyNs = faultyNs;

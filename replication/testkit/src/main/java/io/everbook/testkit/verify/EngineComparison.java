@@ -12,8 +12,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * {@code everbook verify --engine}: the matching engine held against the naive reference on random commands. Another
- * process plays them; this one listens and reports.
+ * Implements {@code everbook verify --engine}, which compares the matching engine with the reference engine on random
+ * commands. A child process runs the comparison, and this class reports its results.
  */
 final class EngineComparison {
     private static final String MAIN = "io.everbook.engine.reference.EngineVerification";
@@ -45,7 +45,7 @@ final class EngineComparison {
             .field("differences", failure.isEmpty() ? 0 : 1).field("invariants", invariants()).field("met", met)
             .field("rare", rare).field("seconds", Math.round(seconds));
         met.forEach((what, count) -> report.line("%,14d  %s", count, what));
-        rare.forEach((what, count) -> report.line("met too rarely: %s, %d times", what, count));
+        rare.forEach((what, count) -> report.line("insufficient coverage: %s occurred %d times", what, count));
         failure.forEach(err::println);
         err.flush();
         return end(!told ? Verdict.UNKNOWN : exitCode == 0 ? Verdict.VALID : Verdict.INVALID);
@@ -68,7 +68,7 @@ final class EngineComparison {
         }
     }
 
-    /** Of each invariant how often its checks were made; a difference ends the run, and is told in full. */
+    /** Counts the checks of each invariant. A difference ends the run and is reported in full. */
     private Map<String, Map<String, Long>> invariants() {
         final Map<String, Map<String, Long>> invariants = new TreeMap<>();
         met.forEach((what, count) -> {

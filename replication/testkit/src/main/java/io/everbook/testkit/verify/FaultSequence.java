@@ -14,8 +14,8 @@ import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Faults one after the other, dealt from a shuffled deck of kinds so that each comes as often as any other. What a
- * fault draws is a function of the seed and of its place in the lane, not of time.
+ * Injects faults one after another from a shuffled list of kinds, so that all kinds occur equally often. A fault's
+ * random choices depend on the seed and its position in the sequence, not on timing.
  */
 final class FaultSequence {
     private static final long MAX_PAUSE_MS = 900;
@@ -97,9 +97,9 @@ final class FaultSequence {
             end(nowNs);
         } else if (nowNs - liftedNs > RECOVERY_NS) {
             stage.rig().sites().forEach(SiteProcess::printThreads);
-            throw new EverbookException(kind.label() + " on " + fault.target() + " was lifted "
-                + TimeUnit.NANOSECONDS.toSeconds(RECOVERY_NS) + " s ago, and the run still waits for "
-                + fault.awaited() + "; the sites are " + stage.rig().sites().stream().map(SiteProcess::state).toList());
+            throw new EverbookException(kind.label() + " on " + fault.target() + " ended "
+                + TimeUnit.NANOSECONDS.toSeconds(RECOVERY_NS) + " s ago, but the run is still waiting for "
+                + fault.awaited() + "; site states: " + stage.rig().sites().stream().map(SiteProcess::state).toList());
         }
     }
 

@@ -6,23 +6,24 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * Mistakes that a run of default length must find. What makes them is among the test classes of the build alone.
+ * Bugs that are injected to show that the checks work. A run of the default length must detect each one. The faulty
+ * code exists only in the test classes.
  */
 enum InjectedBug {
     /** A leader answers what no quorum holds yet. */
     ACK_BEFORE_COMMIT("a command is acknowledged before a quorum holds it"),
     /** A repeat is decided again. */
-    NO_DEDUPE("a decided command that comes again is decided again"),
+    NO_DEDUPE("a resent command is decided a second time"),
     /** A client forgets what the log does not hold. */
-    RESEND_LOST("a client does not send again what the log lacks"),
+    RESEND_LOST("a client does not resend commands that are missing from the log"),
     /** A gap's refusal takes the command's place. */
-    GAP_AS_OUTCOME("the refusal of a gap is kept as the command's outcome"),
+    GAP_AS_OUTCOME("a refusal for a gap in command numbers is stored as the command's outcome"),
     /** A reject does not count. */
-    REJECT_KEEPS_NUMBER("a reject does not advance the session's number"),
-    /** An earlier connection goes on. */
+    REJECT_KEEPS_NUMBER("a reject does not advance the session's command number"),
+    /** An earlier connection stays usable after a new logon. */
     NO_FENCE("a logon does not fence earlier connections"),
     /** A client passes missed events over. */
-    EGRESS_HOLE_UNNOTICED("a client does not notice a hole in its events"),
+    EGRESS_HOLE_UNNOTICED("a client does not detect a gap in its event numbers"),
     /** A restored site has forgotten what was decided. */
     WINDOW_NOT_IN_SNAPSHOT("the window of decided commands is not in the snapshot"),
     /** A record is missing. */
@@ -30,23 +31,23 @@ enum InjectedBug {
     /** A site skips a message. */
     SWALLOWED_EXCEPTION("an exception in a callback is swallowed, and the message skipped"),
     /** A service writes to the log by itself. */
-    OFFER_FROM_LEADER("the leader's service offers to the cluster"),
+    OFFER_FROM_LEADER("only the leader's service submits a message to the cluster log"),
     /** Time goes back with the log. */
-    TIME_NOT_CLAMPED("engine time follows the log back"),
+    TIME_NOT_CLAMPED("engine time decreases when log timestamps decrease"),
     /** Sites decide at different times. */
     WALL_CLOCK("the engine reads the wall clock"),
     /** Sites loop in different orders. */
     HASH_ORDER("a loop runs in the order of identity hashes"),
-    /** Nobody is answered while a snapshot is taken. */
-    STANDSTILL("matching stands still for two seconds whenever a snapshot is taken"),
+    /** Snapshots cause an outage. */
+    STANDSTILL("matching pauses for two seconds during every snapshot"),
     /** A cut-off leader does not stop. */
-    STALE_LEADER("a leader that has lost its quorum keeps answering"),
-    /** Old members go on beside the promoted standby. */
-    NO_GENERATION_CHECK("a site pays no heed to a later generation"),
+    STALE_LEADER("a leader that has lost its quorum continues to respond"),
+    /** Old members continue to serve after a standby was promoted. */
+    NO_GENERATION_CHECK("a site ignores a later generation"),
     /** A promotion loses more than it must. */
-    PROMOTION_BELOW("a standby is promoted below what another holds"),
-    /** A customer isn't told. */
-    LOSS_KEPT_SILENT("a client doesn't tell what was acknowledged and lost");
+    PROMOTION_BELOW("a standby is promoted without the later records that another site holds"),
+    /** The application is not notified of a loss. */
+    LOSS_KEPT_SILENT("a client does not report acknowledged commands that were lost");
 
     private final String words;
 

@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Runs with a mistake planted in each, and tells which check caught which.
+ * Performs one run for each injected bug and reports which check detected it.
  */
 final class InjectedBugRuns {
     private static final String MAIN = "io.everbook.testkit.verify.FaultyVerify";
@@ -47,7 +47,7 @@ final class InjectedBugRuns {
         bugs.forEach(this::run);
         final boolean all = results.stream().allMatch(result -> (boolean) result.get("caught"));
         report.line("");
-        report.line("%-24s %-7s %8s  %s", "planted", "caught", "after s", "by");
+        report.line("%-24s %-7s %8s  %s", "planted", "caught", "time, s", "by");
         results.forEach(result -> report.line("%-24s %-7s %8s  %s", result.get("planted"),
             (boolean) result.get("caught") ? "yes" : "NO", result.get("seconds"), result.get("by")));
         report.field("planted", results).field("verdict", (all ? Verdict.VALID : Verdict.INVALID).name()).end();
@@ -102,7 +102,7 @@ final class InjectedBugRuns {
         try {
             return Files.createTempDirectory("everbook-planted-");
         } catch (final IOException e) {
-            throw new UncheckedIOException("cannot make a directory for the run", e);
+            throw new UncheckedIOException("cannot create a directory for the run", e);
         }
     }
 }

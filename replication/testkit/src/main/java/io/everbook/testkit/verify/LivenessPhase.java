@@ -7,8 +7,8 @@ import io.everbook.testkit.verify.run.RunContext;
 import java.util.List;
 
 /**
- * A site fails for good, and then a fault takes the quorum of those that are left. That one is healed, the first is
- * not: the sites must answer, and go on answering.
+ * Checks that the cluster makes progress whenever it has a quorum. One site fails permanently, and a second fault then
+ * removes the quorum. After only the second fault has ended, the sites must respond and keep responding.
  */
 final class LivenessPhase {
     private static final long STEADY_MS = 5_000;
@@ -29,13 +29,13 @@ final class LivenessPhase {
     void run() {
         final ActiveFault forGood = strike(PERMANENT);
         stage.excuse(forGood.target());
-        requireAnswers("with " + forGood.kind().label() + " for good");
+        requireAnswers("with the permanent fault " + forGood.kind().label());
         final ActiveFault healed = strike(HEALED);
         healed.last().recover();
-        requireAnswers("with a quorum healed, after " + healed.kind().label());
+        requireAnswers("once the quorum was restored after " + healed.kind().label());
         forGood.over();
         stage.requireTiming(goesOn(),
-            "answers stopped with a quorum healed and " + forGood.kind().label() + " for good");
+            "responses stopped with a restored quorum and the permanent fault " + forGood.kind().label());
     }
 
     private ActiveFault strike(final List<FaultKind> kinds) {
@@ -45,7 +45,7 @@ final class LivenessPhase {
     private void requireAnswers(final String when) {
         final long before = stage.clients().answered();
         stage.requireLive(stage.watch(() -> stage.clients().answered() > before + 10, RunContext.BOUND_MS),
-            () -> "no answer within " + RunContext.BOUND_MS + " ms " + when);
+            () -> "no response within " + RunContext.BOUND_MS + " ms " + when);
     }
 
     private boolean goesOn() {

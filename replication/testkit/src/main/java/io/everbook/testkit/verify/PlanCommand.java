@@ -24,18 +24,22 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-/** {@code everbook plan}. */
-@Command(name = "plan", description = "Measures what three members at given distances cost, on this machine with those"
-    + " delays between them: latency, throughput, the gap of a failover, and traffic a day. As root.")
+/**
+ * Implements {@code everbook plan}, which measures a cluster with given network delays between its members.
+ */
+@Command(name = "plan",
+    description = "Measure latency, throughput, failover time and daily traffic for three members, by simulating the"
+        + " given network delays on this host. Requires root.")
 public final class PlanCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec;
 
     @Option(names = "--round-trips", paramLabel = "MS", split = ",", required = true,
-        description = "Between the first site and the second, the first and the third, the second and the third.")
+        description = "Three round-trip times in milliseconds: between sites 1 and 2, sites 1 and 3, and sites 2 and"
+            + " 3.")
     private List<Double> roundTripsMs;
 
-    @Option(names = "--rate", defaultValue = "1000", description = "Commands a second (${DEFAULT-VALUE}).")
+    @Option(names = "--rate", defaultValue = "1000", description = "Commands per second (default: ${DEFAULT-VALUE}).")
     private int rate;
 
     @Mixin
@@ -52,7 +56,7 @@ public final class PlanCommand implements Callable<Integer> {
         final String unavailable =
             VirtualNetwork.unavailable() == null ? LoopDisk.unavailable() : VirtualNetwork.unavailable();
         if (unavailable != null) {
-            throw new EverbookException("plan is not able to measure: " + unavailable);
+            throw new EverbookException("plan cannot run on this host: " + unavailable);
         }
         final Workspace workspace = new Workspace("plan", null);
         final VerifyConfig config = new VerifyConfig(1, 0, List.of(), rate, null, false, false, null);
@@ -73,12 +77,13 @@ public final class PlanCommand implements Callable<Integer> {
 
     private TimerProfile profile() {
         if (roundTripsMs.size() != Topology.WAYS || !roundTripsMs.stream().allMatch(ms -> ms >= 0)) {
-            throw new ParameterException(spec.commandLine(), "--round-trips takes three times, none below 0: 1,12,35");
+            throw new ParameterException(spec.commandLine(), "--round-trips is " + roundTripsMs
+                + "; expected three non-negative times, such as 1,12,35");
         }
         return Stream.of(TimerProfile.values())
             .filter(profile -> Collections.max(roundTripsMs) * 1e6 <= profile.maxRoundTripNs()).findFirst()
-            .orElseThrow(() -> new ParameterException(spec.commandLine(), "members can be "
-                + TimeUnit.NANOSECONDS.toMillis(TimerProfile.WAN.maxRoundTripNs())
-                + " ms apart at most; a site that is further away is a standby"));
+            .orElseThrow(() -> new ParameterException(spec.commandLine(), "--round-trips: members can be at most "
+                + TimeUnit.NANOSECONDS.toMillis(TimerProfile.WAN.maxRoundTripNs()) + " ms apart; run a more distant"
+                + " site as a standby"));
     }
 }

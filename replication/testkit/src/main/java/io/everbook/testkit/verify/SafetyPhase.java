@@ -12,8 +12,8 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 
 /**
- * Faults come and go: period after period a random number of them, none a quarter of the time; then everything heals
- * and every command in doubt is resolved.
+ * The main phase of a random fault run. Each period injects a random number of faults, and a quarter of the periods
+ * inject none. After each period all faults end, and every command in doubt must be resolved.
  */
 final class SafetyPhase {
     private static final long QUIET_MS = 1_500;
@@ -35,11 +35,11 @@ final class SafetyPhase {
     private long checkingNs;
 
     /**
-     * Prepares the phase.
+     * Creates the phase.
      *
-     * @param stage        to play on.
-     * @param kinds        of fault that strike.
-     * @param atPeriodsEnd whether to go on, asked after every period.
+     * @param stage the run.
+     * @param kinds the kinds of fault to inject.
+     * @param atPeriodsEnd called after each period; returns whether to continue.
      */
     SafetyPhase(final RunContext stage, final List<FaultKind> kinds, final Predicate<RunContext> atPeriodsEnd) {
         this.random = stage.random().split();
@@ -82,7 +82,7 @@ final class SafetyPhase {
         return faultyNs;
     }
 
-    /** Those that can't be injected here are told of, at once and in the report. */
+    /** Kinds that this host cannot inject cause a warning, both immediately and in the report. */
     private List<FaultKind> injectable(final List<FaultKind> all, final List<FaultKind> wanted) {
         final List<FaultKind> kinds = all.stream().filter(wanted::contains).toList();
         kinds.stream().filter(kind -> kind.unavailable() != null)

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Plays scenarios one after the other, each with sites and clients of its own, and tells their figures.
+ * Runs scenarios one after another, each with its own sites and clients, and reports the results.
  */
 final class ScenarioRuns {
     private final List<Map<String, Object>> results = new ArrayList<>();
@@ -29,12 +29,12 @@ final class ScenarioRuns {
     /**
      * Prepares the runs.
      *
-     * @param directory for their files; null for temporary ones.
-     * @param keep      keep the files even if all is well.
-     * @param rate      commands a second.
-     * @param seed      of each; null for new ones.
-     * @param report    to print on.
-     * @param live      told of every strike.
+     * @param directory the directory for their files, or null for temporary directories.
+     * @param keep whether to keep the files of successful runs.
+     * @param rate commands per second.
+     * @param seed the seed, or null for random seeds.
+     * @param report receives the results.
+     * @param live receives a line for each injected fault.
      */
     ScenarioRuns(
         final Path directory, final boolean keep, final int rate, final Long seed, final Report report,
@@ -106,7 +106,7 @@ final class ScenarioRuns {
         result.put("checked", checked(run));
         result.put("failures", run.tally().failures());
         results.add(result);
-        report.line("  sent %,d, acknowledged %,d, lost %d, unknown %d; longest silence ms %s", run.counts().sent(),
+        report.line("  sent %,d, acknowledged %,d, lost %d, unknown %d; longest outage in ms %s", run.counts().sent(),
             run.counts().acknowledged(), run.checks().lost(), run.counts().unknown(),
             run.faults().longestGapMsByKind());
         if (!run.figures().isEmpty()) {

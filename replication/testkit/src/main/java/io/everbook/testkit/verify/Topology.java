@@ -25,7 +25,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
-/** Three members at distances, and clients without any. The leader is measured and killed, then its heir. */
+/**
+ * The script of {@code everbook plan}. It adds delays between three members, but not on client links. It measures and
+ * kills the leader, and repeats this with the next leader.
+ */
 final class Topology implements RunScript {
     static final int WAYS = 3;
 
@@ -60,7 +63,7 @@ final class Topology implements RunScript {
     private static Lead measure(final RunContext stage) {
         stage.clients().flow(true);
         stage.steady(WARM_MS);
-        final SiteProcess leader = stage.rig().leader().orElseThrow(() -> new EverbookException("no site leads"));
+        final SiteProcess leader = stage.rig().leader().orElseThrow(() -> new EverbookException("there is no leader"));
         stage.clients().takeRoundTrips();
         final double bytes = aSecond(stage, () -> followersBytes(stage, leader));
         final Histogram roundTrips = stage.clients().takeRoundTrips();
@@ -107,10 +110,10 @@ final class Topology implements RunScript {
 
     void tell(final Report report, final TimerProfile profile) {
         final Table table =
-            new Table(">leader", ">p50, ms", ">p99, ms", ">commands/s at most", ">GB a day", ">gap, ms");
+            new Table(">leader", ">p50, ms", ">p99, ms", ">max commands/s", ">GB a day", ">failover, ms");
         leads.forEach(lead -> table.row(Table.Tone.PLAIN, lead.leader(), tenths(lead.p50Ms()), tenths(lead.p99Ms()),
             lead.commandsASecond(), tenths(lead.gigabytesADay()), lead.gapMs()));
-        report.line("timers.profile=%s; clients are next to the leader", profile);
+        report.line("timers.profile=%s; the results assume no delay between clients and the leader", profile);
         table.print(report);
         report.field("leads", leads).end();
     }

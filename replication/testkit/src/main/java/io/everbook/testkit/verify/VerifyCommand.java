@@ -32,14 +32,15 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * {@code everbook verify}: three sites as processes in network namespaces of their own, clients under open-loop load,
- * faults from a seed, and the verdict from histories and journals.
+ * Implements {@code everbook verify}. By default it runs sites in separate network namespaces under open-loop load,
+ * injects faults chosen from a seed, and checks the client histories and the journals. Options select the other kinds
+ * of verification.
  */
 @Command(
     name = "verify",
-    description = "Runs three members and a standby in networks of their own, injects faults, moves and promotions "
-        + "from a seed, and checks what clients saw and what every journal holds. Exit 0: VALID. 1: INVALID. "
-        + "2: UNKNOWN, or not able to check. Needs root.")
+    description = "Run three members and a standby in network namespaces, inject random faults, migrations and"
+        + " promotions, and check client histories and journals. Requires root. Exits with 0 for VALID, 1 for INVALID,"
+        + " and 2 for UNKNOWN or if the checks cannot run.")
 public final class VerifyCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec;
@@ -48,72 +49,75 @@ public final class VerifyCommand implements Callable<Integer> {
     private Report report;
 
     @Option(names = "--minutes", defaultValue = "5",
-        description = "Of time with a fault in force or being recovered from (${DEFAULT-VALUE}); from 5 on every kind "
-            + "of fault strikes at least once, from 25 on three times.")
+        description = "Minutes with a fault active or in recovery (default: ${DEFAULT-VALUE}). With 5 or more, every"
+            + " kind of fault is injected at least once; with 25 or more, at least three times.")
     private double minutes;
 
     @Option(names = "--faults", paramLabel = "KIND", split = ",",
-        description = "Only these kinds of fault strike, such as pause-leader,loss.")
+        description = "Inject only these kinds of fault, such as pause-leader,loss.")
     private List<String> faults = List.of();
 
-    @Option(names = "--seed", description = "Of schedule and flow; a new one if not given.")
+    @Option(names = "--seed", description = "Seed for the fault schedule and the order flow (default: random).")
     private Long seed;
 
-    @Option(names = "--rate", defaultValue = "300", description = "Commands a second (${DEFAULT-VALUE}).")
+    @Option(names = "--rate", defaultValue = "300", description = "Commands per second (default: ${DEFAULT-VALUE}).")
     private int rate;
 
     @Option(names = "--dir", paramLabel = "DIR",
-        description = "For the run's files; a temporary directory if not given.")
+        description = "Directory for the run's files (default: a temporary directory).")
     private Path directory;
 
-    @Option(names = "--keep", description = "Keep the files even if all is well.")
+    @Option(names = "--keep", description = "Keep the files after a successful run.")
     private boolean keep;
 
     @Option(names = "--planted", paramLabel = "NAME|all",
-        description = "Runs with a mistake planted on purpose, which must be caught; all of them one after the other. "
-            + "The mistakes are among the test classes, which the launcher's build makes beside the jar.")
+        description = "Inject the named bug, or each bug in turn, and check that the run detects it. Requires the test"
+            + " classes of a source build.")
     private String planted;
 
     @Option(names = "--scenario", paramLabel = "NAME|all",
-        description = "Plays an outage of its own in place of the random schedule, or all of them one after the other.")
+        description = "Run the named failure scenario, or the cluster scenarios in turn, instead of random faults.")
     private String scenario;
 
-    @Option(names = "--runs", defaultValue = "1", description = "Of each scenario (${DEFAULT-VALUE}).")
+    @Option(names = "--runs", defaultValue = "1",
+        description = "Number of runs of each scenario (default: ${DEFAULT-VALUE}).")
     private int runs;
 
     @Option(names = "--journal",
-        description = "Checks an embedded exchange's journal in place of sites: kills, power cuts, a full disk, turned "
-            + "bits, forgeries.")
+        description = "Test the journal of an embedded exchange with process kills, power cuts, a full disk, bit flips"
+            + " and forged records.")
     private boolean journal;
 
     @Option(names = "--engine",
-        description = "Checks the matching engine in place of sites: held against a naive reference on random "
-            + "commands. The reference is among the test classes, which the launcher's build makes.")
+        description = "Compare the matching engine with the reference engine on random commands. Requires the test"
+            + " classes of a source build.")
     private boolean engine;
 
     @Option(names = "--hostile-policies",
-        description = "With --engine: risk, fee and allocation policies answer and throw at random, and no invariant "
-            + "may break; there is no reference for that.")
+        description = "With --engine: use risk, fee and allocation policies that return random results and throw"
+            + " exceptions. Checks the invariants only, without the reference engine.")
     private boolean hostilePolicies;
 
     @Option(names = "--commands", defaultValue = "20000000", description = "With --engine (${DEFAULT-VALUE}).")
     private long commands;
 
     @Option(names = "--kills", defaultValue = "100",
-        description = "With --journal (${DEFAULT-VALUE}), or the scenarios fix-failover and json-failover (20).")
+        description = "Number of process kills with --journal (default: ${DEFAULT-VALUE}), or in the scenarios"
+            + " fix-failover and json-failover (default: 20).")
     private int kills;
 
     @Option(names = "--cuts", defaultValue = "20",
-        description = "Of power, with --journal, for each durability (${DEFAULT-VALUE}).")
+        description = "With --journal: number of power cuts for each durability mode (default: ${DEFAULT-VALUE}).")
     private int cuts;
 
     @Option(names = "--simulate",
-        description = "Runs the protocol, the engine and the client against a simulated clock, network and disks. The "
-            + "same seed gives the same run. Needs no root. With --planted, puts a known bug back and must find it.")
+        description = "Run the protocol, the engine and the client against a simulated clock, network and disks. The"
+            + " same seed gives the same run. Does not require root. With --planted, check that the simulation detects"
+            + " a known bug.")
     private boolean simulate;
 
     @Option(names = "--seeds", defaultValue = "10000",
-        description = "With --simulate: how many consecutive seeds to run (${DEFAULT-VALUE}).")
+        description = "With --simulate: number of consecutive seeds to run (default: ${DEFAULT-VALUE}).")
     private long seeds;
 
     private final RunComponents parts;
@@ -158,7 +162,7 @@ public final class VerifyCommand implements Callable<Integer> {
             VirtualNetwork.unavailable() == null ? LoopDisk.unavailable() : VirtualNetwork.unavailable();
         if (unavailable != null) {
             report.field("verdict", Verdict.UNKNOWN.name()).field("reason", unavailable).end();
-            spec.commandLine().getErr().println("verify is not able to check anything: " + unavailable);
+            spec.commandLine().getErr().println("verify cannot run on this host: " + unavailable);
             return ExitCode.NOT_ABLE;
         }
         if (scenario != null && parts != null) {
@@ -205,7 +209,7 @@ public final class VerifyCommand implements Callable<Integer> {
         try {
             return planted.equals("all") ? List.of(InjectedBug.values()) : List.of(InjectedBug.of(planted));
         } catch (final IllegalArgumentException e) {
-            throw new ParameterException(spec.commandLine(), "--planted takes all, or one of "
+            throw new ParameterException(spec.commandLine(), "--planted is '" + planted + "'; expected all, or one of "
                 + Stream.of(InjectedBug.values()).map(InjectedBug::label).toList());
         }
     }
@@ -222,9 +226,9 @@ public final class VerifyCommand implements Callable<Integer> {
         try {
             return scenario.equals("all") ? List.of(Scenario.values()) : List.of(Scenario.of(scenario));
         } catch (final IllegalArgumentException e) {
-            throw new ParameterException(spec.commandLine(), "--scenario takes all, or one of "
-                + Stream.of(Scenario.values()).map(Scenario::label).toList() + ", " + GatewayFailover.NAMES + " and "
-                + AlertDrill.NAME);
+            throw new ParameterException(spec.commandLine(), "--scenario is '" + scenario + "'; expected all, or one"
+                + " of " + Stream.of(Scenario.values()).map(Scenario::label).toList() + ", " + GatewayFailover.NAMES
+                + " and " + AlertDrill.NAME);
         }
     }
 

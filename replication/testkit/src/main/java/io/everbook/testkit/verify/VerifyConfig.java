@@ -11,16 +11,16 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
- * What a run is to do.
+ * The settings of a verification run.
  *
- * @param seed       of the schedule and the flow.
- * @param minutes    of time with a fault in force or being recovered from.
- * @param faults     the kinds that strike; empty for all.
- * @param rate       commands a second, over all sessions.
- * @param directory  for the run's files; null for a temporary one.
- * @param keep       keep the files even if all is well.
- * @param checkEarly check after every period, and end at the first violation.
- * @param scenario   that is played; null: none is.
+ * @param seed the seed of the fault schedule and the order flow.
+ * @param minutes the total time with a fault active or in recovery.
+ * @param faults the kinds of fault to inject, or empty for all.
+ * @param rate commands per second across all sessions.
+ * @param directory the directory for the run's files, or null for a temporary one.
+ * @param keep whether to keep the files after a successful run.
+ * @param checkEarly whether to check after every period and stop at the first violation.
+ * @param scenario the scenario to run, or null for none.
  */
 record VerifyConfig(
     long seed,

@@ -15,8 +15,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * Tells what a run did and showed: on the screen, as the command's JSON object, and whole, every fault included, in a
- * file.
+ * Reports the results of a run as text or JSON, and writes a report file that also lists every fault.
  */
 final class VerifyReport {
     private static final int FIRST_FEW = 5;
@@ -73,18 +72,18 @@ final class VerifyReport {
             run.checks().lastSequence());
         final Map<String, Long> gaps = run.faults().longestGapMsByKind();
         run.faults().countByKind().forEach((kind, count) ->
-            report.line("  %-28s %4d   longest silence %,7d ms%s", kind, count, gaps.get(kind), withMajority(kind)));
+            report.line("  %-28s %4d   longest outage %,7d ms%s", kind, count, gaps.get(kind), withMajority(kind)));
         printInvariants(report);
         report.line("%s", run.separateVerdicts());
         report.line("%s", run.verdict());
         if (run.verdict() != Verdict.VALID) {
-            report.line("files are in %s; the same schedule again: %s", workspace.disk(), repeat);
+            report.line("files are in %s; to repeat the schedule, run: %s", workspace.disk(), repeat);
         }
     }
 
     private String withMajority(final String kind) {
         final Long ms = run.silences().get(kind);
-        return ms == null ? "" : String.format(", %,7d ms while a majority was well", ms);
+        return ms == null ? "" : String.format(", %,7d ms with a healthy majority", ms);
     }
 
     private void printInvariants(final Report report) {
@@ -137,9 +136,7 @@ final class VerifyReport {
         return invariants;
     }
 
-    /**
-     * The silences of the faults that struck a site.
-     */
+    /** Summarises the outages during site faults. */
     private Map<String, Object> rto() {
         final List<Long> gaps = run.faults().records().stream().filter(record -> record.kind().strikesSite())
             .map(record -> record.gapNs() / 1_000_000).sorted().toList();

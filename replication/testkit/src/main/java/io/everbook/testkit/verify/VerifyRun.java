@@ -39,7 +39,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * A run from the making of the network to the checks.
+ * One verification run. It creates the network, starts the sites and clients, runs a script and checks the results.
  */
 final class VerifyRun implements AutoCloseable {
     private static final String KEPT = ".kept";
@@ -66,13 +66,13 @@ final class VerifyRun implements AutoCloseable {
     private long levelSequence;
 
     /**
-     * Makes the network and prepares the sites.
+     * Creates the network and prepares the sites.
      *
-     * @param config    of the run.
-     * @param workspace for its files.
-     * @param parts     the processes and clients to use.
-     * @param cleanup   told what to end.
-     * @param live      told what happens.
+     * @param config the settings of the run.
+     * @param workspace the directories of the run.
+     * @param parts the site processes and clients to use.
+     * @param cleanup registers the resources to release on interruption.
+     * @param live receives progress messages.
      */
     VerifyRun(
         final VerifyConfig config, final Workspace workspace, final RunComponents parts, final Cleanup cleanup,
@@ -109,7 +109,7 @@ final class VerifyRun implements AutoCloseable {
             List.of(Invariant.I7, Invariant.I8).forEach(tally::spare);
         }
         if (CpuShares.unavailable() != null) {
-            stage.warn("NO EQUAL SHARES: a busy neighbour is everybody's", CpuShares.unavailable());
+            stage.warn("NO EQUAL SHARES: a busy neighbour slows down all sites", CpuShares.unavailable());
         }
     }
 
@@ -135,7 +135,7 @@ final class VerifyRun implements AutoCloseable {
                 end();
             }
         } catch (final RuntimeException e) {
-            tally.violated(Invariant.RUN, "the run broke off: " + e);
+            tally.violated(Invariant.RUN, "the run was aborted: " + e);
         }
         stop();
         check();
@@ -161,11 +161,7 @@ final class VerifyRun implements AutoCloseable {
         return counts;
     }
 
-    /**
-     * The longest silence of each kind of fault while a majority of sites was well.
-     *
-     * @return milliseconds, by label.
-     */
+    /** {@return the longest outage with a healthy majority, in milliseconds by fault label} */
     Map<String, Long> silences() {
         return silences;
     }
@@ -232,15 +228,15 @@ final class VerifyRun implements AutoCloseable {
         clients.sendLast(SETTLE_MS);
         settle();
         tally.check(Invariant.RUN, stage.watch(() -> isLevel(stage.well()), SETTLE_MS),
-            () -> "the sites that are well did not come to one sequence");
+            () -> "the healthy sites did not reach the same sequence");
     }
 
     private void settle() {
         tally.check(Invariant.RUN, stage.watch(() -> clients.open() == 0, SETTLE_MS),
-            () -> clients.open() + " commands stay open in the end");
+            () -> clients.open() + " commands are unresolved at the end of the run");
     }
 
-    /** Sites go on reporting to the log, so that this holds for a moment: it is the sequence that counts. */
+    /** Sites keep writing reports to the log, so their sequences are equal only briefly. */
     private boolean isLevel(final List<SiteProcess> well) {
         levelSequence = well.stream().mapToLong(site -> site.state().sequence()).min().orElse(0);
         return well.stream().mapToLong(site -> site.state().sequence()).distinct().count() == 1;
@@ -283,7 +279,7 @@ final class VerifyRun implements AutoCloseable {
             tally.checked(Invariant.SITE_LOGS, 1);
         }
         faults.records().stream().filter(FaultRecord::isOver).forEach(record -> tally.check(Invariant.I10,
-            record.gapNs() <= boundNs(record), () -> record.kind().label() + ": no answer for "
+            record.gapNs() <= boundNs(record), () -> record.kind().label() + ": no response for "
                 + record.gapNs() / 1_000_000 + " ms"));
     }
 

@@ -1,5 +1,5 @@
 /**
- * Fault injection on real sites with a checked history: a seeded schedule of nemeses over sites, links and clients, and
- * the verdict from what clients saw and what every site's journal holds.
+ * The {@code verify} and {@code plan} commands. A run injects a seeded schedule of faults into real sites, links and
+ * clients, and derives its verdict from the client history and the sites' journals.
  */
 package io.everbook.testkit.verify;

@@ -29,8 +29,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Causes what each alert is for, in three members and a standby under order flow. A real Prometheus must fire that
- * alert and no other, and all must be quiet again once the cause is gone.
+ * Causes the condition of each alert on three members and a standby under load. A real Prometheus server must fire the
+ * expected alerts and no others, and the alerts must clear when the cause is removed.
  */
 public final class AlertDrill {
     /** Of the scenario. */
@@ -58,16 +58,16 @@ public final class AlertDrill {
     }
 
     /**
-     * Plays it.
+     * Runs the drill.
      *
-     * @param directory for its files; null for a temporary one.
-     * @param keep whether they stay if all is well.
-     * @param report is told of each alert.
+     * @param directory the directory for its files, or null for a temporary one.
+     * @param keep whether to keep the files after a successful run.
+     * @param report receives the result for each alert.
      * @return the exit code.
      */
     public static int run(final Path directory, final boolean keep, final Report report) {
         if (!SystemCommand.exists("prometheus")) {
-            throw new EverbookException("no prometheus on the path: install it");
+            throw new EverbookException("prometheus is not on the PATH: install it");
         }
         final Workspace workspace = new Workspace("verify", directory);
         final List<String> failures = play(workspace, report);
@@ -101,7 +101,7 @@ public final class AlertDrill {
     private List<String> play() throws IOException {
         expect("no console runs", "EverbookUnwatched");
         try (Console console = watched.console(prometheus.consolePort)) {
-            report.line("the page is at http://127.0.0.1:%d/", console.port());
+            report.line("the console is at http://127.0.0.1:%d/", console.port());
             awaitQuiet();
             expect("all is well");
             clock();
@@ -152,7 +152,7 @@ public final class AlertDrill {
         expect(cause, alert);
         lost.forEach(SiteProcess::start);
         Waiting.until(() -> lost.stream().allMatch(site -> site.state().caughtUp()), 2 * PATIENCE_MS,
-            () -> "the sites to be back; see " + workspace.logs());
+            () -> "the sites to catch up; see " + workspace.logs());
         awaitQuiet();
     }
 
@@ -185,13 +185,13 @@ public final class AlertDrill {
         fired.put(cause, seen);
         report.line("%s: %s", cause, seen);
         if (!seen.equals(expected)) {
-            failures.add(cause + ": " + seen + " fired in place of " + expected);
+            failures.add(cause + ": " + seen + " fired; expected " + expected);
         }
     }
 
     private void awaitQuiet() {
         if (!Waiting.holds(() -> look(new HashSet<>()).isEmpty(), PATIENCE_MS)) {
-            failures.add(prometheus.firing() + " go on firing without a cause");
+            failures.add(prometheus.firing() + " did not clear after the cause was removed");
         }
     }
 

@@ -15,7 +15,9 @@ import java.net.Proxy;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 
-/** The console of a trial's sites, and what it serves. */
+/**
+ * Starts a console for the sites of a test and fetches its pages.
+ */
 public final class Consoles {
     private static final int TIMEOUT_MS = 5_000;
 

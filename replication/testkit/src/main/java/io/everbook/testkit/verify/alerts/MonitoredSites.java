@@ -15,7 +15,9 @@ import org.agrona.CloseHelper;
 
 import java.util.List;
 
-/** Sites as processes on loopback, under order flow. */
+/**
+ * Site processes on the loopback interface under a generated order flow, for tests of monitoring.
+ */
 final class MonitoredSites implements AutoCloseable {
     private static final int RATE = 1_000;
     private static final long LOGON_MS = 20_000;

@@ -21,7 +21,10 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** A Prometheus on loopback that scrapes one console, with the shipped alerts and their times cut to seconds. */
+/**
+ * A Prometheus server on the loopback interface that scrapes one console. It uses the shipped alert rules with their
+ * durations shortened to seconds.
+ */
 final class Prometheus implements AutoCloseable {
     private static final Map<String, String> SHORTER = Map.of(
         "for: \\w+", "for: 4s", "\\[10m]", "[12s]", "\\[1h], 6 \\* 3600", "[20s], 120", "offset 15m", "offset 10s");
@@ -56,7 +59,7 @@ final class Prometheus implements AutoCloseable {
     Set<String> firing() {
         final String answer = Consoles.get(port, "/api/v1/alerts");
         if (!answer.startsWith("200 ")) {
-            throw new EverbookException("Prometheus tells no alerts: " + answer);
+            throw new EverbookException("the Prometheus alert query failed: " + answer);
         }
         return JsonParser.parseString(answer.substring("200 ".length())).getAsJsonObject().getAsJsonObject("data")
             .getAsJsonArray("alerts").asList().stream().map(JsonElement::getAsJsonObject)

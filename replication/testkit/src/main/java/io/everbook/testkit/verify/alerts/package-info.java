@@ -1,4 +1,4 @@
 /**
- * Sites on loopback with a console and a Prometheus beside them, and the rehearsal of every alert.
+ * Tests the shipped alert rules with real sites, a console and a Prometheus server on the loopback interface.
  */
 package io.everbook.testkit.verify.alerts;

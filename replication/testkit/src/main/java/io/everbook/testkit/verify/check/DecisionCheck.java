@@ -27,8 +27,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Follows every session through the records by the protocol's rules: what is decided, what is a repeat, what must be
- * refused; and whether some client sent it.
+ * Checks each record against the session protocol: whether a client sent the command, and whether it had to be decided,
+ * treated as a duplicate or refused.
  */
 final class DecisionCheck {
     private static final Set<Integer> FROM_LOG = Set.of(
@@ -68,7 +68,7 @@ final class DecisionCheck {
             acceptFromLog(record);
         } else if (FROM_SITES.contains(record.template())) {
             tally.check(Invariant.I3, isQuiet(record) && record.signals().isEmpty(),
-                () -> at(record) + "a site's own word, template " + record.template() + ", has events");
+                () -> at(record) + "a site's internal message with template " + record.template() + " has events");
         } else {
             acceptFromClient(record);
         }
@@ -76,7 +76,7 @@ final class DecisionCheck {
 
     private void acceptFromLog(final ParsedRecord record) {
         tally.check(Invariant.I3, FROM_LOG.contains(record.template()) && isQuiet(record) && record.signals().isEmpty(),
-            () -> at(record) + "the log itself sent template " + record.template());
+            () -> at(record) + "unexpected internal record with template " + record.template());
         if (record.template() == ConnectionClosedDecoder.TEMPLATE_ID) {
             closed.wrapAndApplyHeader(record.view().buffer(), record.view().commandOffset(), message);
             final long connection = closed.connection();
@@ -88,10 +88,10 @@ final class DecisionCheck {
         final SessionFacts facts = history.session(record.session());
         final SessionModel model = models.get(record.session());
         tally.check(Invariant.I3, record.view().connection() > 0,
-            () -> at(record) + "came over no connection of a client: " + record.view().connection());
+            () -> at(record) + "the command did not come from a client connection: " + record.view().connection());
         if (facts == null || model == null) {
             tally.check(Invariant.I3, record.events().isEmpty() && facts != null,
-                () -> at(record) + "session " + record.session() + " is no client's");
+                () -> at(record) + "session " + record.session() + " does not belong to any client");
         } else if (record.template() == LogonDecoder.TEMPLATE_ID) {
             acceptLogon(record, model);
         } else if (record.template() == TestRequestDecoder.TEMPLATE_ID) {
@@ -108,12 +108,12 @@ final class DecisionCheck {
         checkLastNumber(record, model);
     }
 
-    /** What a session is told of its position is what it was left at, whoever leads by now. */
+    /** The last command number reported to a session must be correct, whichever site is the leader. */
     private void checkLastNumber(final ParsedRecord record, final SessionModel model) {
         record.signals().stream().filter(signal -> signal.template() != CommandRefusedDecoder.TEMPLATE_ID)
             .forEach(signal -> tally.check(Invariant.I5, signal.number() == model.lastDecided(),
-                () -> at(record) + "session " + record.session() + " is told command " + signal.number()
-                    + " for its last, which is " + model.lastDecided()));
+                () -> at(record) + "session " + record.session() + " received last command number " + signal.number()
+                    + "; expected " + model.lastDecided()));
         checkNothingDecided(record);
     }
 
@@ -136,7 +136,7 @@ final class DecisionCheck {
             && terminal.commandNumber() == record.number(),
             () -> at(record) + "command " + record.number() + " has " + record.terminals() + " terminal responses");
         tally.check(Invariant.I6, bound, () -> at(record) + "session " + record.session() + " command "
-            + record.number() + " was taken from a connection that another logon had fenced");
+            + record.number() + " was accepted from a connection that another logon had fenced");
         if (record.number() != model.lastDecided() + 1) {
             duplicated += record.number() <= model.lastDecided() ? 1 : 0;
             tally.violated(Invariant.I1, at(record) + "session " + record.session() + " command " + record.number()
@@ -164,7 +164,7 @@ final class DecisionCheck {
                 if (before != UNSEEN) {
                     duplicated++;
                     tally.violated(Invariant.I1, at(record) + "client order " + Long.toHexString(tag)
-                        + " was decided at sequence " + before + " already");
+                        + " was already decided at sequence " + before);
                 }
             });
         }
@@ -185,7 +185,7 @@ final class DecisionCheck {
                 && record.signals().get(0).reason().value() == first.result();
         }
         tally.check(Invariant.I8, right, () -> at(record) + "session " + record.session() + " command "
-            + record.number() + ", first decided as " + first + ", was answered " + record.signals());
+            + record.number() + ", first decided as " + first + ", got the response " + record.signals());
     }
 
     private void checkRefused(final ParsedRecord record, final SessionModel model, final boolean bound) {
@@ -194,8 +194,8 @@ final class DecisionCheck {
             && record.signals().get(0).expected() == model.lastDecided() + 1
             : isRefused(record, Reason.NOT_LOGGED_ON);
         tally.check(Invariant.I7, right, () -> at(record) + "session " + record.session() + " command "
-            + record.number() + ", with " + model.lastDecided() + " decided, " + (bound ? "" : "not ")
-            + "logged on, was answered " + record.signals());
+            + record.number() + " (last decided " + model.lastDecided() + ", " + (bound ? "" : "not ")
+            + "logged on) got the response " + record.signals());
     }
 
     private void checkNothingDecided(final ParsedRecord record) {

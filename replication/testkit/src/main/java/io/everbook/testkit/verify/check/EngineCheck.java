@@ -17,8 +17,8 @@ import java.util.TreeMap;
 import java.util.function.LongPredicate;
 
 /**
- * Computes every record anew, in an engine from genesis and in engines from the sites' snapshots, and compares events
- * and full hashes. A site's snapshot holds the hash that its engine had then.
+ * Replays every record in an engine that starts empty and in engines restored from the sites' snapshots, and compares
+ * the events and full hashes. Each snapshot contains the hash of the engine that wrote it.
  */
 final class EngineCheck {
     private static final int HASH_EVERY = 2_000;
@@ -76,8 +76,8 @@ final class EngineCheck {
             record.eventsLength());
         if (!equal) {
             differs = true;
-            tally.check(Invariant.I11, false, () -> "sequence " + record.sequence()
-                + ": computed anew, the command has other events or another time than recorded");
+            tally.check(Invariant.I11, false, () -> "sequence " + record.sequence() + ": the replayed events or"
+                + " timestamp differ from the record");
         }
     }
 
@@ -85,7 +85,7 @@ final class EngineCheck {
         try {
             final MatchingEngine engine = SnapshotFile.load(file).restore(config);
             tally.check(Invariant.I11, engine.fullHash() == genesis.fullHash(), () -> "at sequence "
-                + genesis.sequence() + " the engine of " + site + " had another full hash than from genesis");
+                + genesis.sequence() + " the full hash of " + site + " differs from that of a complete replay");
             restored.put(site, engine);
         } catch (final EverbookException e) {
             tally.check(Invariant.I11, false, () -> "the snapshot " + file + " cannot be restored: " + e.getMessage());
@@ -98,7 +98,8 @@ final class EngineCheck {
         final List<String> different = new ArrayList<>();
         restored.forEach((site, engine) -> {
             if (!tally.check(Invariant.I11, engine.fullHash() == expected, () -> "at sequence " + sequence
-                + " an engine from the newest snapshot of " + site + " has another full hash than one from genesis")) {
+                + " the full hash of a replay from the newest snapshot of " + site + " differs from that of a complete"
+                + " replay")) {
                 different.add(site);
             }
         });

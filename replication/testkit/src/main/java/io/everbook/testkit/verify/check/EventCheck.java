@@ -5,7 +5,7 @@ import io.everbook.protocol.OrderExecutedDecoder;
 import java.util.List;
 
 /**
- * Holds what clients saw against the records: every numbered event, and every signal.
+ * Compares every numbered event and every signal that the clients received with the journal.
  */
 final class EventCheck {
     private final HistoryFacts history;
@@ -30,7 +30,7 @@ final class EventCheck {
         this.complete = complete;
     }
 
-    /** Fills that a client was not told, or told otherwise. */
+    /** Returns the number of fills that a client missed or received with different content. */
     long fillsDifferent() {
         return fillsDifferent;
     }
@@ -50,12 +50,12 @@ final class EventCheck {
      */
     void end(final long lastSequence) {
         tally.check(Invariant.I6, history.signalsLeft(lastSequence) == 0 || !complete,
-            () -> "signals were sent of sequences below " + lastSequence + " that no record has");
+            () -> "clients received signals for sequences below " + lastSequence + " that have no record");
         for (final SessionFacts facts : history.sessions()) {
             final SessionModel model = decisions.model(facts.session());
             final long last = model == null ? 0 : model.lastEvent();
             tally.check(Invariant.I23, !complete || facts.lastSeen() <= last, () -> "session " + facts.session()
-                + " saw events up to " + facts.lastSeen() + ", the journal ends at " + last);
+                + " received events up to " + facts.lastSeen() + ", but its last event in the journal is " + last);
         }
     }
 
@@ -63,8 +63,8 @@ final class EventCheck {
         final SessionModel model = decisions.model(told.session());
         final SessionFacts facts = history.session(told.session());
         if (model == null || facts == null) {
-            tally.violated(Invariant.I23, "sequence " + record.sequence() + ": an event for session "
-                + told.session() + ", which is no client's");
+            tally.violated(Invariant.I23, "sequence " + record.sequence() + " has an event for the unknown session "
+                + told.session());
             return;
         }
         final long number = told.event().eventNumber();
@@ -75,8 +75,8 @@ final class EventCheck {
         fillsDifferent += seen != told.event().hash() && complete && facts.missesNothing()
             && told.event().template() == OrderExecutedDecoder.TEMPLATE_ID ? 1 : 0;
         if (seen != 0) {
-            tally.check(Invariant.I23, seen == told.event().hash(), () -> "session " + told.session() + " saw event "
-                + number + " otherwise than sequence " + record.sequence() + " has it");
+            tally.check(Invariant.I23, seen == told.event().hash(), () -> "session " + told.session()
+                + " received event " + number + " with content that differs from sequence " + record.sequence());
         } else if (complete && facts.missesNothing()) {
             tally.violated(Invariant.I23, "session " + told.session() + " never saw event " + number + " of sequence "
                 + record.sequence());

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * A history read and put in order: by session, and signals by sequence.
+ * Reads a client history and indexes it by session. Signals are indexed by sequence.
  */
 final class HistoryFacts {
     private final Int2ObjectHashMap<SessionFacts> sessions = new Int2ObjectHashMap<>();
@@ -94,7 +94,7 @@ final class HistoryFacts {
     private void closed(final SessionFacts facts, final HistoryReader entry) {
         if (entry.number(0) != 0) {
             tally.violated(Invariant.I5, "session " + facts.session() + " client " + entry.client()
-                + ": the exchange knew less than it had answered");
+                + ": the exchange reported a position below one that it had acknowledged");
         }
     }
 

@@ -1,14 +1,14 @@
 package io.everbook.testkit.verify.check;
 
 /**
- * A command that had no answer at some moment, and how its session came to know what became of it.
+ * A command that was in doubt at some point, and how its session learned the outcome.
  *
- * @param session  whose it is.
- * @param number   of it.
- * @param asked    how.
- * @param sequence where it was decided; 0 while it isn't known.
- * @param result   of the decision: 0 if accepted, else the reason.
- * @param answerNs from its submission to its answer.
+ * @param session the session id.
+ * @param number the command number.
+ * @param asked how the command was resolved.
+ * @param sequence the sequence at which it was decided, or 0 if unknown.
+ * @param result 0 if it was accepted, otherwise the reject reason.
+ * @param answerNs the time from submission to response.
  */
 public record InDoubt(int session, long number, Asked asked, long sequence, int result, long answerNs) {
     /** How a command in doubt came to its answer. */
@@ -37,10 +37,10 @@ public record InDoubt(int session, long number, Asked asked, long sequence, int 
     }
 
     /**
-     * Tells it of a submission.
+     * Classifies a submission.
      *
-     * @param logonNs when the next logon was answered.
-     * @param last    the newest command that was decided by then.
+     * @param logonNs when the next logon was acknowledged.
+     * @param last the number of the last command decided by then.
      */
     static InDoubt of(final Submission submission, final long logonNs, final long last) {
         return new InDoubt(submission.session, submission.number, asked(submission, logonNs, last),

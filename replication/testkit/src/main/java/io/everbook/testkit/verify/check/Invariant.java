@@ -1,7 +1,7 @@
 package io.everbook.testkit.verify.check;
 
 /**
- * What must hold in every run.
+ * The invariants that every run on real sites checks. They are described in {@code docs/internals/testing.md}.
  */
 public enum Invariant {
     /** Acknowledged: exactly once in every surviving site's journal. */
@@ -32,7 +32,7 @@ public enum Invariant {
     I22,
     /** What clients saw is what the journal holds, each event once and in order. */
     I23,
-    /** While a majority of sites can reach each other and the clients, no silence is longer than the limit. */
+    /** No outage exceeds the limit while a majority of sites can reach each other and the clients. */
     I28,
     /** No error in a site's log that no fault explains. */
     SITE_LOGS,

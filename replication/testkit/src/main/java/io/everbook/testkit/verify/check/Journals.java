@@ -13,8 +13,8 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * Reads the sites' journals side by side. The longest one is the reference that the checks are given; each of the
- * others must be equal to it, byte for byte, as far as it goes.
+ * Reads all sites' journals in step. The longest journal is the input for the other checks, and every other journal
+ * must be a byte-identical prefix of it.
  */
 final class Journals {
     private final Tally tally;
@@ -94,7 +94,7 @@ final class Journals {
             return;
         }
         other.ended = !tally.check(Invariant.I2, isEqual(longest.record, other.record), () -> "sequence "
-            + longest.record.sequence() + " is not the same at " + longest.site + " and " + other.site);
+            + longest.record.sequence() + " differs between " + longest.site + " and " + other.site);
     }
 
     private boolean next(final Reading reading) {

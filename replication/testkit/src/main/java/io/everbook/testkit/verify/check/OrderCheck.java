@@ -8,7 +8,7 @@ import java.util.EnumSet;
 import java.util.Set;
 
 /**
- * Follows what the records as a whole must keep: sequence, time, epoch, and the instruments' states.
+ * Checks that sequences, timestamps, epochs and instrument states are consistent from one record to the next.
  */
 final class OrderCheck {
     private static final Set<InstrumentState> TAKING_ORDERS =
@@ -27,8 +27,8 @@ final class OrderCheck {
     void accept(final ParsedRecord record) {
         final long before = sequence;
         tally.check(Invariant.I4, record.sequence() == before + 1 && record.view().timeNs() >= timeNs,
-            () -> "sequence " + record.sequence() + " of time " + record.view().timeNs() + " comes after " + before
-                + " of time " + timeNs);
+            () -> "sequence " + record.sequence() + " with time " + record.view().timeNs() + " follows sequence "
+                + before + " with time " + timeNs);
         tally.check(Invariant.I6, record.view().epoch() >= epoch, () -> "sequence " + record.sequence() + " of epoch "
             + record.view().epoch() + " comes after epoch " + epoch);
         sequence = record.sequence();

@@ -26,7 +26,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A journal's record taken apart. Reused from record to record.
+ * A decoded journal record. One instance is reused for all records.
  */
 final class ParsedRecord extends EventTap {
     private final EventDispatcher dispatcher = new EventDispatcher();
@@ -105,7 +105,7 @@ final class ParsedRecord extends EventTap {
         return windowDefined;
     }
 
-    /** Sides of trades that were told since the first record. */
+    /** Returns the number of fills since the first record. */
     long fills() {
         return fills;
     }
@@ -120,7 +120,7 @@ final class ParsedRecord extends EventTap {
         return acceptedInstrument;
     }
 
-    /** The states that are told, by instrument. */
+    /** Returns the state changes in this record, by instrument. */
     Map<Integer, InstrumentState> changed() {
         return changed;
     }

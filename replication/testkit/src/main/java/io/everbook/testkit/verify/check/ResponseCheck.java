@@ -6,7 +6,8 @@ import java.util.Arrays;
 import java.util.Comparator;
 
 /**
- * Holds every submission against the decisions: acknowledged and there, given up and absent, in the order of real time.
+ * Compares every submission with the journal. Acknowledged commands must be present, commands known as never sequenced
+ * must be absent, and the sequences must respect real-time order.
  */
 final class ResponseCheck {
     private final HistoryFacts history;
@@ -41,8 +42,8 @@ final class ResponseCheck {
             checkThere(submission, decision);
         } else if (submission.neverSequenced) {
             tally.check(Invariant.I7, decision == null || decision.digest() != submission.digest
-                || isOfAnother(submission), () -> submission + " was never to be sequenced, and is at sequence "
-                + decision.sequence());
+                || isOfAnother(submission), () -> submission + " was reported as never sequenced, but is at sequence "
+                    + decision.sequence());
         } else {
             unresolved++;
         }
@@ -52,11 +53,12 @@ final class ResponseCheck {
         final boolean there = decision != null && decision.sequence() == submission.sequence
             && decision.result() == submission.result && decision.digest() == submission.digest;
         lost += there ? 0 : 1;
-        tally.check(Invariant.I1, there, () -> submission + ", acknowledged " + submission.result + " at sequence "
-            + submission.sequence + ", has in the journal " + decision);
+        tally.check(Invariant.I1, there, () -> submission + " was acknowledged with " + submission.result
+            + " at sequence " + submission.sequence + ", but the journal has " + decision);
         tally.check(Invariant.I10, there, () -> submission + " was acknowledged and is lost");
         if (submission.resent) {
-            tally.check(Invariant.I7, there, () -> submission + " was in doubt, and is not what its answer says");
+            tally.check(Invariant.I7, there, () -> submission + " was in doubt, and its response does not match the"
+                + " journal");
         }
     }
 

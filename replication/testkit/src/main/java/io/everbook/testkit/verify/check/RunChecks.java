@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.function.LongPredicate;
 
 /**
- * All checks of histories and journals.
+ * Runs all checks on the client history and the journals of a run.
  */
 public final class RunChecks {
     /** Of a client in another process, which has no history here and keeps its own count. */
@@ -76,11 +76,11 @@ public final class RunChecks {
     }
 
     /**
-     * Sides of trades, each told to a session.
+     * Counts of fills. Each trade has one fill for each side.
      *
-     * @param all       of them.
-     * @param passive   those of orders that rested.
-     * @param different those that a client saw otherwise, or not at all.
+     * @param all all fills.
+     * @param passive the fills of resting orders.
+     * @param different the fills that a client missed or received with different content.
      */
     public record Fills(long all, long passive, long different) {
     }
@@ -164,11 +164,7 @@ public final class RunChecks {
             .flatMap(session -> session.inDoubtAt(timeNs)).toList();
     }
 
-    /**
-     * Commands whose fate the histories don't tell.
-     *
-     * @return the count.
-     */
+    /** {@return the number of commands whose outcome is not in the history} */
     public long unresolved() {
         return unresolved;
     }

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * What one session's clients did and were told, as their history has it.
+ * Everything that the clients of one session sent and received, according to the history.
  */
 final class SessionFacts {
     private final Long2ObjectHashMap<Submission> newest = new Long2ObjectHashMap<>();
@@ -91,7 +91,7 @@ final class SessionFacts {
         final int client, final long number, final long digest, final long tag, final long timeNs) {
         final Submission before = newest.get(number);
         if (missesNothing && before != null && before.client == client && !before.answered && !before.neverSequenced) {
-            tally.violated(Invariant.I7, before + " was given up without an outcome, and its number used anew");
+            tally.violated(Invariant.I7, before + " was abandoned without an outcome, and its number was reused");
         }
         final Submission submission = new Submission(session, number, client, digest, tag, timeNs, before);
         submission.neverSequenced = missesNothing
@@ -105,7 +105,7 @@ final class SessionFacts {
         return before != null && before.client != client && before.answered;
     }
 
-    /** A client was told of a loss: nothing kept may be in it, and a stand-in takes the number of each command. */
+    /** Handles a loss report. It must name no surviving command, and a placeholder takes each lost number. */
     void lost(final int client, final long lastSequence, final long first, final long last, final long firstEvent,
         final long timeNs) {
         final UnsafeBuffer standIn =
@@ -115,7 +115,7 @@ final class SessionFacts {
         for (long number = first; number <= last; number++) {
             final Submission lost = newest.remove(number);
             tally.check(Invariant.I1, lost != null && lost.answered && lost.sequence > lastSequence,
-                () -> lost + " is told as lost, and was not acknowledged above sequence " + lastSequence);
+                () -> lost + " was reported as lost, but was not acknowledged above sequence " + lastSequence);
             submitted(client, number, CommandDigest.of(standIn, 0, standIn.capacity()), 0, timeNs);
         }
         clients.get(client).nextEvent = Math.min(clients.get(client).nextEvent, firstEvent);
@@ -163,15 +163,15 @@ final class SessionFacts {
     }
 
     /**
-     * An event came. A client that fills what is missing is given each once and in order. A bare connection hears the
-     * leaders that it had one beside the other, and of a former one, behind a slow link, what is left after the new
-     * one's first words: it is held to the same bytes for the same number alone.
+     * Handles a received event. A client that recovers gaps must receive each event once and in order. A raw connection
+     * may receive a former leader's delayed events after those of the new leader, so it is checked only for equal bytes
+     * under equal numbers.
      */
     void event(final int client, final long number, final long hash) {
         final ClientFacts facts = clients.get(client);
         if (facts.missesNothing && number != facts.nextEvent) {
-            tally.violated(Invariant.I23, "session " + session + " client " + client + " was given event " + number
-                + " where " + facts.nextEvent + " was due");
+            tally.violated(Invariant.I23, "session " + session + " client " + client + " received event " + number
+                + "; expected " + facts.nextEvent);
         }
         facts.nextEvent = number + 1;
         note(number, hash);
@@ -195,7 +195,7 @@ final class SessionFacts {
         final int client, final long number, final long sequence, final int result, final long timeNs) {
         final Submission submission = inEarnest(client, number);
         if (submission == null) {
-            tally.violated(Invariant.I3, "session " + session + " was answered on command " + number
+            tally.violated(Invariant.I3, "session " + session + " received a response to command " + number
                 + ", which it never sent");
         } else if (!submission.answered) {
             submission.answered = true;
@@ -204,7 +204,7 @@ final class SessionFacts {
             submission.result = result;
             othersNeverSequenced(number);
         } else if (submission.sequence != sequence || submission.result != result) {
-            tally.violated(Invariant.I8, submission + " has two answers: " + submission.result + " at sequence "
+            tally.violated(Invariant.I8, submission + " has two responses: " + submission.result + " at sequence "
                 + submission.sequence + ", and " + result + " at " + sequence);
         }
     }
@@ -230,8 +230,8 @@ final class SessionFacts {
     }
 
     /**
-     * A client logged on and was told up to where commands are decided: its own above are sent again, those of others
-     * never will be sequenced unless they log on again.
+     * Handles a logon that reported the last decided command. The client resends its own later commands. Those of other
+     * clients are never sequenced unless these clients log on again.
      */
     void loggedOn(final int client, final long lastCommandNumber) {
         owner = client;

@@ -3,8 +3,8 @@ package io.everbook.testkit.verify.check;
 import org.agrona.collections.Long2ObjectHashMap;
 
 /**
- * What a session must look like after the records so far: an account of its own, kept by the rules of the protocol and
- * without the engine.
+ * The expected state of a session after the records read so far. It is derived from the protocol rules, independently
+ * of the engine.
  */
 final class SessionModel {
     private final Long2ObjectHashMap<Decision> decisions = new Long2ObjectHashMap<>();

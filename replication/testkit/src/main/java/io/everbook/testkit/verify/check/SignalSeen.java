@@ -1,11 +1,11 @@
 package io.everbook.testkit.verify.check;
 
 /**
- * A signal that a client was sent.
+ * A signal that a client received.
  *
- * @param session  of the client.
- * @param template of the signal.
- * @param hash     of its bytes.
+ * @param session the client's session.
+ * @param template the signal's template id.
+ * @param hash the hash of the signal's bytes.
  */
 record SignalSeen(int session, int template, long hash) {
 }

@@ -1,7 +1,7 @@
 package io.everbook.testkit.verify.check;
 
 /**
- * A command that a client submitted, and what its session was told of it. Times are of {@link System#nanoTime()}.
+ * A submitted command and the response that its session received. Times come from {@link System#nanoTime()}.
  */
 final class Submission {
     final int session;

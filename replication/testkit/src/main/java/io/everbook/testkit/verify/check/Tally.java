@@ -9,7 +9,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Counts what was checked and what did not hold, and keeps the first examples. Not thread safe.
+ * Counts the checks and violations of each invariant, and keeps the first violations as examples. Not thread-safe.
  */
 public final class Tally {
     private static final int KEPT = 20;

@@ -1,5 +1,5 @@
 /**
- * The checks of a run: the clients' histories and every site's journal against the invariants, each with the count of
- * what was checked.
+ * Checks the client history and every site's journal against the invariants, and counts how often each invariant was
+ * checked.
  */
 package io.everbook.testkit.verify.check;

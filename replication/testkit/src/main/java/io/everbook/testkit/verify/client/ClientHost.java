@@ -18,7 +18,7 @@ import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Where the clients are: their media driver on a host of its own, and what they need to reach the sites.
+ * The host of a run's clients. It provides their media driver and the settings for connecting to the sites.
  */
 public final class ClientHost implements AutoCloseable {
     /** The host's name. */

@@ -8,8 +8,8 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * A client in a process of its own, which may have another build's library. It keeps its own count: the history and its
- * checks know nothing of its session.
+ * A client in a separate process, which may use the library of another build. It counts its own results, because its
+ * session is not part of the checked history.
  */
 public final class ClientProcess implements AutoCloseable {
     /** Of the first participant that trades. */
@@ -45,7 +45,8 @@ public final class ClientProcess implements AutoCloseable {
         process.say("end");
         final String[] words = process.awaitExit(END_MS) ? told.split(" ", 4) : new String[0];
         if (words.length < 4) {
-            throw new EverbookException("the guest didn't end with its count; it said '" + told + "'");
+            throw new EverbookException("the client process exited without printing its counts; its output was '" + told
+                + "'");
         }
         return new Result(Long.parseLong(words[0]), Long.parseLong(words[1]), Long.parseLong(words[2]),
             Path.of(words[3]));

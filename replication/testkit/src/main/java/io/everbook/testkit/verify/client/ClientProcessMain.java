@@ -16,7 +16,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * The program of a {@link ClientProcess}. It uses nothing that the first release lacks.
+ * The main class of a {@link ClientProcess}. It uses only APIs that exist in the first release.
  */
 public final class ClientProcessMain implements EventListener {
     private static final long INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(20);
@@ -80,7 +80,7 @@ public final class ClientProcessMain implements EventListener {
             .side(sent % 2 == 0 ? Side.BUY : Side.SELL).limit(1).quantity(1);
     }
 
-    /** Where the run is gone nobody waits for the count. */
+    /** If the parent process has exited, the counts are no longer needed. */
     private void listen() {
         try {
             isToEnd = System.in.read() >= 0;

@@ -15,7 +15,7 @@ import io.everbook.testkit.flow.Fill;
 import io.everbook.testkit.flow.SeenEvent;
 
 /**
- * Puts on record what one client of a session hears.
+ * Records everything that one client of a session receives.
  */
 class ClientTape extends EventTap implements ClientObserver, LossListener {
     private static final int NO_ANSWER = -1;

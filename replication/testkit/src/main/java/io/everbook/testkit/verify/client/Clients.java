@@ -32,8 +32,8 @@ import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
 /**
- * All sessions of a run on one thread, with what a fault does to them. Every method may be called by another thread;
- * the work is done on the clients'.
+ * Drives all sessions of a run on one client thread and applies client faults to them. Any thread may call the methods;
+ * they hand their work to the client thread.
  */
 public final class Clients implements AutoCloseable {
     private static final long DEFINE_MS = 30_000;
@@ -96,8 +96,8 @@ public final class Clients implements AutoCloseable {
     public void administer(final Command<?> command) {
         final List<CompletableFuture<Reason>> outcome = new ArrayList<>();
         Waiting.until(() -> loop.call(() -> operator.send(command) && outcome.add(operator.recorder().watchLast())),
-            DEFINE_MS, () -> "the operator to be heard");
-        Waiting.until(outcome.get(0)::isDone, DEFINE_MS, () -> "the operator to be answered");
+            DEFINE_MS, () -> "the operator command to be sent");
+        Waiting.until(outcome.get(0)::isDone, DEFINE_MS, () -> "the response to the operator command");
         require(outcome.get(0).join() == Reason.NONE,
             command.getClass().getSimpleName() + " was rejected: " + outcome.get(0).join());
     }
@@ -122,10 +122,10 @@ public final class Clients implements AutoCloseable {
     }
 
     /**
-     * Each session cancels what it has left. That command's answer comes after every event that the session had before,
-     * so that what is missing then is missed for good.
+     * Makes each session cancel its remaining orders. The response follows all earlier events of the session, so any
+     * event that is still missing afterwards is lost.
      *
-     * @param timeoutMs how long at most.
+     * @param timeoutMs the maximum time to wait.
      */
     public void sendLast(final long timeoutMs) {
         traded.forEach(session ->
@@ -211,7 +211,7 @@ public final class Clients implements AutoCloseable {
         loop.perform(() -> unruly.forEach(session -> session.suspend(false)));
     }
 
-    /** {@return what the sessions were told that promotions have lost} */
+    /** {@return the losses that were reported to the sessions after promotions} */
     public List<Loss> losses() {
         return loop.call(() -> all.stream().flatMap(session -> session.recorder().losses().stream()).toList());
     }
@@ -234,7 +234,7 @@ public final class Clients implements AutoCloseable {
         return host.guest(java);
     }
 
-    /** {@return a client that has heard of no standby and no generation, for the caller to poll and close} */
+    /** {@return a client that knows no standby and no generation, which the caller must poll and close} */
     public ExchangeClient oldClient() {
         return new ExchangeClient(host.config(Market.sessions().get(0)).resumeFromEvent(ClientConfig.NEW_EVENTS)
             .listener(new EventListener() { }));
@@ -269,11 +269,7 @@ public final class Clients implements AutoCloseable {
         return loop.call(answers::toLongArray);
     }
 
-    /**
-     * When nobody was answered though an orderly client waited.
-     *
-     * @return the silences so far, in order.
-     */
+    /** {@return the periods so far, in order, in which a well-behaved client waited and no response arrived} */
     public List<TimeSpan> silences() {
         return loop.call(silences::all);
     }
@@ -286,10 +282,10 @@ public final class Clients implements AutoCloseable {
     }
 
     /**
-     * Drops the connections of some sessions with whatever is under way; they come back later.
+     * Disconnects some sessions with commands in flight, and reconnects them later.
      *
-     * @param which session, by place; its neighbour and an unruly one go too.
-     * @param forNs how much later.
+     * @param which the index of a session; the next session and a misbehaving one are also disconnected.
+     * @param forNs the time until they reconnect.
      */
     public void disconnect(final int which, final long forNs) {
         loop.perform(() -> {
@@ -300,9 +296,9 @@ public final class Clients implements AutoCloseable {
     }
 
     /**
-     * Logs some sessions on a second time while the first goes on.
+     * Logs some sessions on a second time while their first connection keeps sending.
      *
-     * @param which session, by place; an unruly one does the same.
+     * @param which the index of a session; a misbehaving session does the same.
      */
     public void challenge(final int which) {
         loop.perform(() -> {

@@ -9,8 +9,8 @@ import java.io.OutputStream;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The clients' media driver as a process, so that it stands on a host of its own: only the driver speaks to the
- * network, its clients reach it through shared memory. Ends with its standard input.
+ * Runs the clients' media driver in a separate process, so that it can be placed on its own simulated host. Only the
+ * driver uses the network; clients reach it through shared memory. The process exits when its standard input closes.
  */
 public final class DriverProcess {
     static final String READY = "DRIVER READY";

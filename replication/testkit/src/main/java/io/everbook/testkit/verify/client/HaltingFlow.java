@@ -9,8 +9,8 @@ import io.everbook.testkit.flow.OrderFlow;
 import java.util.List;
 
 /**
- * The operator lets only cancels into an instrument, cancels what one session has left, halts it, and opens it again
- * through a call, over and over.
+ * A repeating cycle of operator commands: set an instrument to cancel-only, cancel one session's orders, halt the
+ * instrument, and reopen it with an auction.
  */
 final class HaltingFlow implements OrderFlow {
     private static final int STEPS = 6;

@@ -16,8 +16,8 @@ import java.util.function.IntFunction;
 import java.util.stream.Stream;
 
 /**
- * Who trades what in a run: participants with two sessions each, and the operator. The last participant's sessions may
- * be unruly ones, and the operator may halt an instrument again and again.
+ * The participants of a run, with two sessions each, and the operator. Optionally the last participant's sessions
+ * misbehave, and the operator repeatedly halts an instrument.
  */
 public final class Market {
     /** The instrument that the operator halts and opens again. */
@@ -42,9 +42,9 @@ public final class Market {
     }
 
     /**
-     * With two unruly sessions, and an operator who halts an instrument.
+     * Creates a market with two misbehaving sessions and repeated halts.
      *
-     * @param seed of the run.
+     * @param seed the seed of the run.
      * @return the market.
      */
     public static Market lively(final long seed) {

@@ -14,8 +14,8 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A connection to the sites without the client's care: what it sends may be lost, what it receives may have holes. It
- * connects again by itself. Used by the clients' thread alone.
+ * A cluster connection without the client library's recovery: sent commands may be lost, and received events may have
+ * gaps. It reconnects automatically. Used only by the client thread.
  */
 final class RawConnection implements AutoCloseable, EgressListener {
     private static final long RETRY_NS = TimeUnit.MILLISECONDS.toNanos(200);
@@ -31,9 +31,7 @@ final class RawConnection implements AutoCloseable, EgressListener {
     private long retryNs = System.nanoTime();
     private long keepAliveNs;
 
-    /**
-     * Is told what comes over the connection.
-     */
+    /** Receives the messages that arrive on the connection. */
     interface Listener {
         /**
          * It is open, or another leader took it over.

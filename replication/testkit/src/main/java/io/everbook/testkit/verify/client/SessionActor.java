@@ -1,7 +1,7 @@
 package io.everbook.testkit.verify.client;
 
 /**
- * A session of a run. Used by the clients' thread alone.
+ * A session that a run drives. Used only by the client thread.
  */
 interface SessionActor extends AutoCloseable {
     /**

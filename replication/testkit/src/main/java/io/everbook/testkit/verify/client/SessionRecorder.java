@@ -15,8 +15,8 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Keeps what one session's clients do and are told, and which commands are open: submitted, and neither answered nor
- * known as never sequenced. Used by the clients' thread alone.
+ * Records what the clients of one session send and receive, and tracks the open commands. A command is open until it
+ * has a response or is known never to have been sequenced. Used only by the client thread.
  */
 final class SessionRecorder {
     private final int session;
@@ -144,11 +144,11 @@ final class SessionRecorder {
     }
 
     /**
-     * A client logged on and was told up to where commands are decided: what other clients submitted above is not in
-     * the log, and never will be unless they log on again.
+     * Handles a logon. Later commands of other clients are not in the log, and never will be unless those clients log
+     * on again.
      *
-     * @param client            that logged on.
-     * @param lastCommandNumber the newest decided.
+     * @param client the client that logged on.
+     * @param lastCommandNumber the number of the last decided command.
      */
     void loggedOn(final int client, final long lastCommandNumber) {
         owner = client;
@@ -228,7 +228,7 @@ final class SessionRecorder {
         return neverSequenced;
     }
 
-    /** Hears of each command's answer. */
+    /** Receives the response to each command. */
     @FunctionalInterface
     interface AnswerListener {
         /** Times of {@link System#nanoTime()}. */

@@ -10,9 +10,8 @@ import org.agrona.concurrent.UnsafeBuffer;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A session with open-loop flow: when a command is due is set by the clock alone. Its client can be closed and
- * replaced, taken over by another, left unread, and made to send all that its window takes. Used by the clients' thread
- * alone.
+ * A session with an open-loop order flow, in which send times depend only on the clock. Faults can replace its client,
+ * take the session over, stop it from reading, or make it fill its window. Used only by the client thread.
  */
 final class TradedSession implements SessionActor {
     private static final int LIMIT = 32;
@@ -97,18 +96,16 @@ final class TradedSession implements SessionActor {
     }
 
     /**
-     * Closes the client with whatever is under way; another opens later.
+     * Closes the client with commands in flight, and opens a new one later.
      *
-     * @param forNs how much later.
+     * @param forNs the time until the new client opens.
      */
     void disconnect(final long forNs) {
         closeClient();
         reopenNs = System.nanoTime() + forNs;
     }
 
-    /**
-     * Opens a second client of the session, which takes it over from the first while that goes on sending.
-     */
+    /** Opens a second client that takes the session over while the first keeps sending. */
     void challenge() {
         if (challenger == null && client != null) {
             challengerTape = new ClientTape(recorder, true);

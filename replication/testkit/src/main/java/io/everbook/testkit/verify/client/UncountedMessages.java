@@ -6,7 +6,7 @@ import io.everbook.protocol.TestRequestEncoder;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * The messages of a session that take no command number.
+ * Encodes the session messages that have no command number.
  */
 final class UncountedMessages {
     private static final int PARTITION = 1;

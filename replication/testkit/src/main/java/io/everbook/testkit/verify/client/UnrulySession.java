@@ -18,10 +18,10 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A session that speaks the protocol by itself and tries what a faulty client might: decided commands again, the same
- * number with other content, numbers too high, numbers long out of the window, and a second connection that takes the
- * session over while the first goes on. What it means in earnest is sent again after every logon until it is answered.
- * Used by the clients' thread alone.
+ * A session that implements the protocol directly and misbehaves as a faulty client might. It resends decided commands,
+ * reuses numbers with different content, sends numbers that are too high or too old, and takes the session over on a
+ * second connection while the first keeps sending. It resends its valid commands after each logon until they have a
+ * response. Used only by the client thread.
  */
 final class UnrulySession implements SessionActor {
     private static final int PARTITION = 1;
@@ -96,9 +96,7 @@ final class UnrulySession implements SessionActor {
         return work;
     }
 
-    /**
-     * Takes the session over on a second connection, while the first goes on sending what must be refused.
-     */
+    /** Takes the session over on a second connection. The first keeps sending commands, which must be refused. */
     void usurp() {
         closeGhost();
         ghost = connection;

@@ -1,5 +1,5 @@
 /**
- * The participants of a run: sessions with open-loop flow whose clients come, go and take each other over; sessions
- * that break the protocol's good manners on purpose; the operator; all on a host of their own, with every word kept.
+ * The clients of a run: sessions with an open-loop order flow, sessions that violate the protocol on purpose, and the
+ * operator. They run on their own simulated host, and everything that they send and receive is recorded.
  */
 package io.everbook.testkit.verify.client;

@@ -6,8 +6,8 @@ import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Every site's machine loses its power at the same moment. What a disk has left may be too old or too torn for its site
- * to go on with; one that says so is started anew from the leader's log, as long as there is one.
+ * Cuts the power of all sites at the same moment. A site that reports its remaining data as too old or too damaged is
+ * seeded from the leader, if there is one.
  */
 final class AllPowerFault extends Fault {
     private static final long SEED_AGAIN_NS = TimeUnit.SECONDS.toNanos(10);

@@ -5,8 +5,8 @@ import io.everbook.testkit.verify.client.Clients;
 import java.util.SplittableRandom;
 
 /**
- * Something a client does or suffers: its connection goes with commands under way, another client takes its session
- * over, it doesn't read, it sends all that is taken.
+ * A fault on the client side: a disconnect with commands in flight, a session takeover by a second client, a client
+ * that stops reading, or a client that sends as fast as it can.
  */
 final class ClientFault extends Fault {
     private static final int SESSIONS = 64;

@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.SplittableRandom;
 
 /**
- * A follower is started on a machine whose clock is seconds behind, and then the leader is killed, so that the one
- * whose clock is behind leads: the log's time goes back, and engine time must not. Once both are well the site is
- * started again with its clock set right.
+ * Restarts a follower with a clock that is seconds behind and kills the leader, so that this follower takes over. Log
+ * timestamps then decrease, but engine time must not. After both sites have recovered, the follower is restarted with
+ * the correct time.
  */
 final class ClockSkewFault extends Fault {
     private static final long MAX_BEHIND_MS = 4_000;

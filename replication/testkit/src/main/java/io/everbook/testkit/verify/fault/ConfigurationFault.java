@@ -7,8 +7,8 @@ import java.nio.file.Path;
 import java.util.SplittableRandom;
 
 /**
- * A follower is started with another configuration than the others have: it must refuse, and say which key differs. It
- * gets its own back when the fault is lifted.
+ * Restarts a follower with a configuration that conflicts with the other sites. The follower must refuse to run and
+ * name the key that differs. Its configuration is restored when the fault ends.
  */
 final class ConfigurationFault extends RefusalFault {
     private static final String KEY = "engine.maxOrders";
@@ -36,10 +36,10 @@ final class ConfigurationFault extends RefusalFault {
     @Override
     public void lift(final FaultTargets rig) {
         if (victim().state().ready()) {
-            complain(" takes part with another " + KEY + " than the others");
+            complain(" joined although its " + KEY + " differs from the other sites");
         }
         if (victim().isAlive()) {
-            complain(" still runs with another " + KEY + " than the others");
+            complain(" is still running although its " + KEY + " differs from the other sites");
         }
         try {
             Files.writeString(rig.workspace().configuration(victim().name()), own);

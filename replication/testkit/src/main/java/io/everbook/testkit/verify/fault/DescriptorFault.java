@@ -6,8 +6,8 @@ import java.io.File;
 import java.util.SplittableRandom;
 
 /**
- * A site may open no further file: it goes on without, or ends and says why. It is started again when the fault is
- * lifted.
+ * Prevents a site from opening more files. The site must either continue or exit with an explanation. It is restarted
+ * when the fault ends.
  */
 final class DescriptorFault extends Fault {
     private DescriptorFault(final SplittableRandom random) {

@@ -11,8 +11,8 @@ import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Something happens to the disk that a site's files stand on. The site is started again when the fault is lifted; one
- * that refuses what the disk has left, and says why, is started anew from the leader's log, as an operator would.
+ * A failure of a site's disk. The site is restarted when the fault ends. If it rejects the remaining data with an
+ * explanation, it is seeded from the leader, as an operator would do.
  */
 final class DiskFault extends Fault {
     /** What a site may say where its machine fails it: anything. */

@@ -7,8 +7,8 @@ import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 
 /**
- * One fault: it strikes, lasts, is lifted, and is over once what it hurt is well again. Used by the thread that runs
- * the schedule.
+ * The base class of faults. A fault is injected, stays active for a time and is then removed. It is complete when its
+ * target has recovered. Used only by the thread that runs the fault schedule.
  */
 public abstract class Fault {
     private final SplittableRandom random;

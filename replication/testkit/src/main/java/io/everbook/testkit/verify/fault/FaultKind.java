@@ -10,8 +10,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The kinds of faults. One that strikes a site has it for itself until the site is well again; the others come beside
- * it, one at a time too.
+ * The kinds of fault. In a random run, at most one site fault is active until its target has recovered. At most one
+ * background fault, such as packet loss, is active alongside it.
  */
 public enum FaultKind {
     /** The leader's process is killed. */
@@ -22,7 +22,7 @@ public enum FaultKind {
     KILL_BEFORE_EGRESS(Where.SITE, KillFault::beforeEgress),
     /** A site is killed where a command is decided and not in its journal. */
     KILL_BEFORE_APPEND(Where.SITE, KillFault::beforeAppend),
-    /** A site is killed where a command is in its journal and nobody was told. */
+    /** A site is killed after it has appended a command to its journal, but before it publishes the events. */
     KILL_AFTER_APPEND(Where.SITE, KillFault::afterAppend),
     /** A site is killed while it writes a snapshot. */
     KILL_IN_SNAPSHOT(Where.SITE, KillFault::inSnapshot),
@@ -30,11 +30,11 @@ public enum FaultKind {
     KILL_IN_RECOVERY(Where.SITE, KillFault::againInRecovery),
     /** Two sites are killed: no quorum until they are back. */
     KILL_TWO(Where.SITE, KillTwoFault::of),
-    /** The leader stands still for less than any time limit. */
+    /** The leader pauses for less than any timeout. */
     PAUSE_BRIEF(Where.SITE, PauseFault::brief),
-    /** The leader stands still for longer than elections take. */
+    /** The leader pauses for longer than an election takes. */
     PAUSE_LEADER(Where.SITE, PauseFault::longOfLeader),
-    /** A follower stands still. */
+    /** A follower pauses. */
     PAUSE_FOLLOWER(Where.SITE, PauseFault::longOfFollower),
     /** The leader gets a third of a processor. */
     SLOW_PROCESSOR(Where.SITE, PauseFault::slowProcessor),
@@ -109,7 +109,7 @@ public enum FaultKind {
     NARROW(Where.BESIDE, NetworkFault::narrow),
     /** The clients don't reach a site. */
     CLIENT_LINK_CUT(Where.BESIDE, NetworkFault::clientsFromSite),
-    /** Clients go with commands under way, and come back. */
+    /** Clients disconnect with commands in flight, and reconnect. */
     CLIENT_DISCONNECT(Where.BESIDE, ClientFault::disconnect),
     /** Sessions are logged on twice. */
     SECOND_LOGON(Where.BESIDE, ClientFault::secondLogon),
@@ -117,7 +117,7 @@ public enum FaultKind {
     SLOW_READER(Where.BESIDE, ClientFault::slowReader),
     /** A client sends all that is taken. */
     FLOOD(Where.BESIDE, ClientFault::flood),
-    /** A stranger sends malformed and oversized messages to every port of a site. */
+    /** An unauthenticated sender sends malformed and oversized messages to every port of a site. */
     MALFORMED_MESSAGES(Where.BESIDE, MalformedFault::of),
     /** The clients don't reach the leader, and all other sites. */
     CLIENTS_CUT_FROM_LEADER(Where.STAGED, NetworkFault::clientsFromLeader),
@@ -144,7 +144,7 @@ public enum FaultKind {
     private enum Where {
         /** At random, one site at a time. */
         SITE,
-        /** At random, beside those. */
+        /** In random runs, concurrently with the site faults. */
         BESIDE,
         /** In scenarios alone. */
         STAGED
@@ -170,7 +170,8 @@ public enum FaultKind {
      */
     public static FaultKind of(final String label) {
         return random().filter(kind -> kind.label().equals(label)).findFirst().orElseThrow(
-            () -> new IllegalArgumentException(label + " is none of " + random().map(FaultKind::label).toList()));
+            () -> new IllegalArgumentException(label + " is not a valid fault kind; expected one of "
+                + random().map(FaultKind::label).toList()));
     }
 
     private static Stream<FaultKind> random() {
@@ -204,11 +205,7 @@ public enum FaultKind {
         return Stream.of(values()).filter(kind -> kind.where == Where.SITE).toList();
     }
 
-    /**
-     * Those that come beside.
-     *
-     * @return the kinds.
-     */
+    /** {@return the background faults, which may overlap a site fault} */
     public static List<FaultKind> ofOthers() {
         return Stream.of(values()).filter(kind -> kind.where == Where.BESIDE).toList();
     }
@@ -252,11 +249,7 @@ public enum FaultKind {
         return this == POISON || this == ALL_POWER_CUT;
     }
 
-    /**
-     * Whether other sites than the one struck may tell of it.
-     *
-     * @return true if so.
-     */
+    /** {@return whether sites other than the target may log errors because of this fault} */
     public boolean isSeenByAll() {
         return strikesAll() || this == LOST_ROUTE || this == SENDS_REFUSED || this == LOST_INTERFACE
             || this == TUNNEL_CUT || this == NEW_TUNNEL_KEY || this == PROMOTION;

@@ -48,8 +48,8 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * What faults are made on: the sites and their files, the links, the clients. Used by the thread that runs the
- * schedule.
+ * Gives faults access to the sites, files, network links and clients of a run. Used only by the thread that runs the
+ * fault schedule.
  */
 public final class FaultTargets implements AutoCloseable {
     private static final long COMMAND_MS = 90_000;
@@ -149,16 +149,14 @@ public final class FaultTargets implements AutoCloseable {
         return sites().stream().mapToLong(site -> site.state().epoch()).max().orElseThrow();
     }
 
-    /**
-     * Sends whatever sites and clients tell each other through tunnels of WireGuard from now on.
-     */
+    /** Routes all further traffic of sites and clients through WireGuard tunnels. */
     public void raiseTunnels() {
         links.tunnels().raise();
     }
 
     /**
-     * Puts the sites, which are in tunnels, behind the firewalls that {@code everbook network} writes. The ports of
-     * clients stay open to everybody.
+     * Installs the firewalls that {@code everbook network} generates. The tunnels must already exist. Client ports stay
+     * open to all addresses.
      */
     public void raiseFirewalls() {
         final Path files = workspace.disk().resolve("network");
@@ -172,11 +170,11 @@ public final class FaultTargets implements AutoCloseable {
     }
 
     /**
-     * Starts a {@link UnauthenticatedSender} outside the tunnels.
+     * Starts an {@link UnauthenticatedSender} outside the tunnels.
      *
-     * @param more  his arguments behind the addresses.
-     * @param lines takes what he prints.
-     * @return his process.
+     * @param more the arguments that follow the addresses.
+     * @param lines receives the sender's output.
+     * @return the sender's process.
      */
     public ChildProcess startStranger(final List<String> more, final Consumer<String> lines) {
         final List<String> command = new ArrayList<>(new JavaCommand().flag("-Xmx128m").flag("-XX:+UseSerialGC")
@@ -220,13 +218,13 @@ public final class FaultTargets implements AutoCloseable {
     }
 
     /**
-     * Has a stranger on the clients' host send malformed messages to all ports of a site. He makes them with what the
-     * sites leave of the processors, as if he had a machine of his own.
+     * Sends malformed messages from the client host to all ports of a site. The sender uses only spare CPU time,
+     * because a real one would have its own machine.
      *
-     * @param site      to which.
-     * @param seconds   for how long.
-     * @param perSecond to each port.
-     * @return his process, which ends by itself.
+     * @param site the target.
+     * @param seconds the duration.
+     * @param perSecond the rate for each port.
+     * @return the sender's process, which exits after that duration.
      */
     public Process flood(final SiteProcess site, final int seconds, final int perSecond) {
         final List<String> command = new ArrayList<>(List.of("chrt", "--idle", "0"));
@@ -319,7 +317,7 @@ public final class FaultTargets implements AutoCloseable {
     }
 
     SiteProcess leaderNow() {
-        return leader().orElseThrow(() -> new EverbookException("no leader to strike"));
+        return leader().orElseThrow(() -> new EverbookException("cannot inject the fault: there is no leader"));
     }
 
     SiteProcess followerNow(final SplittableRandom random) {
@@ -412,10 +410,7 @@ public final class FaultTargets implements AutoCloseable {
             .map(SiteProcess::name).toList();
     }
 
-    /**
-     * Has the leader take a snapshot with all the others, unless one is under way. One that fails, as a fault may make
-     * it, is not counted.
-     */
+    /** Requests a snapshot on all sites unless one is in progress. A snapshot that fails is not counted. */
     public void snapshot() {
         if (snapshot == null || snapshot.isDone()) {
             leader().ifPresent(leader -> snapshot = snapshots.submit(() -> take(leader)));

@@ -6,8 +6,8 @@ import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A site's process is killed outright: at any moment or when it comes to a stop point; and again while it recovers, if
- * so wished. It is started again when the fault is lifted.
+ * Kills a site's process, either immediately or at a stop point, and optionally again during its recovery. The site is
+ * restarted when the fault ends.
  */
 final class KillFault extends Fault {
     private static final long WAIT_FOR_POINT_NS = TimeUnit.SECONDS.toNanos(4);

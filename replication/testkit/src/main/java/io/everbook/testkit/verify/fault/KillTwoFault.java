@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.SplittableRandom;
 
 /**
- * Two sites of three are killed outright: the quorum is lost until they come back. Their machines live on, so that what
- * they held in the page cache is still there.
+ * Kills two of three members, so that there is no quorum until they restart. Their hosts keep running, so data in the
+ * page cache survives.
  */
 final class KillTwoFault extends Fault {
     private List<SiteProcess> killed = List.of();

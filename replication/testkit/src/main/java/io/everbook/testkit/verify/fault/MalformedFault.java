@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.SplittableRandom;
 
 /**
- * A stranger on the clients' host, who has an address of his own, sends malformed and oversized messages to every port
- * of a site. No site may stumble over that, so that none counts as harmed.
+ * Sends malformed and oversized messages to every port of a site from a separate address on the client host. The site
+ * must be unaffected, so it still counts as healthy.
  */
 final class MalformedFault extends Fault {
     private static final int TO_EACH_PORT = 100_000;
@@ -43,6 +43,6 @@ final class MalformedFault extends Fault {
 
     @Override
     public List<String> complaints() {
-        return sending ? List.of() : List.of("the sender ended by itself, so that little or nothing was sent");
+        return sending ? List.of() : List.of("the sender exited early, so few or no malformed messages were sent");
     }
 }

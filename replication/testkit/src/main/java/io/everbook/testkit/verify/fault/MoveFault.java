@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.SplittableRandom;
 
 /**
- * A planned move in which the standby and a member swap roles. Optionally the old leader is killed during the move and
- * restarted, and the operator repeats the command. Nothing may be lost in either case.
+ * A planned migration in which the standby and a member swap roles. Optionally the old leader is killed during the
+ * migration and restarted, and the operator repeats the command. Nothing may be lost in either case.
  */
 final class MoveFault extends Procedure {
     private final boolean killsLeader;
@@ -47,7 +47,7 @@ final class MoveFault extends Procedure {
             then(command::poll);
             pause(500, 2_500);
         } else {
-            await("the hand-over to begin",
+            await("the migration to begin",
                 () -> command.poll() || !leader.state().isLeader() || !hasRole(target, "STANDBY"));
         }
         then(() -> rig.kill(leader));

@@ -9,8 +9,8 @@ import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Others' programs on a site's machine take its processors and its disk: busy loops, and writers that sync. They run
- * within the site's share of this machine, and end by themselves if nobody ends them.
+ * Simulates a noisy neighbour with busy loops and with writers that call fsync. They run within the site's CPU share,
+ * and exit after a timeout if they are not stopped.
  */
 final class NeighbourFault extends Fault {
     private static final String LOAD = "mkdir -p \"$0\"; "

@@ -14,7 +14,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 /**
- * Something is wrong with links: between sites, or between the clients and a site.
+ * A fault of the network links between sites, or between the clients and a site.
  */
 final class NetworkFault extends Fault {
     /** What a site may say whose machine refuses to send. */

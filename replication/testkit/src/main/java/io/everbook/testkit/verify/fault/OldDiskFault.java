@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.SplittableRandom;
 
 /**
- * A follower is stopped, its directory copied, and started again; a while later it is killed and comes back with the
- * old copy: all that it held since is gone, though the others count on it.
+ * Takes a cold copy of a follower's directory, and later kills the follower and restarts it from that copy. The
+ * follower thereby loses log entries that it had acknowledged to the leader.
  */
 final class OldDiskFault extends Fault {
     private Path copy;
@@ -54,6 +54,6 @@ final class OldDiskFault extends Fault {
 
     @Override
     public List<String> complaints() {
-        return back ? List.of() : List.of(victim().name() + " never caught up before");
+        return back ? List.of() : List.of(victim().name() + " did not catch up before its old disk was restored");
     }
 }

@@ -4,8 +4,8 @@ import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A site's process stands still, once or in short turns: a pause shorter than every time limit, a pause longer than
- * those of elections, or a processor that it gets only a part of.
+ * Suspends a site's process: for less than any timeout, for longer than the election timeouts, or in short repeated
+ * intervals that simulate a slow CPU.
  */
 final class PauseFault extends Fault {
     private static final long TURN_NS = TimeUnit.MILLISECONDS.toNanos(60);

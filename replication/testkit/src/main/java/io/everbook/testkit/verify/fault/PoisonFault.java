@@ -17,8 +17,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * A command that the engine can't decide: every site must halt at its sequence, and name it. The operator has it
- * skipped on every site, and starts them.
+ * Sends a command on which the engine fails. Every site must halt at that command and report its sequence. The operator
+ * then quarantines the command on every site and restarts the sites.
  */
 final class PoisonFault extends Fault {
     private static final Pattern SEQUENCE = Pattern.compile("sequence=(\\d+)");
@@ -51,7 +51,7 @@ final class PoisonFault extends Fault {
         final TreeSet<Long> sequences = new TreeSet<>();
         rig.sites().forEach(site -> sequences.addAll(haltedAt(rig, site)));
         if (sequences.size() != 1) {
-            complaints.add("the sites halted at " + sequences + " in place of one sequence");
+            complaints.add("the sites halted at sequences " + sequences + "; expected a single sequence");
         }
         rig.sites().forEach(SiteProcess::kill);
         sequences.forEach(sequence -> rig.sites().forEach(site -> SiteRepair.quarantine(
@@ -72,7 +72,7 @@ final class PoisonFault extends Fault {
     /** What a site noted of its end is what the operator goes by. */
     private List<Long> haltedAt(final FaultTargets rig, final SiteProcess site) {
         if (site.isAlive()) {
-            complaints.add(site.name() + " runs on after a command that it could not decide");
+            complaints.add(site.name() + " is still running after a command that its engine could not process");
         }
         final List<Long> sequences = new ArrayList<>();
         try (Stream<Path> failures = Files.list(rig.workspace().site(site.name()).resolve("failures"))) {

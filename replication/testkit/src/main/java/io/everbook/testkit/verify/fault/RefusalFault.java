@@ -5,7 +5,8 @@ import java.util.List;
 import java.util.SplittableRandom;
 
 /**
- * A follower is stopped, something of it is spoiled, and it is started again: it must refuse, and say why.
+ * The base class of faults that stop a follower, damage its files and restart it. The follower must refuse to run and
+ * give the reason.
  */
 abstract class RefusalFault extends Fault {
     private final List<String> complaints = new ArrayList<>();

@@ -16,8 +16,8 @@ import java.util.SplittableRandom;
 import java.util.stream.Stream;
 
 /**
- * A bit turns in the last record of a stopped follower's journal: the site must refuse to start, and name the place.
- * The bit is turned back when the fault is lifted, as a copy of the file would have it.
+ * Flips a bit in the last journal record of a stopped follower. The site must refuse to start and report the location
+ * of the damage. When the fault ends the bit is restored, as it would be from a backup.
  */
 final class RottenJournalFault extends RefusalFault {
     private static final int PATTERN = 32;
@@ -48,7 +48,7 @@ final class RottenJournalFault extends RefusalFault {
     @Override
     public void lift(final FaultTargets rig) {
         if (victim().isAlive()) {
-            complain(" runs on a journal whose last record is rotten");
+            complain(" is running although its last journal record is corrupt");
         }
         rig.kill(victim());
         victim().kill();
@@ -109,7 +109,7 @@ final class RottenJournalFault extends RefusalFault {
             channel.write(one, offset);
             channel.force(false);
         } catch (final IOException e) {
-            throw new UncheckedIOException("cannot turn a bit of " + file, e);
+            throw new UncheckedIOException("cannot flip a bit in " + file, e);
         }
     }
 }

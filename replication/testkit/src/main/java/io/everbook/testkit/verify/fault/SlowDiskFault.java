@@ -4,7 +4,7 @@ import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A site's disk is slow: again and again whoever writes to it waits.
+ * Simulates a slow disk by repeatedly blocking all writes to a site's file system.
  */
 final class SlowDiskFault extends Fault {
     private static final long MIN_STALL_MS = 40;

@@ -7,8 +7,8 @@ import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The leader is cut off from the other sites and killed; it is started again with its files while it is still cut off,
- * and clients reach it all the while. It must not lead, whatever it was.
+ * Isolates the leader from the other sites, kills it, and restarts it while it is still isolated. Clients can reach it
+ * throughout. It must not act as the leader again.
  */
 final class StaleRestartFault extends Fault {
     private static final long RESTART_NS = TimeUnit.SECONDS.toNanos(2);
@@ -47,6 +47,6 @@ final class StaleRestartFault extends Fault {
 
     @Override
     public List<String> complaints() {
-        return led ? List.of(victim().name() + " led beside another leader") : List.of();
+        return led ? List.of(victim().name() + " acted as leader while another site was the leader") : List.of();
     }
 }

@@ -1,4 +1,4 @@
 /**
- * The nemeses of a run: what each does to sites, links, disks, clocks and clients, and how it is made good again.
+ * The faults that a run injects into sites, network links, disks, clocks and clients, each with its recovery steps.
  */
 package io.everbook.testkit.verify.fault;

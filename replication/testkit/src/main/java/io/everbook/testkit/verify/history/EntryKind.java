@@ -1,7 +1,7 @@
 package io.everbook.testkit.verify.history;
 
 /**
- * What an entry of a history tells, and what its six numbers are.
+ * The types of history entry. Each constant lists the meaning of the entry's six numbers.
  */
 public enum EntryKind {
     /** A command was taken: its number, digest, template, tag, 0, 0. */
@@ -20,6 +20,6 @@ public enum EntryKind {
     CLOSED,
     /** The session went on with a new generation: the last sequence kept, 0, 0, 0, 0, 0. */
     GENERATION,
-    /** It was told of a loss: the last sequence kept, the first and the last command, the first event, 0, 0. */
+    /** A loss was reported: the last sequence kept, the first and the last command, the first event, 0, 0. */
     LOST
 }

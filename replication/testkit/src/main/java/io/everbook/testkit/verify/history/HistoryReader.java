@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
 /**
- * Reads a history, entry by entry, in the order of writing. One thread reads.
+ * Reads the entries of a history file in the order in which they were written. Not thread-safe.
  */
 public final class HistoryReader implements AutoCloseable {
     private static final int CLIENT_MASK = 0xFFFFFF;

@@ -9,16 +9,13 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
 /**
- * Writes a history: entries of 64 bytes, little endian, in the order of happening.
- *
+ * Writes a history file of 64-byte little-endian entries in chronological order. Not thread-safe.
  * <pre>
  *   +------+----------+---------+--------+-------------+
  *   | kind | client   | session | timeNs | six numbers |
  *   | int8 | 24 bits  | int32   | int64  | int64 each  |
  *   +------+----------+---------+--------+-------------+
  * </pre>
- *
- * One thread writes.
  */
 public final class HistoryWriter implements AutoCloseable {
     static final int LENGTH = 64;
@@ -38,7 +35,7 @@ public final class HistoryWriter implements AutoCloseable {
         try {
             this.channel = FileChannel.open(file, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
         } catch (final IOException e) {
-            throw new UncheckedIOException("cannot make " + file, e);
+            throw new UncheckedIOException("cannot create " + file, e);
         }
     }
 

@@ -1,4 +1,4 @@
 /**
- * What the clients of a run did and were told, on disk: written as it happens, read by the checks afterwards.
+ * The history file, which records what the clients sent and received during a run. The checks read it afterwards.
  */
 package io.everbook.testkit.verify.history;

@@ -8,7 +8,7 @@ import io.everbook.testkit.verify.fault.FaultKind;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A fault in force on a stage, to be lifted and to be recovered from.
+ * A handle to an injected fault, with which a script ends the fault and waits for recovery.
  */
 public final class ActiveFault {
     /** How long a fault's lifting is put off at most. */
@@ -113,7 +113,7 @@ public final class ActiveFault {
             stage.rig().sites().forEach(SiteProcess::printThreads);
             stage.steady(DUMP_MS);
             throw new EverbookException(
-                kind.label() + " on " + fault.target() + " is not recovered from after " + RECOVERY_MS + " ms");
+                kind.label() + " on " + fault.target() + ": no recovery within " + RECOVERY_MS + " ms");
         }
         over();
         fault.complaints().forEach(what -> stage.complain(kind.label() + ": " + what));

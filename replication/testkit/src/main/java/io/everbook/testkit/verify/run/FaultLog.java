@@ -12,7 +12,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * The faults that struck.
+ * The list of faults that a run has injected.
  */
 public final class FaultLog {
     private final List<FaultRecord> records = new ArrayList<>();
@@ -23,8 +23,8 @@ public final class FaultLog {
     /**
      * Creates an empty log.
      *
-     * @param logLengths how many lines each site has written to its error output, by its name.
-     * @param live       told of every strike.
+     * @param logLengths supplies the number of lines in each site's error output, by site name.
+     * @param live receives a line for each injected fault.
      */
     public FaultLog(final Supplier<Map<String, Integer>> logLengths, final Consumer<String> live) {
         this.logLengths = logLengths;
@@ -94,9 +94,9 @@ public final class FaultLog {
     }
 
     /**
-     * Measures the silences.
+     * Computes the longest outage of each fault.
      *
-     * @param answers times of all answers, in order.
+     * @param answers the times of all responses, in order.
      */
     public void measure(final long[] answers) {
         records.forEach(record -> record.measure(answers));
@@ -131,11 +131,7 @@ public final class FaultLog {
         return counts;
     }
 
-    /**
-     * The longest silence of each kind.
-     *
-     * @return milliseconds, by label.
-     */
+    /** {@return the longest outage in milliseconds, by fault label} */
     public Map<String, Long> longestGapMsByKind() {
         final Map<String, Long> gaps = new TreeMap<>();
         records.forEach(record -> gaps.merge(record.kind().label(), record.gapNs() / 1_000_000, Math::max));

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A fault that struck. Times are of {@link System#nanoTime()}.
+ * The record of one injected fault. Times come from {@link System#nanoTime()}.
  */
 public final class FaultRecord {
     private static final long UNSET = Long.MAX_VALUE;
@@ -130,9 +130,9 @@ public final class FaultRecord {
     }
 
     /**
-     * The longest silence that began between its strike and its end, or lasted at its strike.
+     * Computes the longest outage that overlaps this fault.
      *
-     * @param answers times of all answers, in order.
+     * @param answers the times of all responses, in order.
      */
     public void measure(final long[] answers) {
         for (int i = 1; i < answers.length; i++) {
@@ -155,11 +155,9 @@ public final class FaultRecord {
     }
 
     /**
-     * Whether a silence that another fault had a part in may be this one's: it took the quorum, and was not over before
-     * the other struck, nor struck after that was over.
+     * {@return whether this fault removed the quorum and overlapped another, so that it may explain the other's outage}
      *
-     * @param other fault, which is over.
-     * @return true if so.
+     * @param other a completed fault.
      */
     public boolean silences(final FaultRecord other) {
         return kind.takesQuorum() && struckNs - other.overNs < 0 && (overNs == UNSET || other.struckNs - overNs < 0);

@@ -4,7 +4,7 @@ import java.util.Map;
 import java.util.function.Supplier;
 
 /**
- * The lines of the sites' error output that were written while a fault was in force or being recovered from.
+ * The range of lines that each site wrote to its error output while a fault was active or in recovery.
  */
 final class LogWindow {
     private final Map<String, Integer> first;

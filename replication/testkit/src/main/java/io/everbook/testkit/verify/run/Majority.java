@@ -7,12 +7,12 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * When a majority of sites could reach each other and the clients: while the faults in force left a quorum of healthy
- * sites, with links both ways between them.
+ * Tracks the periods in which a majority of healthy sites could reach each other in both directions, and the clients.
  *
- * <p>A site is healthy while its process runs, it has caught up since its start, and no fault on it, on its links or on
- * its way to the clients is in force or being recovered from. So a site that comes back is not healthy until it has all
- * that the leader has; the others are, and must answer meanwhile. Looked at again and again by the thread that plays.
+ *
+ * <p>A site is healthy if its process is running, it has caught up since it started, and no fault on it or on its links
+ * is active or in recovery. While a restarted site catches up, the others are therefore still required to respond. Used
+ * only by the thread that runs the fault schedule.
  */
 final class Majority {
     private final List<TimeSpan> ended = new ArrayList<>();

@@ -6,17 +6,17 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * How long the time limits in force said that a change of leader takes, over a run: sites widen them where the machines
- * ask for it, and go back. Looked at again and again by the thread that plays.
+ * Tracks the failover time that the sites report during a run. The value changes because sites lengthen their timeouts
+ * on slow hosts and shorten them later. Used only by the thread that runs the fault schedule.
  */
 final class OutageBounds {
     private final List<Promise> promises = new ArrayList<>();
 
     /**
-     * Looks once.
+     * Records one sample.
      *
-     * @param nowNs the time.
-     * @param ms    the longest that a site tells.
+     * @param nowNs the current time.
+     * @param ms the longest failover time that any site reports.
      */
     void look(final long nowNs, final long ms) {
         if (promises.isEmpty() || promises.get(promises.size() - 1).ms() != ms) {

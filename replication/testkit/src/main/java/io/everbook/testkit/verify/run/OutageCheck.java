@@ -12,9 +12,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.ToLongFunction;
 
 /**
- * Holds the silences against what was promised: the fault of one site, route, neighbour or sender costs the others
- * nothing but the change of a leader. Of each silence that part counts in which there was a {@link Majority}, and for
- * which the machine didn't stand still for everybody.
+ * Checks invariant I28: the failure of one site, route, neighbour or sender may cost no more than a failover. An outage
+ * counts only while there is a healthy {@link Majority} and the test machine itself is not stalled.
  */
 final class OutageCheck {
     private static final long SHORTEST_LIMIT_MS = 1_500;
@@ -26,12 +25,12 @@ final class OutageCheck {
     private final ToLongFunction<TimeSpan> runningNs;
 
     /**
-     * Prepares it.
+     * Creates the check.
      *
-     * @param silences of all clients.
-     * @param majority over the same time.
-     * @param promised over the same time.
-     * @param runningNs for how long the machine ran in a time.
+     * @param silences the outages across all clients.
+     * @param majority the periods with a healthy majority.
+     * @param promised the failover times that the sites reported.
+     * @param runningNs returns how long the machine was not stalled within a period.
      */
     OutageCheck(
         final List<TimeSpan> silences,
@@ -62,24 +61,20 @@ final class OutageCheck {
             "no fault", tally);
     }
 
-    /**
-     * The longest silence of each kind of fault that counted; kinds that left no majority are missing.
-     *
-     * @return milliseconds, by label.
-     */
+    /** {@return the longest counted outage in milliseconds by fault label, omitting faults that left no majority} */
     Map<String, Long> longestMsByKind() {
         return longestMs;
     }
 
-    /** Returns the longest silence that counted, with or without a fault, in milliseconds. */
+    /** Returns the longest counted outage, with or without a fault, in milliseconds. */
     long longestMs() {
         return silences.stream().map(this::measure).mapToLong(Silence::ms).max().orElse(0);
     }
 
     private void check(final List<Silence> these, final String when, final Tally tally) {
         final Silence worst = these.stream().max(Comparator.comparingLong(Silence::excessMs)).orElse(NONE);
-        tally.checkTiming(Invariant.I28, worst.excessMs() <= 0, () -> "with " + when + " nobody was answered for "
-            + worst.ms() + " ms, though a majority of sites was well; " + worst.limitMs() + " are allowed");
+        tally.checkTiming(Invariant.I28, worst.excessMs() <= 0, () -> "outage of " + worst.ms() + " ms with " + when
+            + ", although a majority of sites was healthy; the limit is " + worst.limitMs() + " ms");
     }
 
     private Silence measure(final TimeSpan silence) {

@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Watches the positions that sites tell of themselves: within one process they never go back, and a site that takes
- * part again has at least what it had before.
+ * Checks the sequences that sites report (I5). They must never decrease within one process, and a site that has
+ * rejoined must hold at least what it reported before.
  */
 final class PositionWatch {
     private final Map<String, Long> highest = new HashMap<>();
@@ -36,21 +36,21 @@ final class PositionWatch {
         final long before = ofProcess.getOrDefault(process, 0L);
         if (sequence != before) {
             tally.check(Invariant.I5, sequence > before,
-                () -> site.name() + " told of sequence " + sequence + " after " + before);
+                () -> site.name() + " reported sequence " + sequence + " after " + before);
             ofProcess.put(process, sequence);
             highest.merge(site.name(), sequence, Math::max);
         }
     }
 
     /**
-     * Checks that nothing told of is missing in the end.
+     * Checks that a site's journal contains every sequence that the site reported.
      *
-     * @param site         that told.
-     * @param lastSequence of its journal.
+     * @param site the name of the site.
+     * @param lastSequence the last sequence in its journal.
      */
     void end(final String site, final long lastSequence) {
         final long told = highest.getOrDefault(site, 0L);
         tally.check(Invariant.I5, lastSequence >= told,
-            () -> site + " told of sequence " + told + ", and its journal ends at " + lastSequence);
+            () -> site + " reported sequence " + told + ", but its journal ends at " + lastSequence);
     }
 }

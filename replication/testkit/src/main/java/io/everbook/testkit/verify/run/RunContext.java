@@ -26,7 +26,8 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
- * Sites and clients under watch. Used by the thread that plays.
+ * The interface of a running test for its script. It injects faults, monitors sites and clients while the script waits,
+ * and records checks and measurements. Used only by the thread that runs the fault schedule.
  */
 public final class RunContext {
     /** Within what time a quorum without faults must answer again. */
@@ -51,14 +52,14 @@ public final class RunContext {
     private boolean isPassingOn;
 
     /**
-     * Creates it.
+     * Creates the context.
      *
-     * @param seed    of what is random.
-     * @param rig     to strike.
-     * @param clients under flow.
-     * @param tally   to count in.
-     * @param faults  where strikes are noted.
-     * @param standstills of the machine.
+     * @param seed the seed for random choices.
+     * @param rig the targets of faults.
+     * @param clients the running clients.
+     * @param tally counts checks and violations.
+     * @param faults records the injected faults.
+     * @param standstills the stalls of the test machine.
      */
     public RunContext(
         final long seed,
@@ -111,7 +112,7 @@ public final class RunContext {
      */
     public ActiveFault strike(final FaultKind kind) {
         if (!watch(() -> rig.leader().isPresent(), BOUND_MS)) {
-            throw new EverbookException("no leader within " + BOUND_MS + " ms, so that nothing can be struck");
+            throw new EverbookException("cannot inject a fault: no leader within " + BOUND_MS + " ms");
         }
         final ActiveFault struck = strike(kind, kind.make(random.split()), BURST);
         inForce.add(struck);
@@ -148,9 +149,9 @@ public final class RunContext {
     }
 
     /**
-     * Lets the flow go on.
+     * Lets the order flow continue for a time.
      *
-     * @param ms how long.
+     * @param ms the duration in milliseconds.
      */
     public void steady(final long ms) {
         watch(() -> false, ms);
@@ -183,15 +184,15 @@ public final class RunContext {
         }
         final List<String> dead = rig.deadUnasked();
         if (!dead.isEmpty()) {
-            throw new EverbookException("ended without being asked to: " + dead);
+            throw new EverbookException("sites exited unexpectedly: " + dead);
         }
     }
 
     /**
-     * Holds the silences so far against what was promised.
+     * Checks the outages so far against their limits.
      *
-     * @param into where the checks are counted.
-     * @return the longest that counted, in milliseconds by kind of fault.
+     * @param into counts the checks.
+     * @return the longest counted outage in milliseconds, by kind of fault.
      */
     public Map<String, Long> checkSilences(final Tally into) {
         final OutageCheck check = silenceCheck();
@@ -216,7 +217,7 @@ public final class RunContext {
     public void requireAnswers(final String what) {
         final long before = clients.answered();
         tally.check(Invariant.I10, watch(() -> clients.answered() > before, BOUND_MS),
-            () -> "no answer within " + BOUND_MS + " ms after " + what);
+            () -> "no response within " + BOUND_MS + " ms after " + what);
     }
 
     /**
@@ -240,9 +241,7 @@ public final class RunContext {
         return faults.logLength(site.name());
     }
 
-    /**
-     * From here on the exchange passes between generations of sites, and the play judges the silences itself.
-     */
+    /** Declares that the script changes generations from now on, and checks the outages itself. */
     public void passOn() {
         isPassingOn = true;
         look();
@@ -287,36 +286,32 @@ public final class RunContext {
     public void resolve(final long timeoutMs) {
         final long nowNs = System.nanoTime();
         final boolean resolved = watch(() -> clients.openSince(nowNs) == 0, timeoutMs);
-        tally.check(Invariant.RUN, resolved, () -> clients.openSince(nowNs) + " commands were open "
-            + timeoutMs + " ms after everything had healed");
+        tally.check(Invariant.RUN, resolved, () -> clients.openSince(nowNs) + " commands were unresolved " + timeoutMs
+            + " ms after all faults had ended");
     }
 
     /**
-     * Notes what was measured.
+     * Records a measurement for the report.
      *
-     * @param name  of the figure.
-     * @param value of it.
+     * @param name the name, which is also its key in the JSON report.
+     * @param value the measured value.
      */
     public void measured(final String name, final Object value) {
         figures.put(name, value);
     }
 
     /**
-     * Notes what this machine doesn't let the run do, and tells it at once.
+     * Records and prints a warning that this machine restricts the run.
      *
-     * @param what   is not done, or not as it should be.
-     * @param reason why.
+     * @param what the part that is skipped or degraded.
+     * @param reason the cause.
      */
     public void warn(final String what, final String reason) {
         figures.put(what, reason);
         faults.tell(what + ": " + reason);
     }
 
-    /**
-     * The figures noted.
-     *
-     * @return by name.
-     */
+    /** {@return the recorded measurements by name} */
     public Map<String, Object> figures() {
         return figures;
     }
@@ -340,10 +335,10 @@ public final class RunContext {
     }
 
     /**
-     * Checks that the sites that are well have everything they ever told of.
+     * Checks that a healthy site holds every sequence that it reported.
      *
-     * @param site         asked about.
-     * @param lastSequence of its journal.
+     * @param site the name of the site.
+     * @param lastSequence the last sequence in its journal.
      */
     public void endPositions(final String site, final long lastSequence) {
         positions.end(site, lastSequence);

@@ -1,7 +1,7 @@
 package io.everbook.testkit.verify.run;
 
 /**
- * What happens in a run between the start of the flow and the end.
+ * The steps that a run performs once its order flow has started.
  */
 @FunctionalInterface
 public interface RunScript {

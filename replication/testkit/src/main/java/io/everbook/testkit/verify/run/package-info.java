@@ -1,4 +1,5 @@
 /**
- * What campaigns and scenarios play on: sites and clients under watch, faults struck and noted, and what is found.
+ * The runtime shared by random fault runs and scenarios. It monitors sites and clients, records injected faults and
+ * checks outages.
  */
 package io.everbook.testkit.verify.run;

@@ -6,18 +6,20 @@ import io.everbook.testkit.verify.run.RunContext;
 import io.everbook.testkit.verify.run.RunScript;
 
 /**
- * All providers lose their power at once.
+ * All sites lose power at the same time.
  *
- * <p><b>What happened.</b> Sites of different providers may share more than their operators know: a grid, a building, a
- * region. On 28 April 2025 the whole of Spain and Portugal lost its power within seconds.
  *
- * <p><b>What is injected.</b> Sites with {@code durability=DISK_QUORUM}. Three times, amid a burst of commands, the
- * machines of all three stop at the same moment; what each had not forced to its disk is gone, or a random half of
- * those pages. They come up with other boot ids.
+ * <p><b>Background.</b> Different providers may share a power grid, a building or a region. On 28 April 2025 Spain and
+ * Portugal lost power within seconds.
  *
- * <p><b>What must hold.</b> An acknowledged command was forced by a quorum of the sites, so that none is lost and none
- * is executed twice (I1, I10), and every command in doubt comes to a definite answer (I7, I8). With
- * {@code MEMORY_QUORUM} this is not promised, and sites refuse to go on by themselves.
+ *
+ * <p><b>Steps.</b> The sites run with {@code durability=DISK_QUORUM}. Three times, all hosts stop during a burst of
+ * commands. Each loses all of its unsynced pages or a random half of them, and restarts with a new boot id.
+ *
+ *
+ * <p><b>Checks.</b> A quorum has synced every acknowledged command, so none is lost or executed twice (I1, I10). Every
+ * command in doubt is resolved (I7, I8). {@code MEMORY_QUORUM} does not give this guarantee; with it, the sites would
+ * wait for an operator.
  */
 final class AllPowerLost implements RunScript {
     private static final int CUTS = 3;
@@ -30,7 +32,7 @@ final class AllPowerLost implements RunScript {
         for (int cut = 1; cut <= CUTS; cut++) {
             final ActiveFault struck = stage.strike(FaultKind.ALL_POWER_CUT);
             struck.last(AWAY_MS).recover();
-            stage.requireAnswers("the power came back everywhere");
+            stage.requireAnswers("power was restored to all sites");
             stage.measured("in flight at cut " + cut, struck.record().inFlight());
             stage.steady(2_000);
         }

@@ -6,18 +6,21 @@ import io.everbook.testkit.verify.run.RunContext;
 import io.everbook.testkit.verify.run.RunScript;
 
 /**
- * Somebody else's programs take the processors and the disk of the leader's machine.
+ * Other programs saturate the CPUs and the disk of the leader's host.
  *
- * <p><b>What happened.</b> Machines of a cloud are shared, and so are an operator's own, with backups, scanners and
- * reports. A leader that gets its turn late is taken for dead though it lives; where its followers are as busy, one
- * election follows the other and nobody is answered.
  *
- * <p><b>What is injected.</b> For 30 s twelve busy loops and three writers that sync run within the share of this
- * machine that the leader has. The other sites have shares of their own.
+ * <p><b>Background.</b> Hosts are shared with other tenants, or with backups and reporting jobs. A leader that is
+ * scheduled late appears to have failed. If the followers are also busy, repeated elections can stop all trading.
  *
- * <p><b>What must hold.</b> The others are a quorum: no silence above the limit (I28), and at most three elections.
  *
- * <p><b>What is measured.</b> Answers a second before and meanwhile, and the epochs begun.
+ * <p><b>Steps.</b> For 30 s, twelve busy loops and three writers that call fsync run within the leader's CPU share. The
+ * other sites have their own shares.
+ *
+ *
+ * <p><b>Checks.</b> No outage exceeds the limit (I28), and there are at most three elections.
+ *
+ *
+ * <p><b>Report.</b> The response rate before and during the fault, and the number of new epochs.
  */
 final class BusyNeighbour implements RunScript {
     private static final long LASTS_MS = 30_000;

@@ -6,18 +6,21 @@ import io.everbook.testkit.verify.run.RunContext;
 import io.everbook.testkit.verify.run.RunScript;
 
 /**
- * A provider's machines are well, and its customers don't reach them.
+ * The leader is healthy, but clients cannot reach it.
  *
- * <p><b>What happened.</b> On 29 October 2025 a wrong change of configuration took down Azure Front Door, by which the
- * world reaches what runs at Azure, for hours. What stood behind it ran on and could be reached from within. A firewall
- * rule or a withdrawn route does the same to one site. Sites that only watch each other see nothing wrong.
  *
- * <p><b>What is injected.</b> Three times, for 10 s, no client reaches the site that leads. All sites reach each other,
- * and clients reach the others.
+ * <p><b>Background.</b> On 29 October 2025 a configuration error took down Azure Front Door for hours, while the
+ * services behind it kept running. A firewall rule or a withdrawn route has the same effect on one site, and heartbeats
+ * between sites do not detect it.
  *
- * <p><b>What must hold.</b> The leadership moves to a site that clients reach, within the limit (I28), once each time.
  *
- * <p><b>What is measured.</b> Answers a second before and meanwhile, and the epochs begun.
+ * <p><b>Steps.</b> Three times, the clients are cut off from the current leader for 10 s. All other links work.
+ *
+ *
+ * <p><b>Checks.</b> Each time, exactly one election moves the leadership to a reachable site within the limit (I28).
+ *
+ *
+ * <p><b>Report.</b> The response rate before and during the fault, and the number of new epochs.
  */
 final class ClientNetworkLost implements RunScript {
     private static final long LASTS_MS = 10_000;
@@ -35,6 +38,7 @@ final class ClientNetworkLost implements RunScript {
         }
         final long epochs = stage.rig().epoch() - epoch;
         stage.measured("epochs begun", epochs);
-        stage.require(epochs == TIMES, epochs + " elections while " + TIMES + " times clients didn't reach the leader");
+        stage.require(epochs == TIMES, epochs + " elections while clients were cut off from the leader; expected "
+            + TIMES);
     }
 }

@@ -5,21 +5,18 @@ import io.everbook.testkit.verify.run.RunContext;
 import io.everbook.testkit.verify.run.RunScript;
 
 /**
- * Clocks are stepped, and a site whose clock is behind comes to lead.
+ * Wall clocks are stepped, and a site whose clock is behind becomes the leader.
  *
- * <p><b>What happened.</b> Clouds correct their machines' clocks, leap seconds come, a virtual machine wakes up minutes
- * late. Consensus that measures its time limits by the wall clock elects on a step forward; an exchange that stamps
- * records by it lets time go back.
  *
- * <p><b>What is injected.</b> Six times a site's clock is stepped, by a tenth of a second up to an hour, ahead or back.
- * Then a follower is started on a machine whose clock is seconds behind, and the leader is killed, so that this one
- * leads.
+ * <p><b>Background.</b> Clock corrections, leap seconds and resumed virtual machines all step the wall clock. Timeouts
+ * based on that clock would cause elections, and timestamps taken from it could decrease.
  *
- * <p><b>What must hold.</b> No step causes an election or a pause. Record times never decrease (I4), also where the log
- * goes on under a clock that is behind.
  *
- * <p><b>What is measured.</b> The longest silence, on two cores that had other work too: 0.7 s while a step lasted,
- * 0.7 s at the change of leader; 11,395 records in order of time.
+ * <p><b>Steps.</b> Six times, a site's clock is stepped forwards or backwards by between 0.1 s and one hour. Then a
+ * follower restarts with a clock that is seconds behind, and the leader is killed so that this follower takes over.
+ *
+ *
+ * <p><b>Checks.</b> A clock step must not cause an election or an outage. Record timestamps never decrease (I4).
  */
 final class ClockSteps implements RunScript {
     @Override

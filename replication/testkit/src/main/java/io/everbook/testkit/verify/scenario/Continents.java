@@ -23,8 +23,8 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
 /**
- * What the plays with standbys share. Members and clients are on one continent, the standbys on another: 40 ms away,
- * over links that lose one packet in a hundred.
+ * The topology and common steps of the scenarios with standbys. Members and clients are in one region. The standbys are
+ * in another, behind links with 40 ms of delay and 1 % packet loss.
  */
 final class Continents {
     /** From this many commands a second the sites need every compiler, and the compilers time. */
@@ -42,7 +42,7 @@ final class Continents {
     private final RunContext stage;
     private final FaultTargets rig;
 
-    /** Lays the ocean, and switches to the rules that name an heir: the first standby. */
+    /** Applies the delay and loss, and raises the logic version so that the first standby gets the promotion right. */
     Continents(final RunContext stage) {
         this.stage = stage;
         rig = stage.rig();
@@ -106,17 +106,17 @@ final class Continents {
         final long receivedNs = System.nanoTime()
             - Duration.between(Instant.parse(report.get("received").getAsString()), Instant.now()).toNanos();
         stage.requireLive(stage.watch(() -> stage.clients().crossedNs().getMin() > receivedNs, RunContext.BOUND_MS),
-            () -> "not every session was answered by generation " + report.get("generation"));
+            () -> "some sessions received no response from generation " + report.get("generation"));
         return TimeUnit.NANOSECONDS.toMillis(stage.clients().crossedNs().getMax() - receivedNs);
     }
 
-    /** What the clients were told is lost begins where the report says; gives how many commands that are. */
+    /** Checks the losses reported to clients against the promotion report, and returns the number of lost commands. */
     long lostAsReported(final JsonObject report) {
         final List<Loss> losses = stage.clients().losses().stream()
             .filter(loss -> loss.lastSequence() == report.get("lastSequence").getAsLong()).toList();
         for (final Loss loss : losses) {
             stage.check(Invariant.I1, PromotionLosses.explains(report, loss),
-                () -> loss + " is not what the report lists: " + report);
+                () -> loss + " does not match the promotion report: " + report);
         }
         return losses.stream().mapToLong(Loss::commands).sum();
     }
@@ -137,7 +137,7 @@ final class Continents {
     }
 
     void awaitCaughtUp() {
-        await(() -> rig.sites().stream().allMatch(site -> site.state().caughtUp()), "not all sites came back");
+        await(() -> rig.sites().stream().allMatch(site -> site.state().caughtUp()), "some sites did not catch up");
     }
 
     /** Waits for sites that start. Where the flow takes all of a small machine, it pauses for them. */

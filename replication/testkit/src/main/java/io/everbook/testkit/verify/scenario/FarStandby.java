@@ -17,20 +17,25 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Whatever befalls a standby, the members don't notice.
+ * Failures of a distant standby do not affect the members.
  *
- * <p><b>What happened.</b> Replication that waits for a distant copy has made many a system as slow as its worst link.
  *
- * <p><b>What is injected.</b> The standby follows; stands still; gets a link that loses a third; is flooded at all its
- * ports; is gone; comes back empty, and copies everything as fast as it is given. At last its source is killed.
+ * <p><b>Background.</b> Replication that waits for a distant replica makes a system as slow as its worst link.
  *
- * <p><b>What must hold.</b> In each of these the members answer at least 0.98 of what they do without the standby, at
- * the rate that is offered. From when a record is in the leader's journal until a reader finds it in the standby's
- * journal, half take the link's delay and 3 ms, 99 % the delay and 50 ms. It has another source within a second.
  *
- * <p>In real use the standby and whoever floods it have machines of their own. So both run at idle priority here, the
- * standby from its stall until it is killed. It copies everything anew at normal priority. And the lag that is held to
- * the limits is that of a standby that doesn't wait for the others' processors; what it is where it does is told too.
+ * <p><b>Steps.</b> In turn, the standby follows normally, pauses, loses a third of its packets, is flooded on all
+ * ports, is killed, and restarts empty and copies everything at full speed. Finally, the member that feeds it is
+ * killed.
+ *
+ *
+ * <p><b>Checks.</b> In each phase the members sustain at least 98 % of their response rate without a standby. The lag
+ * from the leader's journal to the standby's journal exceeds the link delay by at most 3 ms at the median and 50 ms at
+ * p99. The standby switches to another source within one second.
+ *
+ *
+ * <p>In production, the standby and the source of a flood have their own machines. Both therefore run at idle priority
+ * here, the standby from its pause until it is killed. The full copy runs at normal priority. The lag limits apply to a
+ * standby that does not wait for a CPU; the lag on shared CPUs is reported as well.
  */
 final class FarStandby implements RunScript {
     private static final int PHASE_S = 6;
@@ -57,7 +62,7 @@ final class FarStandby implements RunScript {
         measureLag();
         harm();
         rates.forEach((when, rate) -> stage.requireTiming(rate >= 0.98 * rates.get("without"),
-            "the members answer " + rate + " a second with a standby that is " + when));
+            "the members sent only " + rate + " responses/s in standby phase '" + when + "'"));
         loseTheSource();
     }
 
@@ -89,19 +94,20 @@ final class FarStandby implements RunScript {
         world.awaitCaughtUp();
     }
 
-    /** The stranger yields to the sites, so the flood counts only if enough of it has arrived. */
+    /** The sender runs at idle priority, so the flood counts only if enough datagrams have arrived. */
     private void flood() {
         stage.clients().flow(false);
         final long before = arrived();
         final Process stranger = rig.flood(standby, 10 * PHASE_S, FLOOD);
         try {
-            stage.require(stage.watch(() -> arrived() - before > 10 * FLOOD, Operator.PATIENCE_MS), "no flood came");
+            stage.require(stage.watch(() -> arrived() - before > 10 * FLOOD, Operator.PATIENCE_MS), "the flood did not"
+                + " reach the standby");
             final long begun = arrived();
             measure("flooded");
             final long perSecond = (arrived() - begun) / PHASE_S;
             stage.measured("datagrams a second of the flood", perSecond);
             stage.requireTiming(perSecond >= LEAST_FLOOD,
-                "the flood was one of " + perSecond + " datagrams a second");
+                "the flood reached " + perSecond + " datagrams/s; expected at least " + LEAST_FLOOD);
         } finally {
             stranger.destroyForcibly();
         }
@@ -127,7 +133,7 @@ final class FarStandby implements RunScript {
     private void measure(final String when) {
         stage.clients().takeRoundTrips();
         rates.put(when, world.rate(PHASE_S));
-        stage.measured(when, rates.get(when) + "/s, half within "
+        stage.measured(when, rates.get(when) + "/s, median round trip "
             + stage.clients().takeRoundTrips().getValueAtPercentile(50) / 1_000 + " µs");
     }
 

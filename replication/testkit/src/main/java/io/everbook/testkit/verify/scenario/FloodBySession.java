@@ -6,19 +6,19 @@ import io.everbook.testkit.verify.run.RunContext;
 import io.everbook.testkit.verify.run.RunScript;
 
 /**
- * One session sends all that it can.
+ * One session sends commands as fast as it can.
  *
- * <p><b>What happened.</b> On 9 October 2018 one participant of the Tokyo Stock Exchange sent a flood of messages that
- * brought a gateway down; around forty firms could not trade through it, and their cancels did not get through either.
  *
- * <p><b>What is injected.</b> Again and again one session sends without pause, as much as is taken, for a second.
+ * <p><b>Background.</b> On 9 October 2018 a flood of messages from one participant brought down a gateway of the Tokyo
+ * Stock Exchange. About forty firms could neither trade nor cancel through it.
  *
- * <p><b>What must hold.</b> Its window bounds what it can have under way; beyond that its own submits are refused on
- * the spot. The others are answered all the while, their cancels and the operator's halts among them. No site is
- * harmed.
  *
- * <p><b>What is measured.</b> The longest time without an answer to anyone during a flood; it must stay under a
- * second, and was 0.45 s on two busy cores, with 28,115 commands taken in all.
+ * <p><b>Steps.</b> A session repeatedly sends at its maximum rate for one second.
+ *
+ *
+ * <p><b>Checks.</b> The session's window limits its commands in flight, and further submissions are refused
+ * immediately. Other sessions continue to receive responses, including those to cancels and halts. No site fails, and
+ * every outage during a flood is shorter than one second.
  */
 final class FloodBySession implements RunScript {
     private static final long MAX_SILENCE_NS = 1_000_000_000;
@@ -32,7 +32,7 @@ final class FloodBySession implements RunScript {
             struck.last().recover();
             struck.record().measure(stage.clients().answerTimes());
             stage.requireTiming(struck.record().gapNs() < MAX_SILENCE_NS,
-                "nobody was answered for " + struck.record().gapNs() / 1_000_000 + " ms during a flood");
+                "no client received a response for " + struck.record().gapNs() / 1_000_000 + " ms during a flood");
             stage.steady(500);
         }
     }

@@ -5,7 +5,7 @@ import io.everbook.testkit.verify.run.ActiveFault;
 import io.everbook.testkit.verify.run.RunContext;
 
 /**
- * What the scenarios of a leader that is slow and alive share.
+ * The common steps of the gray failure scenarios, in which the leader is running but degraded.
  */
 final class GrayLeader {
     private static final long LASTS_MS = 12_000;
@@ -21,7 +21,7 @@ final class GrayLeader {
         final double share = rates.during(() -> struck.last(LASTS_MS));
         final String leader = stage.rig().leader().map(site -> site.name()).orElse("none");
         struck.recover();
-        stage.require(share > 0, "no answer while the leader was slow");
+        stage.require(share > 0, "no response while the leader was slow");
         stage.measured("leadership moved", !leader.equals(struck.target()));
         stage.steady(SECOND_MS);
     }

@@ -5,20 +5,22 @@ import io.everbook.testkit.verify.run.RunContext;
 import io.everbook.testkit.verify.run.RunScript;
 
 /**
- * One packet in twenty between the leader and the others is lost.
+ * The links between the leader and the other sites lose 5 % of their packets.
  *
- * <p><b>What happened.</b> In December 2021 the network inside AWS us-east-1 was impaired: connections failed, answers
- * were late, reads went wrong, for hours and without any machine being down. Networks that lose a little are the rule,
- * not the exception, in such hours.
  *
- * <p><b>What is injected.</b> For some seconds one in twenty packets between the leader and the other sites is lost,
- * both ways. Clients reach every site as before.
+ * <p><b>Background.</b> In December 2021 the internal network of AWS us-east-1 was degraded for hours. Connections
+ * failed and responses were delayed, although no machine was down.
  *
- * <p><b>What must hold.</b> The exchange goes on answering, by the same leader or by another, and a move of leadership
- * loses nothing: every invariant of every run. After the fault is lifted all sites come to the same records.
  *
- * <p><b>What is measured.</b> Answers a second: 262 before and 267 while it lasted; the longest silence 0.22 s;
- * leadership stayed.
+ * <p><b>Steps.</b> For several seconds, packets are dropped at that rate in both directions. Client links are
+ * unaffected.
+ *
+ *
+ * <p><b>Checks.</b> The exchange continues to respond, under the same leader or a new one, and all invariants hold. All
+ * sites have the same records after the fault ends.
+ *
+ *
+ * <p><b>Report.</b> The response rate before and during the fault, and whether the leader changed.
  */
 final class GrayLoss implements RunScript {
     @Override

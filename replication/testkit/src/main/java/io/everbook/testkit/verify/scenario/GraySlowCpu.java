@@ -5,20 +5,22 @@ import io.everbook.testkit.verify.run.RunContext;
 import io.everbook.testkit.verify.run.RunScript;
 
 /**
- * The leader's processor is taken from it for two thirds of the time.
+ * The leader gets only a third of its CPU time.
  *
- * <p><b>What happened.</b> In December 2021 the network inside AWS us-east-1 was impaired: connections failed, answers
- * were late, reads went wrong, for hours and without any machine being down. A machine that is slow and alive passes
- * every check of being alive.
  *
- * <p><b>What is injected.</b> For some seconds it gets a third of a processor, in turns of 60 ms. Clients reach every
- * site as before.
+ * <p><b>Background.</b> In December 2021 the internal network of AWS us-east-1 was degraded for hours. Connections
+ * failed and responses were delayed, although no machine was down. A slow host still passes every liveness check.
  *
- * <p><b>What must hold.</b> The exchange goes on answering, by the same leader or by another, and a move of leadership
- * loses nothing: every invariant of every run. After the fault is lifted all sites come to the same records.
  *
- * <p><b>What is measured.</b> Answers a second: 266 before and 270 while it lasted, on two busy cores; the longest
- * silence 0.16 s; leadership stayed.
+ * <p><b>Steps.</b> For several seconds, the leader is suspended for two thirds of the time, in cycles of 60 ms. Client
+ * links are unaffected.
+ *
+ *
+ * <p><b>Checks.</b> The exchange continues to respond, under the same leader or a new one, and all invariants hold. All
+ * sites have the same records after the fault ends.
+ *
+ *
+ * <p><b>Report.</b> The response rate before and during the fault, and whether the leader changed.
  */
 final class GraySlowCpu implements RunScript {
     @Override

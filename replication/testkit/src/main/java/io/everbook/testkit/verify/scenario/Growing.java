@@ -20,18 +20,19 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Everything about the exchange changes while it trades.
+ * The limits, configuration and membership of the exchange change while it trades.
  *
- * <p><b>What happened.</b> Nothing that made the news: venues close for maintenance, for hours, to change what was
- * fixed when they started.
  *
- * <p><b>What is injected.</b> The limits double. Three rounds of restarts take the timers from LAN to WAN and back,
- * turn the sites' secret over, and change durability, the log's terms and the participants. A site is replaced by one
- * on another machine, another moves to other ports with its disk, and three sites become five and three again. Clients
- * know the first three addresses alone.
+ * <p><b>Background.</b> Venues commonly close for hours of maintenance to change such settings.
  *
- * <p><b>What must hold.</b> Nothing is lost or done twice. No silence is longer than 0.4 s, or 1 s where the members
- * change.
+ *
+ * <p><b>Steps.</b> The limits are doubled. Three rolling restarts change the timer profile from LAN to WAN and back,
+ * rotate the cluster secret, and change the durability, the log's term length and the participants. One site is
+ * replaced by a site on another host, and one moves to other ports with its data. The cluster grows to five members and
+ * shrinks to three. Clients are configured with only the original three addresses.
+ *
+ *
+ * <p><b>Checks.</b> No command is lost or executed twice. No outage exceeds 0.4 s, or 1 s during a membership change.
  */
 final class Growing implements RunScript {
     private static final long ROLLING_MS = 400;
@@ -93,7 +94,8 @@ final class Growing implements RunScript {
         final int orders = 2 * config(first.get(0)).engine().maxOrders();
         stage.require(status.get("ready").getAsBoolean() && status.getAsJsonArray("sites").asList().stream()
             .map(site -> site.getAsJsonObject().getAsJsonObject("figures").get("limitOrders").getAsInt()).toList()
-            .equals(List.of(orders, orders, orders)), "not three sites, ready and with twice the limits: " + status);
+            .equals(List.of(orders, orders, orders)), "expected three ready sites with doubled limits, but the status"
+                + " is " + status);
     }
 
     private void replace(final List<SiteProcess> leaving, final List<SiteProcess> coming) {
@@ -104,7 +106,8 @@ final class Growing implements RunScript {
             .collect(Collectors.joining(" "))));
         for (final SiteProcess site : leaving) {
             stage.require(
-                stage.watch(() -> Continents.isSuperseded(site), RunContext.BOUND_MS), site.name() + " serves on");
+                stage.watch(() -> Continents.isSuperseded(site), RunContext.BOUND_MS), site.name() + " did not become"
+                    + " superseded");
             operator.stop(site);
             stage.excuse(site.name());
         }

@@ -8,21 +8,22 @@ import org.HdrHistogram.Histogram;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The sites of several providers talk through tunnels, as the manual says, and the tunnels have troubles of their own.
+ * The sites communicate through WireGuard tunnels that fail and are rekeyed.
  *
- * <p><b>What happened.</b> A tunnel between providers is one more thing that an operator changes while the exchange
- * runs. A peer is removed by a wrong file, and two sites that are well, with cables that are well, don't hear each
- * other. Keys are changed on purpose, and for a moment the ends don't know each other.
  *
- * <p><b>What is injected.</b> Sites and clients are put into tunnels of WireGuard under load. Then the tunnel between
- * the leader and a follower is gone for 5 s, and three times the leader's end gets a new key.
+ * <p><b>Background.</b> Operators change tunnels while the exchange runs. A wrong file can remove a peer and disconnect
+ * two healthy sites, and a key rotation briefly interrupts traffic.
  *
- * <p><b>What must hold.</b> Every invariant of every run, the limit for silences (I28) among them.
  *
- * <p><b>What is measured.</b> Round trips at the ordinary rate, and answers a second where every session sends all that
- * is taken, both without the tunnels and in them; and the epochs begun by the faults. With wireguard-go, on two cores
- * that had other work too, the middle round trip took 5.2 to 6.5 ms in place of 3.1; the rate differed by less than it
- * does from run to run; the longest silence was 0.3 s, and nobody else came to lead.
+ * <p><b>Steps.</b> Sites and clients are moved into tunnels under load. The tunnel between the leader and a follower is
+ * removed for 5 s. Then the leader's key is rotated three times.
+ *
+ *
+ * <p><b>Checks.</b> All invariants hold, including the outage limit (I28).
+ *
+ *
+ * <p><b>Report.</b> The round-trip time at the normal rate and the maximum throughput, each with and without tunnels,
+ * and the number of new epochs.
  */
 final class InTunnels implements RunScript {
     private static final long CUT_MS = 5_000;

@@ -12,8 +12,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * How much later a record can be read in a standby's journal than in a member's, and than the leader stamped its
- * command, which takes in the members' own agreeing. All hosts have this machine's clock.
+ * Measures when each record becomes readable in a standby's journal, relative to a member's journal and to the leader's
+ * timestamp. The second value includes the time to commit. All hosts share this machine's clock.
  */
 final class JournalLag {
     private static final long LOOK_NS = TimeUnit.MICROSECONDS.toNanos(200);

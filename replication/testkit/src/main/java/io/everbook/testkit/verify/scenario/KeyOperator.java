@@ -7,14 +7,14 @@ import io.everbook.site.access.NewKey;
 import io.everbook.testkit.verify.run.RunContext;
 
 /**
- * The operator at work on the keys of a participant that trades meanwhile.
+ * Sends operator commands that change the keys of a participant while it trades.
  */
 final class KeyOperator {
     private static final int PARTICIPANT = 11;
 
     private final RunContext stage;
 
-    /** Switches to the newest rules, once the sites have had time to tell that they know them. */
+    /** Raises the logic version to the latest, after the sites have had time to report that they support it. */
     KeyOperator(final RunContext stage) {
         this.stage = stage;
         stage.upgradeLogic();

@@ -8,17 +8,21 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * Customers come, change their keys and go while the exchange trades.
+ * Participant keys are added, rotated and revoked while the exchange trades.
  *
- * <p><b>What happened.</b> A secret that stands in the configuration of every site can't be changed without stopping
- * them all, so that it never is, not even when it has leaked.
  *
- * <p><b>What is injected.</b> At 1,000 commands a second, 50 keys are added, each is changed, and each is revoked. Then
- * the leader is killed, and comes back from a snapshot.
+ * <p><b>Background.</b> A secret that can be changed only by stopping every site tends not to be changed, even after a
+ * leak.
  *
- * <p><b>What must hold.</b> Every invariant of every run; all 150 commands are accepted, with no election.
  *
- * <p><b>What is measured.</b> The slowest round trip, and answers a second, before and meanwhile.
+ * <p><b>Steps.</b> At 1,000 commands per second, 50 keys are added, changed and revoked. The leader is then killed and
+ * restarts from a snapshot.
+ *
+ *
+ * <p><b>Checks.</b> All invariants hold, and all 150 key commands are accepted without an election.
+ *
+ *
+ * <p><b>Report.</b> The slowest round trip and the response rate, before and during the changes.
  */
 final class KeysChanged implements RunScript {
     private static final int KEYS = 50;
@@ -37,7 +41,7 @@ final class KeysChanged implements RunScript {
             each(stage, desk::revoke);
         });
         slowest(stage, "meanwhile");
-        stage.require(stage.rig().epoch() == epoch, "an election while keys were changed");
+        stage.require(stage.rig().epoch() == epoch, "an election took place while keys were changed");
         desk.define("kept", 0);
         stage.rig().snapshot();
         stage.watch(() -> stage.rig().snapshotsTaken() > 0, RunContext.BOUND_MS);

@@ -9,16 +9,19 @@ import io.everbook.testkit.verify.run.RunScript;
 /**
  * The leader loses its route to one follower.
  *
- * <p><b>What happened.</b> Tunnels between providers lose a peer, a key or an interface; routes are withdrawn by
- * mistake. Then a machine doesn't lose packets in silence: its own kernel refuses each send, at once and with an error,
- * and a program that takes this for its own failure stops serving everybody.
  *
- * <p><b>What is injected.</b> For 30 s the leader has no route to one follower, which reaches it as before.
+ * <p><b>Background.</b> When a tunnel or a route disappears, the kernel fails each send immediately instead of dropping
+ * the packet. A program that treats this error as fatal stops serving all of its clients.
  *
- * <p><b>What must hold.</b> The other follower and the leader are a quorum: at least nine tenths of the rate before, no
- * election, and fewer than 20 lines in the leader's log.
  *
- * <p><b>What is measured.</b> Answers a second before and meanwhile, the leader's lines, and the epochs begun.
+ * <p><b>Steps.</b> For 30 s the leader has no route to one follower. The opposite direction still works.
+ *
+ *
+ * <p><b>Checks.</b> The leader and the other follower sustain at least 90 % of the previous rate. There is no election,
+ * and the leader logs fewer than 20 lines.
+ *
+ *
+ * <p><b>Report.</b> The response rate before and during the fault, and the numbers of log lines and new epochs.
  */
 final class LostRoute implements RunScript {
     private static final long LASTS_MS = 30_000;
@@ -39,8 +42,10 @@ final class LostRoute implements RunScript {
         struck.recover();
         stage.measured("epochs begun", epochs);
         stage.measured("lines in the leader's log", written);
-        stage.requireTiming(share >= LEAST_RATE, "only " + share + " of the rate before while one route was gone");
-        stage.require(epochs == 0, epochs + " elections while one route was gone");
-        stage.require(written < MAX_LINES, written + " lines in the leader's log while one route was gone");
+        stage.requireTiming(share >= LEAST_RATE, "the rate fell to " + share + " of its previous value while one route"
+            + " was missing");
+        stage.require(epochs == 0, epochs + " elections while one route was missing; expected none");
+        stage.require(written < MAX_LINES, written + " lines in the leader's log while one route was missing; expected"
+            + " fewer than " + MAX_LINES);
     }
 }

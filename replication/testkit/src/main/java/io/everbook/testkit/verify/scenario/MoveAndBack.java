@@ -8,15 +8,18 @@ import io.everbook.testkit.verify.run.RunScript;
 import java.util.List;
 
 /**
- * The exchange moves to another continent and back, while it trades.
+ * The exchange migrates to another region and back while it trades.
  *
- * <p><b>What happened.</b> At the Tokyo Stock Exchange on 1 October 2020 a switch-over failed that hadn't been armed
- * for five years. A way that isn't travelled isn't there.
  *
- * <p><b>What is injected.</b> {@code promote --planned} three times: to one standby, from one member to three there,
- * and back to the first three. No process is started anew.
+ * <p><b>Background.</b> On 1 October 2020 a failover at the Tokyo Stock Exchange did not work, because it had been
+ * disabled unnoticed for five years. A recovery procedure has to be exercised.
  *
- * <p><b>What must hold.</b> Nothing is lost, no command stays in doubt, and no silence is longer than 2 s.
+ *
+ * <p><b>Steps.</b> The operator runs {@code promote --planned} three times: to one standby, to three members in the
+ * standby region, and back to the original three. No process is restarted.
+ *
+ *
+ * <p><b>Checks.</b> Nothing is lost, no command stays in doubt, and no outage exceeds 2 s.
  */
 final class MoveAndBack implements RunScript {
     @Override

@@ -5,19 +5,19 @@ import io.everbook.testkit.verify.run.RunContext;
 import io.everbook.testkit.verify.run.RunScript;
 
 /**
- * A follower comes back with an old copy of its disk.
+ * A follower restarts from an old copy of its disk.
  *
- * <p><b>What happened.</b> Restoring a machine from yesterday's snapshot is the first thing an operator thinks of in an
- * outage, and a cloud's own tools do it unasked when a volume is lost.
  *
- * <p><b>What is injected.</b> A follower's directory is copied; the follower goes on for some seconds of flow; then it
- * is killed, its directory replaced by the copy, and started.
+ * <p><b>Background.</b> Operators often restore a host from a backup during an outage, and cloud tools may do so
+ * automatically when a volume is lost.
  *
- * <p><b>What must hold.</b> As long as the others have what it lost, it comes to the same records as they have, byte
- * for byte, whatever its old files said; nothing acknowledged is lost.
  *
- * <p><b>What is measured.</b> Nobody waits: the longest silence was 0.28 s, that of a follower's loss on two busy
- * cores.
+ * <p><b>Steps.</b> A follower's directory is copied. After several more seconds of trading, the follower is killed and
+ * restarted from the copy.
+ *
+ *
+ * <p><b>Checks.</b> The follower recovers the missing data from the other sites and ends with byte-identical records.
+ * No acknowledged command is lost.
  */
 final class OldDisk implements RunScript {
     @Override

@@ -14,7 +14,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * Types the launcher's commands on the sites' machines, edits their files, and restarts them.
+ * Acts as the operator in a scenario: runs launcher commands on the sites' hosts, edits configuration files and
+ * restarts sites.
  */
 final class Operator {
     static final long PATIENCE_MS = 45_000;
@@ -37,7 +38,7 @@ final class Operator {
         return command.join();
     }
 
-    /** The play can't go on where it isn't done. */
+    /** Waits for a command, and aborts the scenario if the command failed. */
     JsonObject done(final CompletableFuture<JsonObject> command) {
         return require(await(command), "done");
     }
@@ -47,7 +48,7 @@ final class Operator {
         if (!leads(site)) {
             final JsonObject told = await(type(site, "switchover --to " + site.name()));
             stage.require(
-                stage.watch(() -> leads(site), RunContext.BOUND_MS), site.name() + " didn't take over: " + told);
+                stage.watch(() -> leads(site), RunContext.BOUND_MS), site.name() + " did not take over: " + told);
         }
     }
 
@@ -59,7 +60,7 @@ final class Operator {
         stop(site);
         rig.start(site);
         if (!stage.watch(() -> site.state().caughtUp(), PATIENCE_MS)) {
-            throw new EverbookException(site.name() + " didn't come back");
+            throw new EverbookException(site.name() + " did not catch up after its restart");
         }
     }
 
@@ -67,10 +68,10 @@ final class Operator {
         rig.mayEnd(site);
         rig.signal(site, "TERM");
         stage.require(
-            stage.watch(() -> !site.isAlive(), RunContext.BOUND_MS), site.name() + " didn't end when told to");
+            stage.watch(() -> !site.isAlive(), RunContext.BOUND_MS), site.name() + " did not shut down on request");
     }
 
-    /** The play can't go on where {@code config check} advises against the site's file. */
+    /** Aborts the scenario if {@code config check} reports the site's configuration as unsafe. */
     void check(final SiteProcess site) {
         require(await(type(site, "config check")), "safe");
     }
@@ -79,13 +80,13 @@ final class Operator {
         rig.edit(site, change);
     }
 
-    /** Notes a figure, and holds it to its limit. */
+    /** Records a measurement and checks it against a limit. */
     void atMost(final String what, final double value, final double limit) {
         stage.measured(what, value);
-        stage.requireTiming(value <= limit, what + ": " + value + ", and " + limit + " is the most");
+        stage.requireTiming(value <= limit, what + ": " + value + " exceeds the limit of " + limit);
     }
 
-    /** Does a deed, lets the flow go on for a second, and holds the longest silence of that time to a limit. */
+    /** Runs an action, waits one more second, and checks the longest outage in that period against a limit. */
     void quietly(final String what, final long limitMs, final Runnable deed) {
         final long startNs = System.nanoTime();
         deed.run();
@@ -101,7 +102,7 @@ final class Operator {
 
     private static JsonObject require(final JsonObject told, final String flag) {
         if (!told.has(flag) || !told.get(flag).getAsBoolean()) {
-            throw new EverbookException("an operator's command wasn't carried out: " + told);
+            throw new EverbookException("an operator command failed: " + told);
         }
         return told;
     }

@@ -5,20 +5,20 @@ import io.everbook.testkit.verify.run.RunContext;
 import io.everbook.testkit.verify.run.RunScript;
 
 /**
- * One site is started with another configuration than the others.
+ * A site starts with a configuration that conflicts with the other sites.
  *
- * <p><b>What happened.</b> On 1 October 2020 the Tokyo Stock Exchange stood still for a day: a memory failed, and the
- * automatic switch to the spare did not happen, because a setting had had another meaning since a change of product
- * five years before. A setting that differs is found when it is needed, or at the start.
  *
- * <p><b>What is injected.</b> A follower is stopped and started with half the bound on live orders that the others
- * have. Some seconds later it gets its own configuration back. Twice.
+ * <p><b>Background.</b> On 1 October 2020 the Tokyo Stock Exchange was down for a day. A failover did not happen
+ * because the meaning of a setting had changed five years earlier. Unless a wrong setting is detected at start-up, it
+ * is found only during a failure.
  *
- * <p><b>What must hold.</b> The site refuses to run, and its error names the key and both values. The others don't
- * notice. With the right configuration it comes back and catches up.
  *
- * <p><b>What is measured.</b> That it never took part. The longest silence was 2.5 s, on two cores that had other work
- * too.
+ * <p><b>Steps.</b> Twice, a follower is restarted with half the live order limit of the other sites. Its configuration
+ * is restored several seconds later.
+ *
+ *
+ * <p><b>Checks.</b> The follower refuses to run, and its error names the key and both values. The other sites are
+ * unaffected. With the correct configuration, the follower rejoins and catches up.
  */
 final class OtherConfiguration implements RunScript {
     @Override

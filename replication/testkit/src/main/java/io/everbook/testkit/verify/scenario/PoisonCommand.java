@@ -6,24 +6,26 @@ import io.everbook.testkit.verify.run.RunContext;
 import io.everbook.testkit.verify.run.RunScript;
 
 /**
- * A command breaks the matching logic, on every site alike.
+ * One command makes the engine fail on every site.
  *
- * <p><b>What happened.</b> On 19 October 2023 the London Stock Exchange stopped trading in all but its largest shares,
- * twice in a day. The fault was in the matching logic, and so the mirror, which ran the same logic on the same
- * commands, was hit by it too. Replication protects from the loss of a site; it does not protect from a command that no
- * site can decide, and every restart replays it.
  *
- * <p><b>What is injected.</b> The sites run an engine that fails on orders of one certain quantity. Amid the flow a
- * client sends one. Every site halts. The operator reads the sequence that they name, has it skipped on every site with
- * what {@code ./everbook quarantine} does, and starts them again.
+ * <p><b>Background.</b> On 19 October 2023 the London Stock Exchange halted trading in all but its largest shares. The
+ * fault was in the matching logic, so it also affected the replica. Replication does not protect against a
+ * deterministic failure, and every restart replays the command that caused it.
  *
- * <p><b>What must hold.</b> Every site halts, at one and the same sequence, and none answers beyond it. Started again
- * they agree on what is skipped before they vote, the command's session is told CommandRejected QUARANTINED, and all
- * that was in flight behind it is decided, once (I1, I7). What was acknowledged before is there (I10), and the records
- * of all sites are equal byte for byte (I2), the skipped one among them.
  *
- * <p><b>What is measured.</b> The time from the poison to the first answer after it: 12.6 s on two busy cores, three
- * of which the operator takes to decide, and the rest is the start of three processes.
+ * <p><b>Steps.</b> The sites run an engine that fails on one particular order quantity, and a client sends such an
+ * order under load. After the sites have halted, the operator quarantines the reported sequence on each of them, as
+ * {@code everbook quarantine} does, and restarts them.
+ *
+ *
+ * <p><b>Checks.</b> All sites halt at the same sequence, and none responds to a later command. After the restart, they
+ * agree on the quarantined sequence before they vote. The sender receives CommandRejected with the reason QUARANTINED,
+ * and every later command in flight is decided once (I1, I7). No acknowledged command is lost (I10), and the journals
+ * are byte-identical, including the quarantined record (I2).
+ *
+ *
+ * <p><b>Report.</b> The length of the outage.
  */
 final class PoisonCommand implements RunScript {
     @Override

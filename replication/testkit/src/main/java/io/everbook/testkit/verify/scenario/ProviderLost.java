@@ -6,27 +6,26 @@ import io.everbook.testkit.verify.run.RunContext;
 import io.everbook.testkit.verify.run.RunScript;
 
 /**
- * A provider is gone from one moment to the next, in the middle of the flow.
+ * A provider fails without warning under load.
  *
- * <p><b>What happened.</b> On 15 April 2025 one zone of AWS Tokyo lost its main and its backup power for about an hour.
- * At the exchanges that ran there, some orders succeeded and some failed, withdrawals were paused, and at another venue
- * cancels failed. What hurt was less the hour than the doubt: nobody could say of an order sent in the last second
- * whether it had been executed.
  *
- * <p><b>What is injected.</b> Three times the site that leads is killed outright: amid a burst of commands from every
- * session; where a command is committed and its answer has not left; and where a command is in the site's journal and
- * nobody was told. Each time it stays away while the others go on, and then comes back with its files. Then, twice, a
- * site loses its power: what it had not forced to its disk is gone, or a random half of those pages, and its machine
- * comes up with another boot id.
+ * <p><b>Background.</b> On 15 April 2025 one zone of AWS Tokyo lost its main and backup power for about an hour. At the
+ * exchanges hosted there, orders and cancels failed intermittently, and customers could not determine whether their
+ * last orders had been executed.
  *
- * <p><b>What must hold.</b> Another site leads and answers within the bound. No acknowledged order is lost and none is
- * executed twice (I1, I10). Every command in doubt comes to a definite answer, applied once or never (I7), and a repeat
- * is answered with the first result (I8). The site that returns comes to the same records, byte for byte (I2), and the
- * same state (I11).
  *
- * <p><b>What is measured.</b> About 100 commands in flight at each loss, and the time from the last answer before to
- * the first after: on two busy cores 0.56 to 0.73 s for the kills of a leader, 0.36 s for the power cuts; of 16,917
- * acknowledged commands none lost.
+ * <p><b>Steps.</b> The leader is killed three times: during a burst from all sessions, after a commit but before the
+ * response, and after a journal append but before the events are published. Each time it later restarts with its files.
+ * Then a site loses power twice. It loses all of its unsynced pages or a random half of them, and restarts with a new
+ * boot id.
+ *
+ *
+ * <p><b>Checks.</b> A new leader responds within the limit. No acknowledged order is lost or executed twice (I1, I10).
+ * Every command in doubt is applied either once or not at all (I7), and a resend returns the original result (I8). The
+ * restarted site reaches the same records (I2) and state (I11).
+ *
+ *
+ * <p><b>Report.</b> The number of commands in flight and the longest outage, for each kind of fault.
  */
 final class ProviderLost implements RunScript {
     private static final long AWAY_MS = 3_000;

@@ -13,18 +13,21 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * Two of three members are gone at once, with their disks.
+ * Two of three members are lost at once, together with their disks.
  *
- * <p><b>What happened.</b> On 7 May 2026 Coinbase lost three of the five nodes of a quorum that stood in one zone. All
- * books were back after eight hours.
  *
- * <p><b>What is injected.</b> The leader and a follower are killed amid the flow, and their files removed. In half of
- * the runs a cable was cut 200 ms before, so that the third member and the standbys lack what was acknowledged last.
- * Three seconds later an operator types {@code promote}. In the end the lost members come back empty, as standbys.
+ * <p><b>Background.</b> On 7 May 2026 Coinbase lost three of the five nodes of a quorum that was hosted in one zone.
+ * Restoring all order books took eight hours.
  *
- * <p><b>What must hold.</b> The command is refused while a leader answers. Then there is a leader within 1 s of the
- * standby's receiving it, and every session is answered within 2 s. Lost is only what lies above the report's numbers,
- * and its client is told (I1). All five journals are equal (I2).
+ *
+ * <p><b>Steps.</b> The leader and a follower are killed under load, and their files are deleted. In half of the runs
+ * they are cut off 200 ms earlier, so that the other sites lack the last acknowledged commands. Three seconds later the
+ * operator runs {@code promote}. The lost members finally rejoin as empty standbys.
+ *
+ *
+ * <p><b>Checks.</b> Promotion is refused while a leader responds. After the loss, there is a leader within 1 s of the
+ * standby receiving the request, and every session has a response within 2 s. Only commands that the promotion report
+ * identifies are lost, and their clients are notified (I1). All five journals are equal (I2).
  */
 final class QuorumLost implements RunScript {
     private static final long CUT_MS = 200;
@@ -36,7 +39,7 @@ final class QuorumLost implements RunScript {
         final SiteProcess heir = world.standbys.get(0);
         final JsonObject early = world.operator.await(world.operator.type(heir, "promote --reason=rash"));
         stage.check(Invariant.I6, String.valueOf(early.get("refused")).contains(" leads"),
-            () -> "a promotion beside a leader came to " + early);
+            () -> "promotion was not refused because of the running leader: " + early);
 
         stage.passOn();
         burn(stage, world);

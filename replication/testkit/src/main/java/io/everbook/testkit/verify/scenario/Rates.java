@@ -3,7 +3,7 @@ package io.everbook.testkit.verify.scenario;
 import io.everbook.testkit.verify.run.RunContext;
 
 /**
- * Answers a second, before a fault and while it lasts.
+ * Measures responses per second before and during a fault.
  */
 final class Rates {
     private static final long BEFORE_MS = 3_000;

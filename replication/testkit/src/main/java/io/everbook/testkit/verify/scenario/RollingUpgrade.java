@@ -13,16 +13,19 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * Sites of the released build and of this one run side by side, with clients of both.
+ * Sites and clients of the last release run together with those of this build.
  *
- * <p><b>What happened.</b> On 1 August 2012 one of Knight Capital's eight servers still ran the old code, which read a
- * flag of the new one otherwise. It took 45 minutes and 460 million dollars.
  *
- * <p><b>What is injected.</b> Three sites of the released build are upgraded one after the other, taken back one after
- * the other, and upgraded again, the first leader last. Wherever builds are mixed every site leads in its turn, so that
- * each follows each. Only then are the rules switched.
+ * <p><b>Background.</b> On 1 August 2012 one of Knight Capital's eight servers still ran old code, which interpreted a
+ * flag differently. The firm lost 460 million dollars in 45 minutes.
  *
- * <p><b>What must hold.</b> Nothing is lost or done twice, the journals are equal, and no silence is longer than 0.4 s.
+ *
+ * <p><b>Steps.</b> Three sites of the released build are upgraded one at a time, rolled back, and upgraded again, with
+ * the original leader last. Whenever the builds are mixed, each site leads in turn. The logic version is raised at the
+ * end.
+ *
+ *
+ * <p><b>Checks.</b> No command is lost or executed twice, the journals are equal, and no outage exceeds 0.4 s.
  */
 final class RollingUpgrade implements RunScript {
     private static final long SILENCE_MS = 400;
@@ -46,7 +49,8 @@ final class RollingUpgrade implements RunScript {
             final ClientProcess.Result result = guest.end();
             stage.measured("orders of a released client", result.accepted());
             stage.check(Invariant.I1, result.isSound(), () -> "the released client: " + result);
-            stage.require(ReleasedBuild.is(result.library()), "the guest ran on " + result.library());
+            stage.require(ReleasedBuild.is(result.library()), "expected the released client library, but the client"
+                + " process used " + result.library());
         }
     }
 

@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.function.Supplier;
 
 /**
- * The scenarios by name; each one's class tells its story.
+ * The scenarios of {@code everbook verify --scenario}. Each constant links to the class that describes it.
  */
 public enum Scenario {
     /** {@link ProviderLost}. */
@@ -122,7 +122,7 @@ public enum Scenario {
             return ReleasedBuild.unavailable();
         }
         if (this == STRANGERS && !SystemCommand.exists("nft")) {
-            return "no nft on the path: install nftables";
+            return "nft is not on the PATH: install nftables";
         }
         return this == TUNNELS || this == STRANGERS ? Tunnels.unavailable() : null;
     }
@@ -142,7 +142,7 @@ public enum Scenario {
         return this == ROLLING_UPGRADE || !moreSites().isEmpty();
     }
 
-    /** {@return the names of the sites that it has beside the three members} */
+    /** {@return the names of the scenario's sites other than the three initial members} */
     public List<String> moreSites() {
         return this == GROWING ? List.of("spare-a", "spare-b", "spare-c")
             : List.of("standby-a", "standby-b", "standby-c").subList(0, standbys());

@@ -6,22 +6,21 @@ import io.everbook.testkit.verify.run.RunContext;
 import io.everbook.testkit.verify.run.RunScript;
 
 /**
- * One provider is lost and comes back, and then another goes: once after the first reported CAUGHT_UP, once before.
+ * Two providers fail in succession.
  *
- * <p><b>What happened.</b> AWS failed on 20 October 2025, Azure on 29 October 2025, AWS again the day after. A venue
- * that had moved everything to the provider that was still there had no spare left when that one failed too.
  *
- * <p><b>What is injected.</b> The leader is killed, comes back and catches up; then the new leader is killed. After
- * that the same again without waiting: while the first is still on its way back, the second goes, so that for a while
- * there is no quorum.
+ * <p><b>Background.</b> AWS had an outage on 20 October 2025, and Azure on 29 October 2025. A venue that has moved
+ * everything to its remaining provider has no redundancy for the second failure.
  *
- * <p><b>What must hold.</b> With the first caught up, the loss of the second is a failover like any other. With the
- * first still catching up, the exchange pauses and goes on as soon as it is back: nothing acknowledged is lost, nothing
- * is done twice. Under MEMORY_QUORUM that holds because the first lost its process and not its machine; had it lost
- * power, the second loss before CAUGHT_UP is what the durability's words exclude.
  *
- * <p><b>What is measured.</b> The longest silence, which is the pause without a quorum: 5.6 s on two busy cores,
- * nearly all of it the start of the first one's process; of 6,798 commands none lost.
+ * <p><b>Steps.</b> The leader is killed, restarts and reports CAUGHT_UP, and then the new leader is killed. This is
+ * repeated without waiting for CAUGHT_UP, so that there is temporarily no quorum.
+ *
+ *
+ * <p><b>Checks.</b> In the first case, the second failure is an ordinary failover. In the second case, trading resumes
+ * as soon as the first site is back, and no acknowledged command is lost or executed twice. With MEMORY_QUORUM this
+ * holds because the first site lost only its process. A power loss followed by a second failure before CAUGHT_UP is
+ * outside that guarantee.
  */
 final class SecondProviderLost implements RunScript {
     @Override

@@ -6,21 +6,20 @@ import io.everbook.testkit.verify.run.RunContext;
 import io.everbook.testkit.verify.run.RunScript;
 
 /**
- * The trading phase survives the loss of the site that led through it.
+ * Instrument states survive a failover.
  *
- * <p><b>What happened.</b> On 24 January 2023 a part of the New York Stock Exchange's symbols went straight into
- * continuous trading: a system that took over believed that the opening had been held. A halt that a failover forgets
- * is worse than an outage, since the venue trades when it must not.
  *
- * <p><b>What is injected.</b> All the while the operator halts an instrument, lets cancels in, cancels what a session
- * has left, and opens the instrument again, every few seconds. Into that the leader is killed eight times.
+ * <p><b>Background.</b> On 24 January 2023 some symbols at the New York Stock Exchange went straight into continuous
+ * trading, because a system assumed that the opening auction had taken place. A failover that forgets a halt allows
+ * trades that must not happen.
  *
- * <p><b>What must hold.</b> The instrument's state at every command is that of the last change before it in the log,
- * whoever leads: no order enters a halted instrument, none is turned away from an open one (I22). The operator's own
- * commands are done once each.
  *
- * <p><b>What is measured.</b> State changes and decisions held against the phase, 8,776 of them through the eight
- * losses, on two cores that had other work too; the longest silence was 2.7 s.
+ * <p><b>Steps.</b> Every few seconds the operator restricts an instrument to cancels, cancels one session's orders,
+ * halts the instrument and reopens it. Meanwhile the leader is killed eight times.
+ *
+ *
+ * <p><b>Checks.</b> Each command sees the state set by the last transition before it in the log. No order enters a
+ * halted instrument, and none is rejected for its state by an open one (I22). Each operator command is executed once.
  */
 final class SessionPhase implements RunScript {
     @Override

@@ -36,16 +36,20 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
 /**
- * A market comes back step by step, and loses its leader on the way.
+ * A market reopens in stages and loses its leader during the reopening.
  *
- * <p><b>What happened.</b> After its outage of 7 May 2026 Coinbase began with cancel-only, and had all books open more
- * than an hour later.
  *
- * <p><b>What is injected.</b> An outage under the full flow, then a plan: cancel-only, post-only, an auction,
- * continuous. The leader is killed in the second step.
+ * <p><b>Background.</b> After its outage on 7 May 2026, Coinbase resumed in cancel-only mode and took more than an hour
+ * to open all order books.
  *
- * <p><b>What must hold.</b> In the standby's journal every instrument takes these steps in order, each for its time at
- * least, and every order, cancel and trade keeps to the step that it fell into (I22). {@code status} shows the step.
+ *
+ * <p><b>Steps.</b> After an outage under load, the operator starts a reopening plan: cancel-only, post-only, auction,
+ * continuous. The leader is killed during the second stage.
+ *
+ *
+ * <p><b>Checks.</b> In the standby's journal, every instrument passes through the stages in order and stays in each for
+ * at least its duration. Every order, cancel and trade obeys the rules of its stage (I22). {@code status} shows the
+ * stage.
  */
 final class StagedReopening implements RunScript, EventListener {
     private static final long STEP_NS = TimeUnit.SECONDS.toNanos(4);
@@ -65,7 +69,7 @@ final class StagedReopening implements RunScript, EventListener {
         stage.clients().administer(new SteerReopening().steering(Steering.OUTAGE));
         stage.require(
             String.valueOf(world.operator.await(world.operator.type(world.members.get(0), "status")).get("reopening"))
-            .contains("OUTAGE"), "status doesn't show the outage");
+            .contains("OUTAGE"), "status does not show the outage");
         stage.clients().administer(new Reopen().step(STEPS.get(1), STEP_NS, Market.participants(), 0)
             .step(STEPS.get(2), STEP_NS).step(STEPS.get(3), STEP_NS, 0, 10_000).step(STEPS.get(4), 0));
         stage.steady(TimeUnit.NANOSECONDS.toMillis(STEP_NS) * 3 / 2);
@@ -87,7 +91,7 @@ final class StagedReopening implements RunScript, EventListener {
             () -> "the instruments went through " + taken);
         stage.require(seen.keySet().containsAll(List.of("CANCEL_ONLY turned away", "POST_ONLY accepted",
             "OPENING_AUCTION accepted", "OPENING_AUCTION indicated", "CONTINUOUS traded")),
-            "the flow had only " + seen);
+            "the order flow did not exercise every stage; it covered only " + seen);
         seen.forEach(stage::measured);
     }
 

@@ -6,20 +6,19 @@ import io.everbook.testkit.verify.run.RunContext;
 import io.everbook.testkit.verify.run.RunScript;
 
 /**
- * A consumer of events stops reading.
+ * A client stops reading its events.
  *
- * <p><b>What happened.</b> In November 2020 AWS Kinesis failed in us-east-1, and with it everything that waited for it:
- * producers blocked on a stream that nobody drained, and services far from any stream stood still because one of their
- * threads did.
  *
- * <p><b>What is injected.</b> One after the other, sessions stop reading for seconds while trades go on that concern
- * their orders. Then they read again.
+ * <p><b>Background.</b> When AWS Kinesis failed in us-east-1 in November 2020, producers blocked on their streams, and
+ * the blocked threads stalled unrelated services.
  *
- * <p><b>What must hold.</b> Matching waits for nobody: the other sessions are answered as before. What the sites could
- * not send to the one that didn't read it asks for afterwards, and sees every event once and in order (I23).
  *
- * <p><b>What is measured.</b> The longest time without an answer to anyone while one session didn't read; it must stay
- * under a second, and was 0.39 s on two busy cores.
+ * <p><b>Steps.</b> One session after another stops reading for several seconds while its orders trade, and then
+ * resumes.
+ *
+ *
+ * <p><b>Checks.</b> Matching does not wait for the client, and every outage is shorter than one second. The stalled
+ * client recovers the events that it missed and receives each one once and in order (I23).
  */
 final class StalledConsumer implements RunScript {
     private static final long MAX_SILENCE_NS = 1_000_000_000;
@@ -33,7 +32,8 @@ final class StalledConsumer implements RunScript {
             struck.last(4_000).recover();
             struck.record().measure(stage.clients().answerTimes());
             stage.requireTiming(struck.record().gapNs() < MAX_SILENCE_NS,
-                "nobody was answered for " + struck.record().gapNs() / 1_000_000 + " ms while one session didn't read");
+                "no client received a response for " + struck.record().gapNs() / 1_000_000 + " ms while one session"
+                + " was not reading");
             stage.steady(1_000);
         }
     }

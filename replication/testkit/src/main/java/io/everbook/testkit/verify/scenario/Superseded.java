@@ -22,19 +22,23 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 
 /**
- * Whatever comes back, and whoever types what, there is one exchange.
+ * Competing promotions and returning members do not cause a split brain.
  *
- * <p><b>What happened.</b> On 24 January 2023 the NYSE's recovery site had been left running beside the main one, and
- * 4,341 trades were busted.
  *
- * <p><b>What is injected.</b> The members are cut off from the standbys, trade on, and are killed. The standbys are cut
- * off from each other, and an operator at each types {@code promote}. The members return all at once, first without a
- * way to the standbys, then with one, and again one by one, while a client that knows nothing else tries to log on.
- * They come back by {@code --seed-from}. Then the promoted site is lost too, while its heir holds less than the others.
+ * <p><b>Background.</b> On 24 January 2023 the NYSE's recovery site was left running alongside the main site, and 4,341
+ * trades were busted.
  *
- * <p><b>What must hold.</b> Only the standby with the right is promoted. No old member leads or lets the client in
- * (I6); each says that it is superseded, and keeps its records as evidence. Clients are told what was lost, and the
- * second promotion keeps all that any standby held (I1).
+ *
+ * <p><b>Steps.</b> The members are cut off from the standbys, continue to trade, and are killed. The standbys are cut
+ * off from each other, and an operator runs {@code promote} on each. The members restart together, first without and
+ * then with a route to the standbys, and then one at a time. Meanwhile a client that knows only the old members tries
+ * to log on. The members rejoin with {@code --seed-from}. Finally, the promoted site is lost while its designated
+ * standby is behind the other standbys.
+ *
+ *
+ * <p><b>Checks.</b> Only the standby with the promotion right is promoted. No old member leads or accepts the client
+ * (I6); each reports that it is superseded and keeps its records as evidence. Clients are notified of lost commands,
+ * and the second promotion keeps every record that any standby held (I1).
  */
 final class Superseded implements RunScript {
     private static final long UNHEARD_MS = 400;
@@ -70,7 +74,7 @@ final class Superseded implements RunScript {
         final JsonObject report =
             world.operator.done(world.operator.type(heir, "promote --reason=split --keep-trading"));
         stage.check(Invariant.I6, String.valueOf(world.operator.await(other).get("refused")).contains("has the right"),
-            () -> "the standby without the right came to " + other.join());
+            () -> "the standby without the promotion right did not refuse for that reason: " + other.join());
         world.answeredMs(report);
         stage.measured("acknowledged, lost and told", world.lostAsReported(report));
         split.close();
@@ -83,16 +87,16 @@ final class Superseded implements RunScript {
             stage.watch(noneLeads(client, () -> false), WATCH_MS);
             stage.require(world.operator.await(world.operator.type(world.members.get(0), "status --timeout=1000"))
                 .toString()
-                .contains("OUTAGE"), "the members don't say that they wait for the standbys");
+                .contains("OUTAGE"), "the members do not report that they are waiting for the standbys");
             ocean.close();
             world.await(noneLeads(client, () -> world.members.stream().allMatch(Continents::isSuperseded)),
-                "the old members don't say that they are superseded");
+                "the old members do not report that they are superseded");
             final ActiveLinkFault again = world.cut(world.members, world.standbys);
             world.members.forEach(rig::kill);
             for (final SiteProcess member : world.members) {
                 rig.start(member);
                 world.await(noneLeads(client, () -> Continents.isSuperseded(member)),
-                    member.name() + " has forgotten that it is superseded");
+                    member.name() + " no longer reports that it is superseded");
             }
             again.close();
         }
@@ -104,9 +108,9 @@ final class Superseded implements RunScript {
             client.poll();
             final boolean isOne = client.state() != ClientState.LOGGED_ON
                 && world.members.stream().noneMatch(site -> site.isAlive() && site.state().isLeader());
-            stage.check(Invariant.I6, isOne, () -> "an old member leads beside the promoted standby");
+            stage.check(Invariant.I6, isOne, () -> "an old member leads although the standby was promoted");
             if (!isOne) {
-                throw new EverbookException("there are two exchanges");
+                throw new EverbookException("split brain: two generations are serving clients");
             }
             return until.getAsBoolean();
         };
@@ -117,11 +121,11 @@ final class Superseded implements RunScript {
         try (JournalReader old = JournalReader.open(kept.resolve("journal"));
             JournalReader now = JournalReader.open(rig.workspace().journal(promoted.name()))) {
             stage.require(JournalChains.firstDifference(old, now) == report.get("lastSequence").getAsLong() + 1,
-                kept + " doesn't part from the exchange where the report says");
+                kept + " does not diverge from the current journal at the sequence in the promotion report");
         }
     }
 
-    /** What the heir asks for is two seconds on its way, until the order has reached it. */
+    /** Delays the designated standby's traffic by two seconds until it has received the promotion request. */
     private void promoteThePoorer(final SiteProcess leader, final SiteProcess heir) {
         final ActiveLinkFault slow = rig.links().impose(LinkFault.delayed(Duration.ofSeconds(2), Duration.ZERO),
             world.members.stream().map(site -> new Link(heir.name(), site.name())).toList());

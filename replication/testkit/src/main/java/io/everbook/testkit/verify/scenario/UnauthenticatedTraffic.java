@@ -18,22 +18,25 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Somebody who has no business at the exchange reaches its machines.
+ * An unauthenticated sender can reach the hosts of the exchange.
  *
- * <p><b>What happened.</b> Whatever address can be reached is scanned and flooded sooner or later. And a program that
- * was forgotten goes on with a key that isn't good any more.
  *
- * <p><b>What is injected.</b> The sites stand in tunnels and behind the manual's firewall, with the ports of clients
- * open to everybody, and trade 1,000 commands a second. A {@link UnauthenticatedSender} without a key of the tunnel
- * sends each port of each site, its readers' too, 20,000 datagrams a second: in turn, then all eight at once, as far as
- * he can. He forges commands and requests for votes, and logs on with a revoked key, an expired one, and a logon that
- * he heard. Meanwhile the leader is killed.
+ * <p><b>Background.</b> Every reachable address is eventually scanned and flooded, and forgotten programs keep using
+ * keys that are no longer valid.
  *
- * <p><b>What must hold.</b> Every invariant of every run: no record that no client sent (I3), and no long silence
- * (I28). None of his logons is let in, nobody votes with him, and what he heard holds no secret. Every site's
- * market data can be followed afterwards.
  *
- * <p><b>What is measured.</b> What he sent and was answered, and answers a second before and meanwhile.
+ * <p><b>Steps.</b> The sites process 1,000 commands per second in tunnels and behind the generated firewall, with the
+ * client ports open. An {@link UnauthenticatedSender} outside the tunnels sends up to 20,000 datagrams per second to
+ * each port of each site, including the reader ports: first in turn, then to all eight at once. It forges commands and
+ * vote requests, and tries a revoked key, an expired key and a replayed logon. Meanwhile the leader is killed.
+ *
+ *
+ * <p><b>Checks.</b> All invariants hold, in particular I3 (no forged record) and I28 (no long outage). None of these
+ * logons succeeds, no site adopts the forged term, and the captured logon contains no secret. Every site's market data
+ * feed works afterwards.
+ *
+ *
+ * <p><b>Report.</b> The sender's message counts, and the response rate before and during the flood.
  */
 final class UnauthenticatedTraffic implements RunScript {
     private static final long EXPIRES_MS = 3_000;
@@ -55,7 +58,7 @@ final class UnauthenticatedTraffic implements RunScript {
             stage.watch(() -> hasBegun || !stranger.isAlive(), PATIENCE_MS);
             rates.during(() -> stage.steady(BEFORE_KILL_MS));
             final ActiveFault kill = stage.strike(FaultKind.KILL_LEADER).last();
-            stage.require(stranger.isAlive(), "the stranger ended before the failover");
+            stage.require(stranger.isAlive(), "the unauthenticated sender exited before the failover");
             kill.recover();
             stage.watch(() -> !stranger.isAlive(), PATIENCE_MS);
             stage.watch(() -> counts.containsKey("secrets heard"), RunContext.BOUND_MS);
@@ -71,7 +74,7 @@ final class UnauthenticatedTraffic implements RunScript {
             "--config=" + rig.workspace().configuration(site.name()), "--address=" + rig.address(ClientHost.NAME)));
         stage.watch(told::isDone, PATIENCE_MS);
         stage.require(String.valueOf(told.join().get("inStep")).equals("true"),
-            "the market data of " + site.name() + " can't be followed afterwards: " + told.join().get("state"));
+            "the market data feed of " + site.name() + " is unusable after the flood: " + told.join().get("state"));
     }
 
     private static List<String> makeKeys(final RunContext stage) {
@@ -85,11 +88,12 @@ final class UnauthenticatedTraffic implements RunScript {
 
     private void judge(final RunContext stage) {
         counts.forEach(stage::measured);
-        stage.require(counts.containsKey("good logons let in"), "the logon that he was to hear wasn't let in");
-        stage.require(counts.getOrDefault("secrets heard", 0L) == 0, "a logon holds the secret");
+        stage.require(counts.containsKey("good logons let in"), "the valid logon that was to be captured was not"
+            + " accepted");
+        stage.require(counts.getOrDefault("secrets heard", 0L) == 0, "a logon message contains the secret");
         for (final String kind : List.of("revoked", "expired", "replayed")) {
-            stage.require(!counts.containsKey(kind + " logons let in"), kind + " logons were let in");
-            stage.require(counts.containsKey(kind + " logons refused"), "no " + kind + " logon was answered");
+            stage.require(!counts.containsKey(kind + " logons let in"), kind + " logons were accepted");
+            stage.require(counts.containsKey(kind + " logons refused"), "no " + kind + " logon was refused");
         }
         stage.require(
             stage.rig().epoch() < UnauthenticatedSender.TERM, "the sites took the term of a forged request for votes");

@@ -1,5 +1,5 @@
 /**
- * The outages that a quorum of sites survives, each as a story that can be run: what happened, what is injected, what
- * must hold, what was measured.
+ * Scripted failure scenarios, most of them modelled on real outages. Each class describes the background, the steps and
+ * the checks of one scenario.
  */
 package io.everbook.testkit.verify.scenario;
