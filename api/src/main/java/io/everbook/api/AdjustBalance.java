@@ -6,11 +6,13 @@ import io.everbook.protocol.MessageHeaderEncoder;
 import org.agrona.MutableDirectBuffer;
 
 /**
- * Puts an amount of an asset into an account, or takes it out (RSK-1). Answered by BalanceAdjusted or CommandRejected.
- * Needs the SYSTEM role; with logic version 1 RISK suffices for an account of the sender's participant.
+ * Deposits an amount of an asset into an account, or withdraws it (RSK-1).
  *
- * <p>From logic version 7 on, a deposit is rejected AMOUNT_OVERFLOW if the asset's deposits less its withdrawals would
- * exceed 2^62 (AST-2).
+ * <p>The response is BalanceAdjusted or CommandRejected. The command requires the SYSTEM role. Under logic version 1,
+ * the RISK role is sufficient for an account of the sender's participant.
+ *
+ * <p>From logic version 7 on, a deposit is rejected with AMOUNT_OVERFLOW if the asset's deposits minus its withdrawals
+ * would exceed 2^62 (AST-2).
  */
 public final class AdjustBalance extends Command<AdjustBalance> {
     private final MessageHeaderEncoder messageHeader = new MessageHeaderEncoder();
@@ -28,7 +30,7 @@ public final class AdjustBalance extends Command<AdjustBalance> {
     /**
      * Sets the account.
      *
-     * @param account its id, above 0.
+     * @param account the account id, above 0.
      * @return this.
      */
     public AdjustBalance account(final int account) {
@@ -39,7 +41,7 @@ public final class AdjustBalance extends Command<AdjustBalance> {
     /**
      * Sets the asset.
      *
-     * @param asset its id, above 0.
+     * @param asset the asset id, above 0.
      * @return this.
      */
     public AdjustBalance asset(final int asset) {
@@ -48,9 +50,9 @@ public final class AdjustBalance extends Command<AdjustBalance> {
     }
 
     /**
-     * Makes it a deposit.
+     * Makes the command a deposit.
      *
-     * @param amount in the asset's smallest unit, above 0.
+     * @param amount the amount in the asset's smallest unit, above 0.
      * @return this.
      */
     public AdjustBalance deposit(final long amount) {
@@ -59,9 +61,9 @@ public final class AdjustBalance extends Command<AdjustBalance> {
     }
 
     /**
-     * Makes it a withdrawal, of no more than what no open order needs.
+     * Makes the command a withdrawal. Funds that are reserved cannot be withdrawn.
      *
-     * @param amount in the asset's smallest unit, above 0.
+     * @param amount the amount in the asset's smallest unit, above 0.
      * @return this.
      */
     public AdjustBalance withdraw(final long amount) {

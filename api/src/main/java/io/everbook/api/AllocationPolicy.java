@@ -1,24 +1,27 @@
 package io.everbook.api;
 
 /**
- * Shares an aggressor's quantity among the orders that show at one price (rules ALC-1, ALC-2), where the aggressor
- * doesn't take them all: if it does, there is nothing to share.
+ * Allocates an incoming order's quantity among the displayed orders at one price level (rules ALC-1, ALC-2). The policy
+ * is not called if the incoming order is large enough to fill them all.
  *
- * <p>Called on the engine's thread, on every site, for every command again when a journal is replayed: it must be a
- * function of its arguments alone, and allocate nothing. From logic version 2 on the engine holds it to its contract:
- * if it throws, or a share is wrong, that quantity goes by time alone, and the operator is told.
+ * <p>The engine calls the policy on its own thread, on every site, and again when a journal is replayed. The result
+ * must depend only on the arguments, and the policy must not allocate memory. From logic version 2 on, the engine
+ * validates the result: if the policy throws an exception or returns an invalid share, that quantity is allocated by
+ * time priority and the operator receives a PolicyFailed event.
  */
 @FunctionalInterface
 public interface AllocationPolicy {
     /**
-     * Gives each order its share. What the shares leave of the quantity goes to the orders by time.
+     * Computes the share of each order. The engine allocates any remainder by time priority.
      *
-     * @param quantity      to be shared, in quantity units: whole lots, below the sum of what shows.
-     * @param lotSize       every share must be a whole number of.
-     * @param minAllocation below which a share is to count as nothing.
-     * @param shown         what each order shows, the oldest first.
-     * @param count         of the orders, from 2; the arrays may be longer.
-     * @param shares        to be filled for each order: none above what it shows, their sum at most the quantity.
+     * @param quantity the quantity to allocate, in quantity units; it is a multiple of the lot size and less than the
+     *     total displayed quantity.
+     * @param lotSize the lot size; every share must be a multiple of it.
+     * @param minAllocation the smallest share; a smaller share should be set to 0.
+     * @param shown the displayed quantity of each order, oldest first.
+     * @param count the number of orders, at least 2; the arrays may be longer.
+     * @param shares receives the share of each order. A share must not exceed the order's displayed quantity, and the
+     *     sum must not exceed {@code quantity}.
      */
     void allocate(long quantity, long lotSize, long minAllocation, long[] shown, int count, long[] shares);
 }

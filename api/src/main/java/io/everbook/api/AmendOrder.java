@@ -8,10 +8,12 @@ import org.agrona.MutableDirectBuffer;
 import java.util.UUID;
 
 /**
- * Amends price, total quantity or client order id of a resting order of the session, named by exchange order id or by
- * client order id. Answered by OrderAmended, by OrderCancelled where the total is at or below what has filled, or by
- * CommandRejected, which leaves the order untouched. A change of price or a larger quantity loses priority and may
- * trade; a smaller quantity and a new client order id keep it (AMD-1, AMD-2). Needs the TRADER role.
+ * Amends the price, total quantity or client order id of one of the session's resting orders. The order is identified
+ * by its exchange order id or its client order id. An order whose price changes or whose quantity increases loses its
+ * time priority and may trade. A lower quantity or a new client order id keeps the priority (AMD-1, AMD-2).
+ *
+ * <p>The response is OrderAmended, or OrderCancelled if the new total is at or below the filled quantity, or
+ * CommandRejected, which leaves the order unchanged. The command requires the TRADER role.
  */
 public final class AmendOrder extends Command<AmendOrder> {
     private final MessageHeaderEncoder messageHeader = new MessageHeaderEncoder();
@@ -31,7 +33,7 @@ public final class AmendOrder extends Command<AmendOrder> {
     }
 
     /**
-     * Names the order by its exchange order id; 0, the default, leaves it to the client order id.
+     * Identifies the order by its exchange order id. With 0, the default, the client order id identifies the order.
      *
      * @param orderId the exchange order id.
      * @return this.
@@ -42,7 +44,7 @@ public final class AmendOrder extends Command<AmendOrder> {
     }
 
     /**
-     * Sets the client order id: 16 bytes, as the two halves of a UUID; both zero for none.
+     * Sets the 16-byte client order id as two halves. If both are zero, there is no client order id.
      *
      * @param high the first eight bytes.
      * @param low the last eight bytes.
@@ -57,7 +59,7 @@ public final class AmendOrder extends Command<AmendOrder> {
     /**
      * Sets the client order id as a UUID.
      *
-     * @param id the UUID; events carry the same.
+     * @param id the UUID, which events return unchanged.
      * @return this.
      */
     public AmendOrder clientOrderId(final UUID id) {
@@ -67,16 +69,16 @@ public final class AmendOrder extends Command<AmendOrder> {
     /**
      * Sets the client order id as text.
      *
-     * @param id up to 16 characters, or a UUID's text, as {@link ClientOrderId} says; events carry the same.
+     * @param id up to 16 ASCII characters, or the text of a UUID; see {@link ClientOrderId}.
      * @return this.
-     * @throws IllegalArgumentException if it is neither.
+     * @throws IllegalArgumentException if the text has neither form.
      */
     public AmendOrder clientOrderId(final String id) {
         return clientOrderId(ClientOrderId.parse(id));
     }
 
     /**
-     * Sets the client order id the order is to have from now on; both zero, the default, keep the old one.
+     * Sets the order's new client order id. If both halves are zero, the default, the order keeps its id.
      *
      * @param high the first eight bytes.
      * @param low the last eight bytes.
@@ -89,9 +91,9 @@ public final class AmendOrder extends Command<AmendOrder> {
     }
 
     /**
-     * Sets the client order id that the order is to have from now on, as a UUID.
+     * Sets the order's new client order id as a UUID.
      *
-     * @param id the UUID; events carry the same.
+     * @param id the UUID, which events return unchanged.
      * @return this.
      */
     public AmendOrder newClientOrderId(final UUID id) {
@@ -99,20 +101,20 @@ public final class AmendOrder extends Command<AmendOrder> {
     }
 
     /**
-     * Sets the client order id that the order is to have from now on, as text.
+     * Sets the order's new client order id as text.
      *
-     * @param id up to 16 characters, or a UUID's text, as {@link ClientOrderId} says; events carry the same.
+     * @param id up to 16 ASCII characters, or the text of a UUID; see {@link ClientOrderId}.
      * @return this.
-     * @throws IllegalArgumentException if it is neither.
+     * @throws IllegalArgumentException if the text has neither form.
      */
     public AmendOrder newClientOrderId(final String id) {
         return newClientOrderId(ClientOrderId.parse(id));
     }
 
     /**
-     * Sets the new price; without this call the price stays.
+     * Sets the new price. By default the price is unchanged.
      *
-     * @param price whole ticks, in the instrument's price unit.
+     * @param price the limit price in price units; must be a multiple of the tick size.
      * @return this.
      */
     public AmendOrder price(final long price) {
@@ -121,9 +123,9 @@ public final class AmendOrder extends Command<AmendOrder> {
     }
 
     /**
-     * Sets the new total quantity, what has filled included; without this call it stays.
+     * Sets the new total quantity, including the filled quantity. By default the quantity is unchanged.
      *
-     * @param quantity whole lots, in the instrument's quantity unit.
+     * @param quantity the total in quantity units; must be a multiple of the lot size.
      * @return this.
      */
     public AmendOrder quantity(final long quantity) {
@@ -132,7 +134,7 @@ public final class AmendOrder extends Command<AmendOrder> {
     }
 
     /**
-     * Puts price and quantity back to staying as they are, for reuse of this object.
+     * Resets the price and the quantity to "unchanged", so that this object can be reused.
      *
      * @return this.
      */

@@ -10,10 +10,13 @@ import org.agrona.MutableDirectBuffer;
 import java.util.UUID;
 
 /**
- * Amends a live order in what {@link AmendOrder} doesn't reach: trigger, display quantity, expiry, type, time in force;
- * and price, quantity and client order id with them, all in one step. What isn't set stays. Answered by OrderAmended
- * and OrderInstructions, or by CommandRejected, which leaves the order untouched. A new price, trigger or type and a
- * larger quantity lose priority, all else keeps it (AMD-1). Needs the TRADER role.
+ * Amends the terms of a live order that {@link AmendOrder} does not cover: the trigger price, display quantity, expiry
+ * time, order type and time in force. The price, quantity and client order id can be changed in the same atomic step.
+ * Fields that are not set are unchanged. A new price, trigger or type, or a higher quantity, loses time priority; all
+ * other changes keep it (AMD-1).
+ *
+ * <p>The response is OrderAmended followed by OrderInstructions, or CommandRejected, which leaves the order unchanged.
+ * The command requires the TRADER role.
  */
 public final class AmendSpecialOrder extends Command<AmendSpecialOrder> {
     private final MessageHeaderEncoder messageHeader = new MessageHeaderEncoder();
@@ -38,7 +41,7 @@ public final class AmendSpecialOrder extends Command<AmendSpecialOrder> {
     }
 
     /**
-     * Names the order by its exchange order id; 0, the default, leaves it to the client order id.
+     * Identifies the order by its exchange order id. With 0, the default, the client order id identifies the order.
      *
      * @param orderId the exchange order id.
      * @return this.
@@ -49,7 +52,7 @@ public final class AmendSpecialOrder extends Command<AmendSpecialOrder> {
     }
 
     /**
-     * Sets the client order id: 16 bytes, as the two halves of a UUID; both zero for none.
+     * Sets the 16-byte client order id as two halves. If both are zero, there is no client order id.
      *
      * @param high the first eight bytes.
      * @param low the last eight bytes.
@@ -64,7 +67,7 @@ public final class AmendSpecialOrder extends Command<AmendSpecialOrder> {
     /**
      * Sets the client order id as a UUID.
      *
-     * @param id the UUID; events carry the same.
+     * @param id the UUID, which events return unchanged.
      * @return this.
      */
     public AmendSpecialOrder clientOrderId(final UUID id) {
@@ -74,16 +77,16 @@ public final class AmendSpecialOrder extends Command<AmendSpecialOrder> {
     /**
      * Sets the client order id as text.
      *
-     * @param id up to 16 characters, or a UUID's text, as {@link ClientOrderId} says; events carry the same.
+     * @param id up to 16 ASCII characters, or the text of a UUID; see {@link ClientOrderId}.
      * @return this.
-     * @throws IllegalArgumentException if it is neither.
+     * @throws IllegalArgumentException if the text has neither form.
      */
     public AmendSpecialOrder clientOrderId(final String id) {
         return clientOrderId(ClientOrderId.parse(id));
     }
 
     /**
-     * Sets the client order id the order is to have from now on; both zero, the default, keep the old one.
+     * Sets the order's new client order id. If both halves are zero, the default, the order keeps its id.
      *
      * @param high the first eight bytes.
      * @param low the last eight bytes.
@@ -96,9 +99,9 @@ public final class AmendSpecialOrder extends Command<AmendSpecialOrder> {
     }
 
     /**
-     * Sets the client order id that the order is to have from now on, as a UUID.
+     * Sets the order's new client order id as a UUID.
      *
-     * @param id the UUID; events carry the same.
+     * @param id the UUID, which events return unchanged.
      * @return this.
      */
     public AmendSpecialOrder newClientOrderId(final UUID id) {
@@ -106,11 +109,11 @@ public final class AmendSpecialOrder extends Command<AmendSpecialOrder> {
     }
 
     /**
-     * Sets the client order id that the order is to have from now on, as text.
+     * Sets the order's new client order id as text.
      *
-     * @param id up to 16 characters, or a UUID's text, as {@link ClientOrderId} says; events carry the same.
+     * @param id up to 16 ASCII characters, or the text of a UUID; see {@link ClientOrderId}.
      * @return this.
-     * @throws IllegalArgumentException if it is neither.
+     * @throws IllegalArgumentException if the text has neither form.
      */
     public AmendSpecialOrder newClientOrderId(final String id) {
         return newClientOrderId(ClientOrderId.parse(id));
@@ -119,7 +122,7 @@ public final class AmendSpecialOrder extends Command<AmendSpecialOrder> {
     /**
      * Sets the new limit price.
      *
-     * @param price whole ticks, in the instrument's price unit.
+     * @param price the price in price units; must be a multiple of the tick size.
      * @return this.
      */
     public AmendSpecialOrder price(final long price) {
@@ -128,9 +131,9 @@ public final class AmendSpecialOrder extends Command<AmendSpecialOrder> {
     }
 
     /**
-     * Sets the new total quantity, what has filled included.
+     * Sets the new total quantity, including the filled quantity.
      *
-     * @param quantity whole lots, in the instrument's quantity unit.
+     * @param quantity the total in quantity units; must be a multiple of the lot size.
      * @return this.
      */
     public AmendSpecialOrder quantity(final long quantity) {
@@ -139,9 +142,9 @@ public final class AmendSpecialOrder extends Command<AmendSpecialOrder> {
     }
 
     /**
-     * Sets the new trigger of a stop or a take-profit that waits for it (STP-3).
+     * Sets the new trigger price of a stop or take-profit order that has not been triggered (STP-3).
      *
-     * @param stopPrice whole ticks, in the instrument's price unit.
+     * @param stopPrice the trigger price in price units; must be a multiple of the tick size.
      * @return this.
      */
     public AmendSpecialOrder stopPrice(final long stopPrice) {
@@ -150,9 +153,10 @@ public final class AmendSpecialOrder extends Command<AmendSpecialOrder> {
     }
 
     /**
-     * Sets how much of the order shows at a time, from its next refresh on (ICE-1).
+     * Sets the displayed quantity, which applies from the order's next refresh (ICE-1).
      *
-     * @param displayQuantity whole lots, in the instrument's quantity unit; 0: nothing.
+     * @param displayQuantity the peak in quantity units; must be a multiple of the lot size. With 0 the order is
+     *     hidden.
      * @return this.
      */
     public AmendSpecialOrder displayQuantity(final long displayQuantity) {
@@ -161,7 +165,7 @@ public final class AmendSpecialOrder extends Command<AmendSpecialOrder> {
     }
 
     /**
-     * Sets the new type of a stop or a take-profit that waits for its trigger.
+     * Sets the new type of a stop or take-profit order that has not been triggered.
      *
      * @param orderType STOP, STOP_LIMIT, MARKET_IF_TOUCHED or LIMIT_IF_TOUCHED.
      * @return this.
@@ -172,7 +176,7 @@ public final class AmendSpecialOrder extends Command<AmendSpecialOrder> {
     }
 
     /**
-     * Sets the new time in force; for an order that is to end by time use {@link #goodTill}.
+     * Sets the new time in force. For GTD, use {@link #goodTill}.
      *
      * @param timeInForce GTC or DAY.
      * @return this.
@@ -184,9 +188,9 @@ public final class AmendSpecialOrder extends Command<AmendSpecialOrder> {
     }
 
     /**
-     * Makes the order one that ends by time, or changes when it ends (TIF-1).
+     * Makes the order good till date (GTD), or changes its expiry time (TIF-1).
      *
-     * @param expireTimeNs engine time in nanoseconds since the epoch, inclusive.
+     * @param expireTimeNs the last engine time at which the order is valid, in nanoseconds since the Unix epoch.
      * @return this.
      */
     public AmendSpecialOrder goodTill(final long expireTimeNs) {
@@ -196,7 +200,7 @@ public final class AmendSpecialOrder extends Command<AmendSpecialOrder> {
     }
 
     /**
-     * Puts everything but the names of the order back to staying as it is, for reuse of this object.
+     * Resets every field except the order's ids to "unchanged", so that this object can be reused.
      *
      * @return this.
      */

@@ -1,42 +1,43 @@
 package io.everbook.api;
 
 /**
- * What accounts own of each asset, and how much of that is reserved for open orders and positions (rule RSK-1). Part of
- * the engine's state, given to a {@link RiskPolicy} when it is made and to be used on the engine's thread alone.
+ * The balance of each account in each asset, and the part of it that is reserved for open orders and positions (rule
+ * RSK-1). Balances are part of the engine's state. A {@link RiskPolicy} receives them when it is created, and must use
+ * them only on the engine's thread.
  *
- * <p>Amounts are whole units of the asset, as instruments' scales have them (SCL-1); without a scale, quantity units of
- * what is traded and price units times quantity units of what is paid. Account 0 is that of the fees. An account that
- * never had an asset has 0 of it.
+ * <p>Amounts are integers in the asset's unit, as defined by the instruments' scales (SCL-1). Without a scale, the base
+ * asset is counted in quantity units and the quote asset in price units times quantity units. Account 0 collects the
+ * fees. The balance of an asset that an account has never held is 0.
  *
- * <p>From logic version 7 on, a change that would take a sum beyond plus or minus {@code Long.MAX_VALUE} is not made.
- * During {@link RiskPolicy#settle} it leaves the trade unsettled (AST-3). In any other call it counts as a failure of
- * the policy, and may throw {@link ArithmeticException}.
+ * <p>From logic version 7 on, a change that would take a sum beyond plus or minus {@code Long.MAX_VALUE} is not
+ * applied. During {@link RiskPolicy#settle}, such an overflow leaves the trade unsettled (AST-3). In any other call it
+ * counts as a failure of the policy, and may throw {@link ArithmeticException}.
  */
 public interface Balances {
     /**
-     * What an account owns, the reserved part included.
+     * Returns an account's balance, including the reserved part.
      *
-     * @param account its id.
-     * @param asset   its id.
-     * @return below 0 where a busted trade took more than there was.
+     * @param account the account id.
+     * @param asset the asset id.
+     * @return the balance, which is negative if a busted trade took back more than the account held.
      */
     long balance(int account, int asset);
 
     /**
-     * What is reserved of it.
+     * Returns the reserved part of an account's balance.
      *
-     * @param account its id.
-     * @param asset   its id.
-     * @return 0 or above.
+     * @param account the account id.
+     * @param asset the asset id.
+     * @return the reserved amount, 0 or above.
      */
     long reserved(int account, int asset);
 
     /**
-     * What can still be withdrawn, or reserved.
+     * Returns the amount that can still be withdrawn or reserved.
      *
-     * @param account its id.
-     * @param asset   its id.
-     * @return the balance less what is reserved.
+     * @param account the account id.
+     * @param asset the asset id.
+     * @return the balance minus the reserved amount.
      */
     default long available(final int account, final int asset) {
         final long balance = balance(account, asset);
@@ -45,20 +46,20 @@ public interface Balances {
     }
 
     /**
-     * Changes what an account owns.
+     * Credits or debits an account.
      *
-     * @param account its id.
-     * @param asset   its id.
-     * @param amount  to be added; below 0: taken away.
+     * @param account the account id.
+     * @param asset the asset id.
+     * @param amount the amount to add; a negative amount is a debit.
      */
     void add(int account, int asset, long amount);
 
     /**
-     * Changes what is reserved.
+     * Increases or releases a reservation.
      *
-     * @param account its id.
-     * @param asset   its id.
-     * @param amount  to be reserved beside what is; below 0: released.
+     * @param account the account id.
+     * @param asset the asset id.
+     * @param amount the additional amount to reserve; a negative amount is released.
      */
     void reserve(int account, int asset, long amount);
 }

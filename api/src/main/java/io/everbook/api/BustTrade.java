@@ -6,10 +6,11 @@ import io.everbook.protocol.MessageHeaderEncoder;
 import org.agrona.MutableDirectBuffer;
 
 /**
- * Busts or corrects a trade of the command's instrument (BST-1): balances and fees follow, orders aren't restored.
- * Answered by TradeBusted, which each side is told too, or by CommandRejected. Needs the MARKET_OPS role.
+ * Busts or corrects a trade in the command's instrument (BST-1). Balances and fees are adjusted, but the orders are not
+ * restored. {@link SetBustWindow} sets how many recent trades can be busted.
  *
- * <p>{@link SetBustWindow} sets how far back it reaches.
+ * <p>The response is TradeBusted, which both sides of the trade also receive, or CommandRejected. The command requires
+ * the MARKET_OPS role.
  */
 public final class BustTrade extends Command<BustTrade> {
     private final MessageHeaderEncoder messageHeader = new MessageHeaderEncoder();
@@ -24,9 +25,9 @@ public final class BustTrade extends Command<BustTrade> {
     }
 
     /**
-     * Makes the trade one that never was.
+     * Makes the command cancel a trade.
      *
-     * @param tradeId the instrument's count of its trades.
+     * @param tradeId the trade id, which is counted per instrument.
      * @return this.
      */
     public BustTrade bust(final long tradeId) {
@@ -36,10 +37,10 @@ public final class BustTrade extends Command<BustTrade> {
     }
 
     /**
-     * Gives the trade another price.
+     * Makes the command correct the price of a trade.
      *
-     * @param tradeId the instrument's count of its trades.
-     * @param price whole ticks, in the instrument's price unit.
+     * @param tradeId the trade id, which is counted per instrument.
+     * @param price the new price in price units; must be a multiple of the tick size.
      * @return this.
      */
     public BustTrade correct(final long tradeId, final long price) {

@@ -8,8 +8,11 @@ import org.agrona.MutableDirectBuffer;
 import java.util.UUID;
 
 /**
- * Cancels what is open of an order of the session, named by exchange order id or by client order id. Answered by
- * OrderCancelled or CommandRejected. Needs the TRADER role; no instrument state refuses it.
+ * Cancels the open quantity of one of the session's orders. The order is identified by its exchange order id or its
+ * client order id.
+ *
+ * <p>The response is OrderCancelled or CommandRejected. The command requires the TRADER role, and is allowed in every
+ * instrument state.
  */
 public final class CancelOrder extends Command<CancelOrder> {
     private final MessageHeaderEncoder messageHeader = new MessageHeaderEncoder();
@@ -25,7 +28,7 @@ public final class CancelOrder extends Command<CancelOrder> {
     }
 
     /**
-     * Names the order by its exchange order id; 0, the default, leaves it to the client order id.
+     * Identifies the order by its exchange order id. With 0, the default, the client order id identifies the order.
      *
      * @param orderId the exchange order id.
      * @return this.
@@ -36,7 +39,7 @@ public final class CancelOrder extends Command<CancelOrder> {
     }
 
     /**
-     * Sets the client order id: 16 bytes, as the two halves of a UUID; both zero for none.
+     * Sets the 16-byte client order id as two halves. If both are zero, there is no client order id.
      *
      * @param high the first eight bytes.
      * @param low the last eight bytes.
@@ -51,7 +54,7 @@ public final class CancelOrder extends Command<CancelOrder> {
     /**
      * Sets the client order id as a UUID.
      *
-     * @param id the UUID; events carry the same.
+     * @param id the UUID, which events return unchanged.
      * @return this.
      */
     public CancelOrder clientOrderId(final UUID id) {
@@ -61,9 +64,9 @@ public final class CancelOrder extends Command<CancelOrder> {
     /**
      * Sets the client order id as text.
      *
-     * @param id up to 16 characters, or a UUID's text, as {@link ClientOrderId} says; events carry the same.
+     * @param id up to 16 ASCII characters, or the text of a UUID; see {@link ClientOrderId}.
      * @return this.
-     * @throws IllegalArgumentException if it is neither.
+     * @throws IllegalArgumentException if the text has neither form.
      */
     public CancelOrder clientOrderId(final String id) {
         return clientOrderId(ClientOrderId.parse(id));

@@ -9,11 +9,13 @@ import org.agrona.MutableDirectBuffer;
 import java.util.UUID;
 
 /**
- * Cancels an order and enters another of the same instrument and side, with no command in between (REP-1). The new one
- * may use what the old one had reserved; where it is rejected, the old one stays.
+ * Atomically cancels an order and enters a new one for the same instrument and side (REP-1). The new order may use the
+ * funds that were reserved for the old one. If the new order is rejected, the old one remains.
  *
- * <p>Such as {@code new CancelReplace().instrument(1).origOrderId(id).with(order)}. Answered by OrderCancelled or
- * CancelFailed and then as a {@link NewSpecialOrder}, or by CommandRejected. Needs logic version 4 and the TRADER role.
+ * <p>Example: {@code new CancelReplace().instrument(1).origOrderId(id).with(order)}.
+ *
+ * <p>The response is OrderCancelled or CancelFailed, followed by the response to a {@link NewSpecialOrder}; or it is
+ * CommandRejected. The command requires logic version 4 and the TRADER role.
  */
 public final class CancelReplace extends Command<CancelReplace> {
     private final MessageHeaderEncoder messageHeader = new MessageHeaderEncoder();
@@ -31,9 +33,9 @@ public final class CancelReplace extends Command<CancelReplace> {
     }
 
     /**
-     * Names the old order by its exchange order id.
+     * Identifies the old order by its exchange order id.
      *
-     * @param orderId 0, the default, leaves it to the client order id.
+     * @param orderId the exchange order id, or 0, the default, to use the client order id.
      * @return this.
      */
     public CancelReplace origOrderId(final long orderId) {
@@ -42,10 +44,10 @@ public final class CancelReplace extends Command<CancelReplace> {
     }
 
     /**
-     * Names the old order by its client order id.
+     * Identifies the old order by its client order id.
      *
      * @param high the first eight bytes.
-     * @param low  the last eight bytes.
+     * @param low the last eight bytes.
      * @return this.
      */
     public CancelReplace origClientOrderId(final long high, final long low) {
@@ -55,7 +57,7 @@ public final class CancelReplace extends Command<CancelReplace> {
     }
 
     /**
-     * Names the old order by its client order id, a UUID.
+     * Identifies the old order by its client order id, given as a UUID.
      *
      * @param id the UUID.
      * @return this.
@@ -65,20 +67,21 @@ public final class CancelReplace extends Command<CancelReplace> {
     }
 
     /**
-     * Names the old order by its client order id, a text.
+     * Identifies the old order by its client order id, given as text.
      *
-     * @param id up to 16 characters, or a UUID's text, as {@link ClientOrderId} says.
+     * @param id up to 16 ASCII characters, or the text of a UUID; see {@link ClientOrderId}.
      * @return this.
-     * @throws IllegalArgumentException if it is neither.
+     * @throws IllegalArgumentException if the text has neither form.
      */
     public CancelReplace origClientOrderId(final String id) {
         return origClientOrderId(ClientOrderId.parse(id));
     }
 
     /**
-     * Sets the new order, which is read when this is encoded. Instrument and valid-until time are this command's.
+     * Sets the new order. The order is not copied: its fields are read when this command is encoded. The instrument and
+     * the valid-until time are taken from this command.
      *
-     * @param order with a client order id of its own.
+     * @param order the new order, which needs its own client order id.
      * @return this.
      */
     public CancelReplace with(final NewSpecialOrder order) {
@@ -87,9 +90,9 @@ public final class CancelReplace extends Command<CancelReplace> {
     }
 
     /**
-     * Sets what happens where the old order can't be cancelled, as when it has just filled.
+     * Sets what happens if the old order cannot be cancelled, for example because it has just filled.
      *
-     * @param mode STOP_ON_FAILURE, the default: the new one is rejected; ALLOW_FAILURE: it is entered.
+     * @param mode STOP_ON_FAILURE, the default, rejects the new order; ALLOW_FAILURE enters it.
      * @return this.
      */
     public CancelReplace mode(final CancelReplaceMode mode) {

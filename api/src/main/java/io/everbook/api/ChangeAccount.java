@@ -6,10 +6,12 @@ import io.everbook.protocol.MessageHeaderEncoder;
 import org.agrona.MutableDirectBuffer;
 
 /**
- * The kill switch of an account: disabled, its orders are cancelled and new ones refused, until it is enabled again
- * (KIL-1). Answered by AccountChanged, after the events of the orders it ended, or by CommandRejected. Needs the RISK
- * role for an account of the sender's participant, SYSTEM for any. Since logic version 2 SYSTEM alone enables what
- * SYSTEM has disabled.
+ * Operates the kill switch of an account (KIL-1). Disabling an account cancels its orders, and new orders are rejected
+ * until the account is enabled again.
+ *
+ * <p>The response is AccountChanged, after the events of the cancelled orders, or CommandRejected. The command requires
+ * the RISK role for an account of the sender's participant, or the SYSTEM role for any account. From logic version 2
+ * on, only SYSTEM can enable an account that SYSTEM has disabled.
  */
 public final class ChangeAccount extends Command<ChangeAccount> {
     private final MessageHeaderEncoder messageHeader = new MessageHeaderEncoder();
@@ -26,7 +28,7 @@ public final class ChangeAccount extends Command<ChangeAccount> {
     /**
      * Sets the account.
      *
-     * @param account its id, above 0.
+     * @param account the account id, above 0.
      * @return this.
      */
     public ChangeAccount account(final int account) {
@@ -35,9 +37,9 @@ public final class ChangeAccount extends Command<ChangeAccount> {
     }
 
     /**
-     * Sets whether the account may trade; it may by default.
+     * Sets whether the account may trade. The default is true.
      *
-     * @param enabled false to cancel its orders and take no new ones.
+     * @param enabled false to cancel the account's orders and reject new ones.
      * @return this.
      */
     public ChangeAccount enabled(final boolean enabled) {

@@ -6,8 +6,10 @@ import io.everbook.protocol.MessageHeaderEncoder;
 import org.agrona.MutableDirectBuffer;
 
 /**
- * Gives an instrument new filters, all of them at once (INS-1): live orders that don't keep to them are cancelled.
- * Answered by InstrumentDefined or CommandRejected. Needs the MARKET_OPS role.
+ * Replaces all of an instrument's filters: the tick size, lot size, price range and quantity range (INS-1). Live orders
+ * that violate the new filters are cancelled.
+ *
+ * <p>The response is InstrumentDefined or CommandRejected. The command requires the MARKET_OPS role.
  */
 public final class ChangeInstrument extends Command<ChangeInstrument> {
     private final MessageHeaderEncoder messageHeader = new MessageHeaderEncoder();
@@ -26,9 +28,9 @@ public final class ChangeInstrument extends Command<ChangeInstrument> {
     }
 
     /**
-     * Sets the tick, of which every price is a whole number.
+     * Sets the tick size. Every price must be a multiple of it.
      *
-     * @param tickSize in price units, above 0.
+     * @param tickSize the price increment in price units, above 0.
      * @return this.
      */
     public ChangeInstrument tickSize(final long tickSize) {
@@ -37,9 +39,9 @@ public final class ChangeInstrument extends Command<ChangeInstrument> {
     }
 
     /**
-     * Sets the lot, of which every quantity is a whole number.
+     * Sets the lot size. Every quantity must be a multiple of it.
      *
-     * @param lotSize in quantity units, above 0.
+     * @param lotSize the quantity increment in quantity units, above 0.
      * @return this.
      */
     public ChangeInstrument lotSize(final long lotSize) {
@@ -48,10 +50,10 @@ public final class ChangeInstrument extends Command<ChangeInstrument> {
     }
 
     /**
-     * Sets the range of prices.
+     * Sets the range of valid prices.
      *
-     * @param minPrice the lowest price taken, inclusive.
-     * @param maxPrice the highest price taken, inclusive.
+     * @param minPrice the lowest valid price, in price units.
+     * @param maxPrice the highest valid price, in price units.
      * @return this.
      */
     public ChangeInstrument priceRange(final long minPrice, final long maxPrice) {
@@ -61,10 +63,10 @@ public final class ChangeInstrument extends Command<ChangeInstrument> {
     }
 
     /**
-     * Sets the range of quantities.
+     * Sets the range of valid quantities.
      *
-     * @param minQuantity the smallest quantity taken, inclusive, above 0.
-     * @param maxQuantity the largest quantity taken, inclusive.
+     * @param minQuantity the smallest valid quantity, in quantity units, above 0.
+     * @param maxQuantity the largest valid quantity, in quantity units.
      * @return this.
      */
     public ChangeInstrument quantityRange(final long minQuantity, final long maxQuantity) {

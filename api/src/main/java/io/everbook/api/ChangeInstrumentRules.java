@@ -7,9 +7,11 @@ import io.everbook.protocol.MessageHeaderEncoder;
 import org.agrona.MutableDirectBuffer;
 
 /**
- * Gives an instrument its rules beyond the filters, all of them at once: price bands, circuit breaker, calls,
- * allocation, limits, assets. What isn't set is as on a new instrument: no band, no breaker, first in, first out.
- * Answered by InstrumentRulesChanged or CommandRejected. Needs the MARKET_OPS role.
+ * Replaces all of an instrument's trading rules: price bands, circuit breaker, auction timing, allocation, order limits
+ * and assets. A field that is not set returns to the default of a new instrument, which has no bands, no circuit
+ * breaker and FIFO allocation.
+ *
+ * <p>The response is InstrumentRulesChanged or CommandRejected. The command requires the MARKET_OPS role.
  */
 public final class ChangeInstrumentRules extends Command<ChangeInstrumentRules> {
     private final MessageHeaderEncoder messageHeader = new MessageHeaderEncoder();
@@ -37,9 +39,9 @@ public final class ChangeInstrumentRules extends Command<ChangeInstrumentRules> 
     }
 
     /**
-     * Sets the price that bands and auctions refer to until the first trade (BND-1).
+     * Sets the reference price that bands and auctions use until the first trade (BND-1).
      *
-     * @param staticPrice whole ticks, in the instrument's price unit.
+     * @param staticPrice the reference price in price units; must be a multiple of the tick size.
      * @return this.
      */
     public ChangeInstrumentRules staticPrice(final long staticPrice) {
@@ -48,10 +50,10 @@ public final class ChangeInstrumentRules extends Command<ChangeInstrumentRules> 
     }
 
     /**
-     * Sets how far from the reference price a limit may lie, and how far from it an order may trade (BND-1).
+     * Sets the price bands around the reference price (BND-1).
      *
-     * @param entryBand basis points beyond which a new limit is rejected; 0: none.
-     * @param executionBand basis points beyond which an order trades no further; 0: none.
+     * @param entryBand the distance in basis points beyond which a new limit price is rejected, or 0 for no band.
+     * @param executionBand the distance in basis points beyond which an order stops trading, or 0 for no band.
      * @return this.
      */
     public ChangeInstrumentRules bands(final int entryBand, final int executionBand) {
@@ -61,12 +63,12 @@ public final class ChangeInstrumentRules extends Command<ChangeInstrumentRules> 
     }
 
     /**
-     * Sets the circuit breaker: a trade further than the band from another within the window doesn't happen, and the
-     * instrument goes into a call (BRK-1).
+     * Sets the circuit breaker (BRK-1). If a trade's price would differ by more than the band from another trade in the
+     * rolling window, the trade is not executed and the instrument enters an auction.
      *
-     * @param breakerBand basis points; 0: no breaker.
-     * @param buckets of which the rolling window is made, 1 to 16.
-     * @param bucketNs the length of each, in nanoseconds of engine time.
+     * @param breakerBand the band in basis points, or 0 for no circuit breaker.
+     * @param buckets the number of buckets in the rolling window, 1 to 16.
+     * @param bucketNs the length of each bucket, in nanoseconds of engine time.
      * @return this.
      */
     public ChangeInstrumentRules circuitBreaker(final int breakerBand, final int buckets, final long bucketNs) {
@@ -77,9 +79,9 @@ public final class ChangeInstrumentRules extends Command<ChangeInstrumentRules> 
     }
 
     /**
-     * Sets how long a call lasts that the engine opens or extends.
+     * Sets the duration of an auction that the engine itself starts or extends.
      *
-     * @param callNs nanoseconds of engine time; 0: until an operator ends it.
+     * @param callNs the duration in nanoseconds of engine time, or 0 to wait until an operator ends the auction.
      * @return this.
      */
     public ChangeInstrumentRules callNs(final long callNs) {
@@ -88,9 +90,9 @@ public final class ChangeInstrumentRules extends Command<ChangeInstrumentRules> 
     }
 
     /**
-     * Sets how often a call tells its indicative price (AUC-3).
+     * Sets how often an auction publishes its indicative price (AUC-3).
      *
-     * @param indicativeIntervalNs nanoseconds of engine time; 0: never.
+     * @param indicativeIntervalNs the interval in nanoseconds of engine time, or 0 to publish none.
      * @return this.
      */
     public ChangeInstrumentRules indicativeIntervalNs(final long indicativeIntervalNs) {
@@ -99,10 +101,10 @@ public final class ChangeInstrumentRules extends Command<ChangeInstrumentRules> 
     }
 
     /**
-     * Sets how the orders of a price share what trades there (ALC-1, ALC-2).
+     * Sets how a traded quantity is allocated among the orders at one price (ALC-1, ALC-2).
      *
-     * @param allocation first in, first out, or a kind of pro rata.
-     * @param minAllocation the smallest pro-rata share, in the instrument's quantity unit.
+     * @param allocation FIFO or one of the pro-rata algorithms.
+     * @param minAllocation the smallest pro-rata share, in quantity units.
      * @return this.
      */
     public ChangeInstrumentRules allocation(final Allocation allocation, final long minAllocation) {
@@ -112,9 +114,9 @@ public final class ChangeInstrumentRules extends Command<ChangeInstrumentRules> 
     }
 
     /**
-     * Sets the smallest price times quantity that a limit order may have.
+     * Sets the minimum notional (price times quantity) of a limit order.
      *
-     * @param minNotional in price units times quantity units; 0: any.
+     * @param minNotional the minimum in price units times quantity units, or 0 for no minimum.
      * @return this.
      */
     public ChangeInstrumentRules minNotional(final long minNotional) {
@@ -125,7 +127,7 @@ public final class ChangeInstrumentRules extends Command<ChangeInstrumentRules> 
     /**
      * Sets how many live orders an account may have in the instrument.
      *
-     * @param maxOpenOrders the number; 0: any.
+     * @param maxOpenOrders the limit, or 0 for no limit.
      * @return this.
      */
     public ChangeInstrumentRules maxOpenOrders(final int maxOpenOrders) {
@@ -134,9 +136,9 @@ public final class ChangeInstrumentRules extends Command<ChangeInstrumentRules> 
     }
 
     /**
-     * Sets how many stops a command may elect before the instrument goes into a call (STP-2).
+     * Sets how many stop orders one command may trigger before the instrument enters an auction (STP-2).
      *
-     * @param maxElections the number, up to 10,000; 0: 1,000.
+     * @param maxElections the limit, up to 10,000, or 0 for the default of 1,000.
      * @return this.
      */
     public ChangeInstrumentRules maxElections(final int maxElections) {
@@ -145,10 +147,10 @@ public final class ChangeInstrumentRules extends Command<ChangeInstrumentRules> 
     }
 
     /**
-     * Names the assets that a trade exchanges, for balances and fees (RSK-1, FEE-1).
+     * Sets the assets that a trade exchanges, which balances and fees refer to (RSK-1, FEE-1).
      *
-     * @param baseAsset what is traded.
-     * @param quoteAsset what is paid.
+     * @param baseAsset the id of the asset that is bought and sold.
+     * @param quoteAsset the id of the asset in which it is paid for.
      * @return this.
      */
     public ChangeInstrumentRules assets(final int baseAsset, final int quoteAsset) {

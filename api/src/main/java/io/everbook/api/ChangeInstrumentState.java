@@ -7,9 +7,10 @@ import io.everbook.protocol.MessageHeaderEncoder;
 import org.agrona.MutableDirectBuffer;
 
 /**
- * Moves an instrument to another state (STA-1). Answered by InstrumentStateChanged, followed by the trades of the
- * auction where the move ends one, or by CommandRejected where no such move is allowed (STA-2). Needs the MARKET_OPS
- * role.
+ * Changes the trading state of an instrument (STA-1).
+ *
+ * <p>The response is InstrumentStateChanged, followed by the auction's trades if the transition ends an auction. If the
+ * transition is not allowed (STA-2), the response is CommandRejected. The command requires the MARKET_OPS role.
  */
 public final class ChangeInstrumentState extends Command<ChangeInstrumentState> {
     private final MessageHeaderEncoder messageHeader = new MessageHeaderEncoder();

@@ -9,13 +9,15 @@ import io.everbook.protocol.MessageHeaderEncoder;
 import org.agrona.MutableDirectBuffer;
 
 /**
- * Sets an instrument's scale (SCL-1), its tick table (TCK-1) and the prices that its calls consider (AUC-4), all at
- * once: what isn't set goes back to its default.
+ * Replaces an instrument's scale (SCL-1), its tick table (TCK-1) and its rules for the auction price (AUC-4). A field
+ * that is not set returns to its default. Set the scale before {@link ChangeInstrumentRules#assets} and before the
+ * first order.
  *
- * <p>For ETH/BTC with prices in 0.00001 BTC, and quantities and both balances with 8 decimals:
- * {@code new ChangeInstrumentTerms().instrument(2).decimals(5, 8, 8, 8)}. The scale comes before
- * {@link ChangeInstrumentRules#assets} and before the first order. Answered by InstrumentTermsChanged or
- * CommandRejected. Needs logic version 4 and the MARKET_OPS role.
+ * <p>For example, ETH/BTC with prices in units of 0.00001 BTC, and with 8 decimals for quantities and for both
+ * balances, is {@code new ChangeInstrumentTerms().instrument(2).decimals(5, 8, 8, 8)}.
+ *
+ * <p>The response is InstrumentTermsChanged or CommandRejected. The command requires logic version 4 and the MARKET_OPS
+ * role.
  */
 public final class ChangeInstrumentTerms extends Command<ChangeInstrumentTerms> {
     private static final int ROWS = InstrumentTermsEncoder.tickSizeLength();
@@ -43,12 +45,12 @@ public final class ChangeInstrumentTerms extends Command<ChangeInstrumentTerms> 
     }
 
     /**
-     * Sets the whole scale where every unit is a power of ten.
+     * Sets the complete scale, for an instrument whose units are all powers of ten.
      *
-     * @param price      decimals of a price: 2 where 6,500,000 means 65,000.00.
-     * @param quantity   decimals of a quantity.
-     * @param baseAsset  decimals of a balance of the asset that is traded.
-     * @param quoteAsset decimals of a balance of the asset that is paid.
+     * @param price the decimals of a price; with 2, the value 6,500,000 means 65,000.00.
+     * @param quantity the decimals of a quantity.
+     * @param baseAsset the decimals of a balance in the base asset.
+     * @param quoteAsset the decimals of a balance in the quote asset.
      * @return this.
      */
     public ChangeInstrumentTerms decimals(
@@ -58,12 +60,13 @@ public final class ChangeInstrumentTerms extends Command<ChangeInstrumentTerms> 
     }
 
     /**
-     * Sets what a quantity is in units of the asset that is traded: times the multiplier, over the divisor. With the
-     * lot size for a divisor, the multiplier is what one lot is. A lot must be whole units.
+     * Sets the conversion of a quantity to units of the base asset: {@code quantity * multiplier / divisor}. If the
+     * divisor is the lot size, the multiplier is the number of asset units in one lot. One lot must convert to an
+     * integer.
      *
-     * @param decimals   of the asset's unit, 0 to 30, the same in every instrument (SCL-2).
+     * @param decimals the asset's decimals, 0 to 30; must be the same in every instrument (SCL-2).
      * @param multiplier 1 to 10^18.
-     * @param divisor    1 to 10^18.
+     * @param divisor 1 to 10^18.
      * @return this.
      */
     public ChangeInstrumentTerms base(final int decimals, final long multiplier, final long divisor) {
@@ -74,12 +77,12 @@ public final class ChangeInstrumentTerms extends Command<ChangeInstrumentTerms> 
     }
 
     /**
-     * Sets what price times quantity is in units of the asset that is paid: times the multiplier, over the divisor.
-     * With tick size times lot size for a divisor, the multiplier is what a tick of one lot is worth.
+     * Sets the conversion of a notional to units of the quote asset: {@code price * quantity * multiplier / divisor}.
+     * If the divisor is the tick size times the lot size, the multiplier is the tick value of one lot.
      *
-     * @param decimals   of the asset's unit, 0 to 30, the same in every instrument (SCL-2).
+     * @param decimals the asset's decimals, 0 to 30; must be the same in every instrument (SCL-2).
      * @param multiplier 1 to 10^18.
-     * @param divisor    1 to 10^18.
+     * @param divisor 1 to 10^18.
      * @return this.
      */
     public ChangeInstrumentTerms quote(final int decimals, final long multiplier, final long divisor) {
@@ -90,10 +93,12 @@ public final class ChangeInstrumentTerms extends Command<ChangeInstrumentTerms> 
     }
 
     /**
-     * Adds a row to the tick table, above those before it. Below the first row the instrument's tick size holds.
+     * Adds a row to the tick table. Rows must be added in ascending order of price. Below the first row, the
+     * instrument's tick size applies.
      *
-     * @param price from which the tick holds, inclusive: a multiple of it and of the tick below.
-     * @param tick  a multiple of the instrument's tick size.
+     * @param price the lowest price to which the row applies; must be a multiple of this row's tick and of the previous
+     *     tick.
+     * @param tick the price increment; must be a multiple of the instrument's tick size.
      * @return this.
      * @throws IllegalStateException if there are 20 rows already.
      */
@@ -107,7 +112,7 @@ public final class ChangeInstrumentTerms extends Command<ChangeInstrumentTerms> 
     }
 
     /**
-     * Empties the tick table, for reuse of this object.
+     * Empties the tick table, so that this object can be reused.
      *
      * @return this.
      */
@@ -117,9 +122,10 @@ public final class ChangeInstrumentTerms extends Command<ChangeInstrumentTerms> 
     }
 
     /**
-     * Sets which prices a call considers.
+     * Sets the candidate prices of an auction.
      *
-     * @param prices LIMITS, the default, as at Xetra; TICKS as at CME, ASX and Euronext.
+     * @param prices LIMITS, the default, for the orders' limit prices, as at Xetra; TICKS for every tick, as at CME,
+     *     ASX and Euronext.
      * @return this.
      */
     public ChangeInstrumentTerms callPrices(final CallPrices prices) {
@@ -128,7 +134,8 @@ public final class ChangeInstrumentTerms extends Command<ChangeInstrumentTerms> 
     }
 
     /**
-     * Sets among which prices the reference chooses, where some leave as much to buy as others to sell.
+     * Sets the candidates among which the reference price breaks an auction tie, when some prices leave a buy surplus
+     * and others an equal sell surplus.
      *
      * @param ties ALL, the default, as at CME; TURN as at ASX.
      * @return this.
@@ -165,12 +172,12 @@ public final class ChangeInstrumentTerms extends Command<ChangeInstrumentTerms> 
         return this;
     }
 
-    /** At least 1; where it doesn't fit, what the engine refuses. */
+    /** Returns a power of ten that is at least 1. If the power overflows, returns a value that the engine rejects. */
     private static long power(final int digits) {
         return digits > MOST_DIGITS ? Long.MAX_VALUE : digits <= 0 ? 1 : 10 * power(digits - 1);
     }
 
-    /** What doesn't fit a byte must not come to mean something else. */
+    /** Narrows to a byte field in such a way that an out-of-range value cannot become a valid one. */
     private static short narrow(final int decimals) {
         return decimals < 0 || decimals > NO_DECIMALS ? NO_DECIMALS : (short) decimals;
     }

@@ -6,9 +6,12 @@ import io.everbook.protocol.MessageHeaderEncoder;
 import org.agrona.MutableDirectBuffer;
 
 /**
- * Moves the engine's rules to the next logic version, from the next command on, on all sites at the same sequence.
- * Answered by LogicVersionChanged or CommandRejected: INVALID_FIELD if it isn't the present version plus one,
- * LOGIC_VERSION_UNSUPPORTED while a site has not told the log that it knows it. Needs the MARKET_OPS or SYSTEM role.
+ * Raises the logic version by one. The new matching rules apply from the next command, at the same sequence on all
+ * sites.
+ *
+ * <p>The response is LogicVersionChanged or CommandRejected. The reject reason is INVALID_FIELD if the version is not
+ * the current one plus one, and LOGIC_VERSION_UNSUPPORTED if a site has not yet announced in the log that it supports
+ * the version. The command requires the MARKET_OPS or SYSTEM role.
  */
 public final class ChangeLogicVersion extends Command<ChangeLogicVersion> {
     private final MessageHeaderEncoder messageHeader = new MessageHeaderEncoder();
@@ -22,9 +25,9 @@ public final class ChangeLogicVersion extends Command<ChangeLogicVersion> {
     }
 
     /**
-     * Sets the version to move to.
+     * Sets the new logic version.
      *
-     * @param logicVersion the present one plus one.
+     * @param logicVersion the current version plus one.
      * @return this.
      */
     public ChangeLogicVersion logicVersion(final int logicVersion) {

@@ -7,12 +7,15 @@ import io.everbook.protocol.PolicyKind;
 import org.agrona.MutableDirectBuffer;
 
 /**
- * Has another of the registered policies decide, from the next command on: other margin rates, another fee table.
- * Records before it are computed again with the policy that they had. A risk policy takes over the state of the one
- * before by reading what that writes, and the reserves of all open orders are computed anew.
+ * Switches to another registered policy from the next command on, for example to change margin rates or the fee table.
+ * Earlier records are still replayed with the policy that decided them. A new risk policy takes over its predecessor's
+ * state by reading what the predecessor writes, and the reserves of all open orders are recomputed.
  *
- * <p>Refused where a configuration doesn't register the name, and by several sites until all do. Answered by
- * PolicyChanged or CommandRejected. Needs the MARKET_OPS or the SYSTEM role, and logic version 2.
+ * <p>The command is refused if the configuration does not register the name. In a replicated exchange, every site must
+ * register it.
+ *
+ * <p>The response is PolicyChanged or CommandRejected. The command requires logic version 2 and the MARKET_OPS or
+ * SYSTEM role.
  */
 public final class ChangePolicy extends Command<ChangePolicy> {
     private final MessageHeaderEncoder messageHeader = new MessageHeaderEncoder();
@@ -27,9 +30,9 @@ public final class ChangePolicy extends Command<ChangePolicy> {
     }
 
     /**
-     * Sets the next risk policy.
+     * Selects a new risk policy.
      *
-     * @param newName as registered.
+     * @param newName the name under which the policy is registered.
      * @return this.
      */
     public ChangePolicy risk(final String newName) {
@@ -37,9 +40,9 @@ public final class ChangePolicy extends Command<ChangePolicy> {
     }
 
     /**
-     * Sets the next fee policy.
+     * Selects a new fee policy.
      *
-     * @param newName as registered.
+     * @param newName the name under which the policy is registered.
      * @return this.
      */
     public ChangePolicy fees(final String newName) {
@@ -47,29 +50,21 @@ public final class ChangePolicy extends Command<ChangePolicy> {
     }
 
     /**
-     * Sets the next allocation policy.
+     * Selects a new allocation policy.
      *
-     * @param newName as registered.
+     * @param newName the name under which the policy is registered.
      * @return this.
      */
     public ChangePolicy allocation(final String newName) {
         return to(PolicyKind.ALLOCATION, newName);
     }
 
-    /**
-     * What the policy decides.
-     *
-     * @return the kind.
-     */
+    /** {@return the kind of policy that this command changes} */
     public PolicyKind policy() {
         return policy;
     }
 
-    /**
-     * What the policy is called.
-     *
-     * @return the name.
-     */
+    /** {@return the name of the new policy} */
     public String name() {
         return name;
     }

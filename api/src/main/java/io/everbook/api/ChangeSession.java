@@ -8,10 +8,13 @@ import io.everbook.protocol.SelfTradePrevention;
 import org.agrona.MutableDirectBuffer;
 
 /**
- * Gives a session its settings, all of them at once: what becomes of its orders when its connection is lost (COD-1),
- * how many new orders it may send (THR-1), its usual account and self-trade prevention (SMP-1). What isn't set is as on
- * a new session. Answered by SessionChanged or CommandRejected. Needs the RISK role for a session of the sender's
- * participant, SYSTEM for any. Since logic version 2 RISK can't widen a limit that SYSTEM has set.
+ * Replaces all of a session's settings: cancel-on-disconnect (COD-1), the rate limit for new orders (THR-1), the
+ * default account and the default self-trade prevention mode (SMP-1). A field that is not set returns to the default of
+ * a new session.
+ *
+ * <p>The response is SessionChanged or CommandRejected. The command requires the RISK role for a session of the
+ * sender's participant, or the SYSTEM role for any session. From logic version 2 on, RISK cannot relax a limit that
+ * SYSTEM has set.
  */
 public final class ChangeSession extends Command<ChangeSession> {
     private final MessageHeaderEncoder messageHeader = new MessageHeaderEncoder();
@@ -31,9 +34,9 @@ public final class ChangeSession extends Command<ChangeSession> {
     }
 
     /**
-     * Names the session to change.
+     * Sets the session to change.
      *
-     * @param targetSession the session.
+     * @param targetSession the session id.
      * @return this.
      */
     public ChangeSession targetSession(final int targetSession) {
@@ -42,9 +45,9 @@ public final class ChangeSession extends Command<ChangeSession> {
     }
 
     /**
-     * Sets the account of orders that name none; 0, the default, for none.
+     * Sets the default account for orders that do not specify one.
      *
-     * @param account an account of the session's participant.
+     * @param account an account of the session's participant, or 0, the default, for none.
      * @return this.
      */
     public ChangeSession account(final int account) {
@@ -53,7 +56,7 @@ public final class ChangeSession extends Command<ChangeSession> {
     }
 
     /**
-     * Keeps the session's orders when its connection is lost, the default.
+     * Keeps the session's orders when its connection is lost. This is the default.
      *
      * @return this.
      */
@@ -75,9 +78,9 @@ public final class ChangeSession extends Command<ChangeSession> {
     }
 
     /**
-     * Cancels the session's orders when its connection is lost, unless it logs on again in time.
+     * Cancels the session's orders when its connection is lost, unless it logs on again within a grace period.
      *
-     * @param graceNs how long it has, in nanoseconds of engine time.
+     * @param graceNs the grace period, in nanoseconds of engine time.
      * @return this.
      */
     public ChangeSession cancelOnDisconnectAfter(final long graceNs) {
@@ -87,10 +90,10 @@ public final class ChangeSession extends Command<ChangeSession> {
     }
 
     /**
-     * Sets how many new orders the session may send within a rolling window; without this call any number, or as many
-     * as the exchange allows.
+     * Limits the number of new orders that the session may send within a rolling window. By default only the exchange's
+     * own limit applies, if it has one.
      *
-     * @param throttleLimit the number, up to 4,096; 0: as without this call.
+     * @param throttleLimit the number of orders, up to 4,096, or 0 for the default.
      * @param windowNs the window, in nanoseconds of engine time.
      * @return this.
      */
@@ -101,7 +104,7 @@ public final class ChangeSession extends Command<ChangeSession> {
     }
 
     /**
-     * Sets the mode of orders that name none; NONE is the default.
+     * Sets the self-trade prevention mode for orders that do not specify one. The default is NONE.
      *
      * @param selfTradePrevention the mode.
      * @return this.

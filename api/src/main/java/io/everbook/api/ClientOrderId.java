@@ -8,9 +8,9 @@ import java.util.Arrays;
 import java.util.UUID;
 
 /**
- * The 16 bytes of a client order id as people write them: up to 16 characters, such as {@code web-20261}, or a UUID.
- * What is given comes back the same from the events, as {@link #text(ClientOrderIdDecoder)} or
- * {@link #uuid(ClientOrderIdDecoder)}. Any thread.
+ * Converts between the 16 bytes of a client order id and its text. The text is either up to 16 ASCII characters, such
+ * as {@code web-20261}, or a UUID. Events return the id unchanged; read it with {@link #text(ClientOrderIdDecoder)} or
+ * {@link #uuid(ClientOrderIdDecoder)}. This class is thread safe.
  */
 public final class ClientOrderId {
     private static final int LENGTH = 16;
@@ -22,11 +22,12 @@ public final class ClientOrderId {
     }
 
     /**
-     * The bytes that a text stands for.
+     * Converts text to a client order id.
      *
-     * @param text up to 16 characters from space to tilde, or a UUID as {@link UUID#toString()} writes it; empty: none.
-     * @return the first eight bytes and the last.
-     * @throws IllegalArgumentException if it is neither.
+     * @param text up to 16 characters from space to tilde, or a UUID in the format of {@link UUID#toString()}; an empty
+     *     string means no id.
+     * @return the 16 bytes as a UUID.
+     * @throws IllegalArgumentException if the text has neither form.
      */
     public static UUID parse(final String text) {
         final UUID id = text.length() == UUID_TEXT_LENGTH ? parseUuid(text) : ofCharacters(text);
@@ -52,10 +53,10 @@ public final class ClientOrderId {
     }
 
     /**
-     * The text that the bytes stand for.
+     * Converts a client order id to text.
      *
-     * @param id the first eight bytes and the last.
-     * @return the characters, or else the UUID; empty where all are zero.
+     * @param id the 16 bytes as a UUID.
+     * @return the characters if the id consists of characters, otherwise the UUID's text; empty if all bytes are zero.
      */
     public static String text(final UUID id) {
         final byte[] bytes = ByteBuffer.allocate(LENGTH)
@@ -73,20 +74,20 @@ public final class ClientOrderId {
     }
 
     /**
-     * The text of the id that an event carries.
+     * Reads an event's client order id as text.
      *
-     * @param id of the event, valid during the call.
-     * @return what was given as text; a UUID's text where it was given as numbers or as a UUID.
+     * @param id the event's field.
+     * @return the original text, or a UUID's text if the id was given as numbers or as a UUID.
      */
     public static String text(final ClientOrderIdDecoder id) {
         return text(uuid(id));
     }
 
     /**
-     * The id that an event carries.
+     * Reads an event's client order id as a UUID.
      *
-     * @param id of the event, valid during the call.
-     * @return its bytes.
+     * @param id the event's field.
+     * @return a copy of the 16 bytes.
      */
     public static UUID uuid(final ClientOrderIdDecoder id) {
         return new UUID(id.high(), id.low());

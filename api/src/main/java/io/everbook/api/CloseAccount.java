@@ -6,9 +6,11 @@ import io.everbook.protocol.MessageHeaderEncoder;
 import org.agrona.MutableDirectBuffer;
 
 /**
- * Closes an account, which frees its id and its place under the limit of accounts (ACC-1). The account must have no
- * order, balance or position, and must not be a session's default account. Its trades can no longer be busted or
- * corrected. Answered by CommandAccepted or CommandRejected. Needs the SYSTEM role and logic version 7.
+ * Closes an account (ACC-1). Its id can be reused, and it no longer counts towards the account limit. The account must
+ * have no order, balance or position, and must not be a session's default account. Its trades can no longer be busted
+ * or corrected.
+ *
+ * <p>The response is CommandAccepted or CommandRejected. The command requires logic version 7 and the SYSTEM role.
  */
 public final class CloseAccount extends Command<CloseAccount> {
     private final MessageHeaderEncoder messageHeader = new MessageHeaderEncoder();
@@ -24,7 +26,7 @@ public final class CloseAccount extends Command<CloseAccount> {
     /**
      * Sets the account.
      *
-     * @param account its id, above 0.
+     * @param account the account id, above 0.
      * @return this.
      */
     public CloseAccount account(final int account) {

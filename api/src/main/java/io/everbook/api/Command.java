@@ -5,13 +5,18 @@ import io.everbook.protocol.MessageHeaderEncoder;
 import org.agrona.MutableDirectBuffer;
 
 /**
- * A command a session can submit: a mutable value, meant to be reused, that encodes itself as one SBE message.
+ * The base class of all commands that a session can submit. A command is a mutable, reusable object that encodes itself
+ * as one SBE message.
  *
- * <p>The session stamps partition, session, command number and send time; the caller sets the rest. Prices are whole
- * numbers of the instrument's price unit, quantities of its quantity unit, times nanoseconds since the epoch. No field
- * is checked here: the engine checks, and answers with a reason.
+ * <p>The session fills in the partition, session id, command number and send time; the caller sets the other fields.
+ * Prices are integers in the instrument's price units and must be multiples of its tick size. Quantities are integers
+ * in its quantity units and must be multiples of its lot size. For example, with a tick size of 5, the prices 2000 and
+ * 2005 are valid and 2001 is not. Times are in nanoseconds since the Unix epoch.
  *
- * <p>Not thread safe. Allocates nothing after construction.
+ * <p>Setters check only that a value can be encoded. The engine validates the command, and reports a violation as a
+ * reject reason.
+ *
+ * <p>Commands are not thread safe. Encoding does not allocate memory.
  *
  * @param <C> the command's own type, for fluent setters.
  */
@@ -23,7 +28,7 @@ public abstract sealed class Command<C extends Command<C>> permits
     LogOutParticipant, SetQuota, RequireApproval, Explain, MoveLeader, CancelReplace, SetClientIdWindow,
     ChangeInstrumentTerms, Reopen, SteerReopening, Remark, RaiseLimits, DefineAsset, SetOrderLimits, SetBustWindow,
     CloseAccount {
-    /** No command of this schema version is longer, in bytes with the message header. */
+    /** The maximum length of a command in this schema version, in bytes, including the message header. */
     public static final int MAX_ENCODED_LENGTH = 512;
 
     private static final int HEADER_LENGTH = MessageHeaderEncoder.ENCODED_LENGTH;
@@ -36,9 +41,9 @@ public abstract sealed class Command<C extends Command<C>> permits
     }
 
     /**
-     * Sets the instrument the command concerns; 0, the default, where it concerns none or all.
+     * Sets the instrument to which the command applies.
      *
-     * @param instrument the instrument's id.
+     * @param instrument the instrument id, or 0, the default, if the command applies to no instrument or to all.
      * @return this.
      */
     public final C instrument(final int instrument) {
@@ -47,10 +52,10 @@ public abstract sealed class Command<C extends Command<C>> permits
     }
 
     /**
-     * Sets the engine time up to which, inclusive, the command may be sequenced; past it the command is rejected STALE
-     * (rule SEQ-4). 0, the default, sets no limit.
+     * Sets the last engine time at which the command may be sequenced. After that time it is rejected with STALE (rule
+     * SEQ-4).
      *
-     * @param validUntilNs nanoseconds since the epoch.
+     * @param validUntilNs the deadline in nanoseconds since the Unix epoch, or 0, the default, for no deadline.
      * @return this.
      */
     public final C validUntilNs(final long validUntilNs) {
@@ -59,13 +64,13 @@ public abstract sealed class Command<C extends Command<C>> permits
     }
 
     /**
-     * Sets what the command's record is to keep beside it (rule MEM-1), such as a customer's own name of an order;
-     * {@link Memos} reads it. For what traders send, from logic version 5 on: else the command is rejected
-     * MESSAGE_TOO_LONG.
+     * Attaches application data that is stored in the command's journal record (rule MEM-1), such as a customer's own
+     * reference for an order. {@link Memos} reads the data. Memos are allowed on trading commands from logic version 5
+     * on; in any other case the command is rejected with MESSAGE_TOO_LONG.
      *
-     * @param memo not copied; null, the default: none.
+     * @param memo the data, which is not copied, or null, the default, for no memo.
      * @return this.
-     * @throws EverbookException if the command would be longer than {@link #MAX_ENCODED_LENGTH} with it.
+     * @throws EverbookException if the command and the memo together exceed {@link #MAX_ENCODED_LENGTH}.
      */
     public final C memo(final byte[] memo) {
         final int room = MAX_ENCODED_LENGTH - HEADER_LENGTH - blockLength() - Memos.HEADER_LENGTH;
@@ -80,12 +85,12 @@ public abstract sealed class Command<C extends Command<C>> permits
     /**
      * Encodes the command with its message header.
      *
-     * @param buffer        to write into, at least {@link #MAX_ENCODED_LENGTH} bytes from the offset.
-     * @param offset        of the message header's first byte.
-     * @param partition     the engine's partition.
-     * @param session       the sending session.
-     * @param commandNumber the session's own count of its commands.
-     * @param sendTimeNs    the sender's clock; informative.
+     * @param buffer the destination, with room for {@link #MAX_ENCODED_LENGTH} bytes from the offset.
+     * @param offset the offset at which to write the message header.
+     * @param partition the engine's partition.
+     * @param session the sending session.
+     * @param commandNumber the command's number within its session.
+     * @param sendTimeNs the time on the sender's clock, for information only.
      * @return the encoded length in bytes.
      */
     public final int encode(
@@ -107,11 +112,7 @@ public abstract sealed class Command<C extends Command<C>> permits
         return memo == null ? length : length + Memos.put(buffer, offset + length, memo);
     }
 
-    /**
-     * The SBE template id of the message it encodes to.
-     *
-     * @return the template id.
-     */
+    /** {@return the SBE template id of the encoded message} */
     public abstract int templateId();
 
     abstract int blockLength();

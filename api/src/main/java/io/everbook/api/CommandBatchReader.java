@@ -11,13 +11,13 @@ import static io.everbook.api.CommandBatchWriter.MAX_LENGTH;
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
 /**
- * Walks the commands of a message: those of a batch as {@link CommandBatchWriter} lays it out, or the one that the
- * message is. Of the commands themselves it reads nothing.
+ * Iterates over the commands in a message, which is either a batch written by {@link CommandBatchWriter} or a single
+ * command. The reader does not decode the commands.
  *
- * <p>A batch is taken apart as a whole or not at all: where its frames don't fill it exactly, it is one command, of a
- * template that no engine knows, and gets that reject.
+ * <p>If the frames of a batch do not fill the message exactly, the batch is not split. It is returned as a single
+ * command, which the engine rejects because of its unknown template.
  *
- * <p>Not thread safe. Allocates nothing.
+ * <p>This class is not thread safe and does not allocate memory.
  */
 public final class CommandBatchReader {
     private final MessageHeaderDecoder messageHeader = new MessageHeaderDecoder();
@@ -35,11 +35,11 @@ public final class CommandBatchReader {
     }
 
     /**
-     * Begins before the first command of a message.
+     * Positions the reader before the first command of a message.
      *
-     * @param message       holding it.
-     * @param messageOffset of its first byte.
-     * @param messageLength in bytes.
+     * @param message the buffer that contains the message.
+     * @param messageOffset the offset of the message.
+     * @param messageLength the length of the message in bytes.
      * @return this.
      */
     public CommandBatchReader wrap(final DirectBuffer message, final int messageOffset, final int messageLength) {
@@ -68,20 +68,12 @@ public final class CommandBatchReader {
         return true;
     }
 
-    /**
-     * Where the command begins.
-     *
-     * @return the offset in the message's buffer.
-     */
+    /** {@return the offset of the current command in the message's buffer} */
     public int offset() {
         return offset;
     }
 
-    /**
-     * The command's length.
-     *
-     * @return bytes; 0 of an empty message.
-     */
+    /** {@return the length of the current command in bytes, which is 0 for an empty message} */
     public int length() {
         return length;
     }

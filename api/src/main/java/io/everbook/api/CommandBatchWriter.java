@@ -10,9 +10,8 @@ import org.agrona.concurrent.UnsafeBuffer;
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
 /**
- * Puts several encoded commands into one message of the cluster, so that the way there, and the agreement on it, are
- * paid for once:
- *
+ * Packs several encoded commands into one cluster message, so that they share the cost of transport and consensus. The
+ * layout is:
  * <pre>
  *   0     message header of CommandBatch, command header with the partition
  *   48    int64  length of the first command in bytes, little endian
@@ -20,14 +19,14 @@ import static java.nio.ByteOrder.LITTLE_ENDIAN;
  *         zeros up to a multiple of 8, then the next length and command, to the message's end
  * </pre>
  *
- * <p>The commands may be of several sessions, as long as all logged on over the connection that the message is sent on.
- * They are decided in their order, each as if it had been sent alone, and each for itself: a reject of one says nothing
- * of the next. A single command is sent as it is, without a frame around it.
+ * <p>The commands may belong to different sessions, provided that all of them logged on through the connection that
+ * sends the message. The engine decides the commands in order and independently, as if each had been sent alone: a
+ * reject does not affect the next command. A single command is sent without batch framing.
  *
- * <p>Not thread safe. Allocates nothing after construction.
+ * <p>This class is not thread safe and does not allocate memory after construction.
  */
 public final class CommandBatchWriter {
-    /** The longest message, in bytes: what one packet of Aeron Cluster holds at Aeron's default MTU. */
+    /** The maximum message length in bytes, which is the payload of one Aeron Cluster packet at the default MTU. */
     public static final int MAX_LENGTH = 1_344;
 
     static final int HEADER_LENGTH = MessageHeaderEncoder.ENCODED_LENGTH + CommandBatchEncoder.BLOCK_LENGTH;
@@ -41,28 +40,26 @@ public final class CommandBatchWriter {
     /**
      * Creates an empty batch.
      *
-     * @param partition of the commands.
+     * @param partition the partition of the commands.
      */
     public CommandBatchWriter(final int partition) {
         new CommandBatchEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder())
             .header().partition(partition);
     }
 
-    /**
-     * Empties it.
-     */
+    /** Removes all commands from the batch. */
     public void clear() {
         count = 0;
         length = HEADER_LENGTH;
     }
 
     /**
-     * Adds a command, unless the message would grow too long.
+     * Copies a command into the batch, unless the message would become too long.
      *
-     * @param command       holding it; it is copied.
-     * @param offset        of its message header.
-     * @param commandLength in bytes, above 0.
-     * @return whether it had room.
+     * @param command the buffer that contains the command.
+     * @param offset the offset of the command's message header.
+     * @param commandLength the length of the command in bytes, above 0.
+     * @return true if the command was added.
      */
     public boolean add(final DirectBuffer command, final int offset, final int commandLength) {
         final int start = length + FRAME_HEADER_LENGTH;
@@ -78,38 +75,22 @@ public final class CommandBatchWriter {
         return true;
     }
 
-    /**
-     * How many commands it holds.
-     *
-     * @return the count.
-     */
+    /** {@return the number of commands in the batch} */
     public int count() {
         return count;
     }
 
-    /**
-     * What holds the message.
-     *
-     * @return always the same buffer.
-     */
+    /** {@return the buffer that contains the message, which is always the same instance} */
     public DirectBuffer buffer() {
         return buffer;
     }
 
-    /**
-     * Where the message begins in the buffer.
-     *
-     * @return the offset.
-     */
+    /** {@return the offset of the message in the buffer} */
     public int offset() {
         return count == 1 ? HEADER_LENGTH + FRAME_HEADER_LENGTH : 0;
     }
 
-    /**
-     * The message's length.
-     *
-     * @return bytes.
-     */
+    /** {@return the length of the message in bytes} */
     public int length() {
         return count == 1 ? (int) buffer.getLong(HEADER_LENGTH, LITTLE_ENDIAN) : length;
     }

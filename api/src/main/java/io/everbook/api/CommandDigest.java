@@ -8,13 +8,13 @@ import org.agrona.UnsafeApi;
 import java.nio.ByteOrder;
 
 /**
- * Tells commands apart by what they ask for, as the schema says of the command header: 64 bits over the template id and
- * all that follows the header's number and send time. Who sends a command again, byte for byte or with another send
- * time, gets the same digest; a number used for something else gets another.
+ * Computes a 64-bit digest of a command's content, which distinguishes a resent command from a different command that
+ * reuses its number. The digest covers the template id and everything after the command number and send time in the
+ * header, so a command that is resent with another send time has the same digest.
  *
- * <p>Sixteen bytes at a time are multiplied to 128 bits, whose halves are folded into one, as wyhash does (W. Yi,
- * "wyhash"); the last sixteen may overlap those before. It tells mistakes apart, and is no proof against a forger. A
- * pure function, the same on every site; allocates nothing.
+ * <p>As in wyhash (W. Yi), each 16 bytes are multiplied to a 128-bit product whose halves are folded together; the last
+ * 16 bytes may overlap the previous ones. The digest detects mistakes, but is not cryptographically secure. It is a
+ * pure function that gives the same result on every site and does not allocate memory.
  */
 public final class CommandDigest {
     private static final int FROM =
@@ -28,12 +28,12 @@ public final class CommandDigest {
     }
 
     /**
-     * The digest of an encoded command.
+     * Computes the digest of an encoded command.
      *
-     * @param buffer holding the command.
-     * @param offset of its message header.
-     * @param length of the message in bytes, that header included.
-     * @return the digest; 0 of a message that is shorter than any command.
+     * @param buffer the buffer that contains the command.
+     * @param offset the offset of the message header.
+     * @param length the length in bytes, including the message header.
+     * @return the digest, or 0 if the message is too short to be a command.
      */
     public static long of(final DirectBuffer buffer, final int offset, final int length) {
         buffer.boundsCheck(offset, length);
@@ -41,11 +41,11 @@ public final class CommandDigest {
     }
 
     /**
-     * The digest of an encoded command off the heap, without any check.
+     * Computes the digest of an encoded command in off-heap memory, without bounds checks.
      *
-     * @param address of its message header.
-     * @param length  of the message in bytes, that header included.
-     * @return the digest; 0 of a message that is shorter than any command.
+     * @param address the address of the message header.
+     * @param length the length in bytes, including the message header.
+     * @return the digest, or 0 if the message is too short to be a command.
      */
     public static long of(final long address, final int length) {
         return of(null, address, length);

@@ -8,18 +8,18 @@ import java.math.RoundingMode;
 import java.util.UUID;
 
 /**
- * What a command came to at the moment it was decided. Quantities are those of the order that it entered, amended or
- * cancelled, in the instrument's units; what happens to the order later is told by events.
+ * The immutable result of a command at the time it was decided. The quantities refer to the order that the command
+ * entered, amended or cancelled, and are in quantity units. Later changes to the order are reported by events.
  *
- * @param commandNumber    the session's own count.
- * @param sequence         of the record that holds the command.
- * @param reason           NONE: accepted; else why it was rejected.
- * @param orderId          of the order; 0 where the command concerns none, or none was entered.
- * @param clientOrderId    the first eight bytes and the last; both zero for none.
- * @param executedQuantity traded at once, by this command.
- * @param executedNotional the sum of price times quantity of these trades.
- * @param endedQuantity    that the command ended without a trade: cancelled, expired or prevented.
- * @param leavesQuantity   still open.
+ * @param commandNumber the command's number within its session.
+ * @param sequence the sequence of the command's record.
+ * @param reason NONE if the command was accepted, otherwise the reject reason.
+ * @param orderId the exchange order id, or 0 if the command concerns no order or none was entered.
+ * @param clientOrderId the 16 bytes of the client order id; all zero if there is none.
+ * @param executedQuantity the quantity that this command traded immediately.
+ * @param executedNotional the sum of price times quantity over those trades.
+ * @param endedQuantity the quantity that was cancelled, expired or removed by self-trade prevention.
+ * @param leavesQuantity the quantity that is still open.
  */
 public record CommandOutcome(
     long commandNumber,
@@ -33,29 +33,20 @@ public record CommandOutcome(
     long leavesQuantity) {
     private static final int DECIMALS = 9;
 
-    /**
-     * Whether the command was accepted.
-     *
-     * @return false if it was rejected.
-     */
+    /** {@return true if the command was accepted, and false if it was rejected} */
     public boolean isAccepted() {
         return reason == Reason.NONE;
     }
 
-    /**
-     * The client order id as text.
-     *
-     * @return what was given, as {@link ClientOrderId#text(UUID)} says.
-     */
+    /** {@return the client order id as text, formatted by {@link ClientOrderId#text(UUID)}} */
     public String clientOrderIdText() {
         return ClientOrderId.text(clientOrderId);
     }
 
     /**
-     * The average price of what traded at once.
+     * Returns the average price of the immediate trades. Use {@link DecimalStep#format(BigDecimal)} to format it.
      *
-     * @return in price units, rounded to nine decimals; 0 if nothing traded. {@link DecimalStep#format(BigDecimal)}
-     *         writes it.
+     * @return the price in price units, rounded to nine decimals, or 0 if nothing traded.
      */
     public BigDecimal averagePrice() {
         return executedQuantity == 0 ? BigDecimal.ZERO : new BigDecimal(executedNotional)

@@ -6,12 +6,13 @@ import java.math.RoundingMode;
 import java.util.regex.Pattern;
 
 /**
- * Prices, quantities or amounts as people write them, such as {@code 100.05}, and as the whole units that commands and
- * events hold. A step is a tick or a lot: its decimals make the unit, so that {@code DecimalStep.of("0.05")} counts in
- * units of 0.01, of which a step has 5. Exact both ways: what isn't a whole number of steps is refused.
+ * Converts between decimal text, such as {@code 100.05}, and the integer units used in commands and events. A step is a
+ * tick size or a lot size, and its number of decimals defines the unit. For example, {@code DecimalStep.of("0.05")} has
+ * a unit of 0.01 and a step of 5 units, and parses {@code 100.05} as 10005. Conversions are exact: a value that is not
+ * a multiple of the step is rejected.
  *
- * <p>An instrument gets its tick and lot from {@link #units()}; the exchange itself knows units alone, so that whoever
- * reads its events writes them with the same steps. Unchangeable, any thread.
+ * <p>Use {@link #units()} to define an instrument's tick size and lot size. The exchange knows only units, so
+ * applications that read its events must format them with the same steps. This class is immutable and thread safe.
  */
 public final class DecimalStep {
     private static final Pattern NUMBER = Pattern.compile("-?[0-9]{1,19}(\\.[0-9]{1,19})?");
@@ -27,11 +28,12 @@ public final class DecimalStep {
     }
 
     /**
-     * Creates it.
+     * Creates a step from its decimal text.
      *
-     * @param step above 0, such as {@code 0.05}, {@code 1} or {@code 0.001}; further zeros make the unit smaller.
+     * @param step a number above 0, such as {@code 0.05}, {@code 1} or {@code 0.001}; trailing decimal zeros make the
+     *     unit smaller.
      * @return the step.
-     * @throws IllegalArgumentException if it is no such number.
+     * @throws IllegalArgumentException if the text is not such a number.
      */
     public static DecimalStep of(final String step) {
         final BigDecimal number = number(step);
@@ -42,20 +44,20 @@ public final class DecimalStep {
     }
 
     /**
-     * How many units a step has: what {@link DefineInstrument#tickSize} and {@link DefineInstrument#lotSize} take.
+     * Returns the size of the step, for {@link DefineInstrument#tickSize} or {@link DefineInstrument#lotSize}.
      *
-     * @return above 0.
+     * @return the number of units in one step, above 0.
      */
     public long units() {
         return units;
     }
 
     /**
-     * Reads a number.
+     * Parses a decimal number.
      *
-     * @param text digits with a point or without, a minus sign before them or none.
-     * @return the units that it is.
-     * @throws IllegalArgumentException if it is no number, no whole number of steps, or too large.
+     * @param text digits with an optional decimal point and an optional leading minus sign.
+     * @return the value in units.
+     * @throws IllegalArgumentException if the text is not a number, is not a multiple of the step, or is too large.
      */
     public long parse(final String text) {
         final BigDecimal number = number(text);
@@ -84,9 +86,9 @@ public final class DecimalStep {
     }
 
     /**
-     * Writes a number of units, with all decimals of the step.
+     * Formats a value with as many decimals as the step has.
      *
-     * @param units as a command or an event holds them.
+     * @param units the value in units, as in a command or an event.
      * @return the text, such as {@code 100.05}.
      */
     public String format(final long units) {
@@ -94,9 +96,9 @@ public final class DecimalStep {
     }
 
     /**
-     * Writes what may lie between two units, such as an average price, with no more decimals than it has.
+     * Formats a value that may have a fraction of a unit, such as an average price, without unnecessary decimals.
      *
-     * @param units in the same units.
+     * @param units the value in units.
      * @return the text.
      */
     public String format(final BigDecimal units) {
@@ -104,9 +106,7 @@ public final class DecimalStep {
         return number.setScale(Math.max(number.scale(), decimals), RoundingMode.UNNECESSARY).toPlainString();
     }
 
-    /**
-     * The step as it was given.
-     */
+    /** Returns the step as decimal text. */
     @Override
     public String toString() {
         return step;

@@ -6,8 +6,10 @@ import io.everbook.protocol.MessageHeaderEncoder;
 import org.agrona.MutableDirectBuffer;
 
 /**
- * Defines a trading account of a participant. Answered by AccountDefined or CommandRejected. Needs the RISK role for an
- * account of the sender's participant, SYSTEM for any.
+ * Defines a trading account for a participant.
+ *
+ * <p>The response is AccountDefined or CommandRejected. The command requires the RISK role for an account of the
+ * sender's participant, or the SYSTEM role for any account.
  */
 public final class DefineAccount extends Command<DefineAccount> {
     private final MessageHeaderEncoder messageHeader = new MessageHeaderEncoder();
@@ -25,7 +27,7 @@ public final class DefineAccount extends Command<DefineAccount> {
     /**
      * Sets the id of the new account.
      *
-     * @param account above 0.
+     * @param account the account id, above 0.
      * @return this.
      */
     public DefineAccount account(final int account) {
@@ -34,9 +36,9 @@ public final class DefineAccount extends Command<DefineAccount> {
     }
 
     /**
-     * Sets the participant it belongs to.
+     * Sets the owning participant.
      *
-     * @param participant a defined participant.
+     * @param participant the id of a defined participant.
      * @return this.
      */
     public DefineAccount participant(final int participant) {
@@ -45,9 +47,9 @@ public final class DefineAccount extends Command<DefineAccount> {
     }
 
     /**
-     * Puts the account in a group whose accounts don't trade with each other (SMP-1); 0, the default, leaves it alone.
+     * Assigns the account to a group of accounts between which self-trade prevention applies (SMP-1).
      *
-     * @param tradeGroup the group's id.
+     * @param tradeGroup the group id, or 0, the default, for no group.
      * @return this.
      */
     public DefineAccount tradeGroup(final int tradeGroup) {

@@ -9,7 +9,8 @@ import org.agrona.MutableDirectBuffer;
  * Fixes the decimals of an asset permanently (AST-1). The command is optional: an asset that is not defined takes its
  * decimals from the first instrument whose scale names them.
  *
- * <p>Answered by CommandAccepted or CommandRejected. Needs logic version 7 and the MARKET_OPS or SYSTEM role.
+ * <p>The response is CommandAccepted or CommandRejected. The command requires logic version 7 and the MARKET_OPS or
+ * SYSTEM role.
  */
 public final class DefineAsset extends Command<DefineAsset> {
     private final MessageHeaderEncoder messageHeader = new MessageHeaderEncoder();
@@ -26,7 +27,7 @@ public final class DefineAsset extends Command<DefineAsset> {
     /**
      * Sets the asset.
      *
-     * @param asset its id, above 0.
+     * @param asset the asset id, above 0.
      * @return this.
      */
     public DefineAsset asset(final int asset) {

@@ -7,9 +7,11 @@ import io.everbook.protocol.MessageHeaderEncoder;
 import org.agrona.MutableDirectBuffer;
 
 /**
- * Defines an instrument, whose id is the command's instrument (INS-1). Answered by InstrumentDefined or
- * CommandRejected. Needs the MARKET_OPS role. Price and quantity units are the instrument's smallest; a tick and a
- * lot are whole numbers of them, so that a book can take prices off its tick and reject them by name.
+ * Defines an instrument (INS-1), whose id is set with {@link #instrument(int)}. The application chooses what a price
+ * unit and a quantity unit stand for. The tick size and the lot size are given in those units, and the engine rejects a
+ * price or quantity that is not a multiple of them.
+ *
+ * <p>The response is InstrumentDefined or CommandRejected. The command requires the MARKET_OPS role.
  */
 public final class DefineInstrument extends Command<DefineInstrument> {
     private final MessageHeaderEncoder messageHeader = new MessageHeaderEncoder();
@@ -29,9 +31,9 @@ public final class DefineInstrument extends Command<DefineInstrument> {
     }
 
     /**
-     * Sets the tick, of which every price is a whole number.
+     * Sets the tick size. Every price must be a multiple of it.
      *
-     * @param tickSize in price units, above 0.
+     * @param tickSize the price increment in price units, above 0.
      * @return this.
      */
     public DefineInstrument tickSize(final long tickSize) {
@@ -40,9 +42,9 @@ public final class DefineInstrument extends Command<DefineInstrument> {
     }
 
     /**
-     * Sets the lot, of which every quantity is a whole number.
+     * Sets the lot size. Every quantity must be a multiple of it.
      *
-     * @param lotSize in quantity units, above 0.
+     * @param lotSize the quantity increment in quantity units, above 0.
      * @return this.
      */
     public DefineInstrument lotSize(final long lotSize) {
@@ -51,10 +53,10 @@ public final class DefineInstrument extends Command<DefineInstrument> {
     }
 
     /**
-     * Sets the range of prices.
+     * Sets the range of valid prices.
      *
-     * @param minPrice the lowest price taken, inclusive.
-     * @param maxPrice the highest price taken, inclusive.
+     * @param minPrice the lowest valid price, in price units.
+     * @param maxPrice the highest valid price, in price units.
      * @return this.
      */
     public DefineInstrument priceRange(final long minPrice, final long maxPrice) {
@@ -64,10 +66,10 @@ public final class DefineInstrument extends Command<DefineInstrument> {
     }
 
     /**
-     * Sets the range of quantities.
+     * Sets the range of valid quantities.
      *
-     * @param minQuantity the smallest quantity taken, inclusive, above 0.
-     * @param maxQuantity the largest quantity taken, inclusive.
+     * @param minQuantity the smallest valid quantity, in quantity units, above 0.
+     * @param maxQuantity the largest valid quantity, in quantity units.
      * @return this.
      */
     public DefineInstrument quantityRange(final long minQuantity, final long maxQuantity) {
@@ -77,7 +79,7 @@ public final class DefineInstrument extends Command<DefineInstrument> {
     }
 
     /**
-     * Sets the state it starts in; CONTINUOUS is the default.
+     * Sets the initial trading state. The default is CONTINUOUS.
      *
      * @param state the state.
      * @return this.

@@ -6,11 +6,11 @@ import io.everbook.protocol.MessageHeaderEncoder;
 import org.agrona.MutableDirectBuffer;
 
 /**
- * Gives a participant a key, in force at every site from the next command on. One of the same name is replaced, and its
- * connections end.
+ * Defines an authentication key for a participant. The key is valid at every site from the next command on. An existing
+ * key with the same name is replaced, and its connections are closed.
  *
- * <p>Answered by CommandAccepted or CommandRejected. Needs several sites on logic version 3, and
- * the SYSTEM role.
+ * <p>The response is CommandAccepted or CommandRejected. The command requires a replicated exchange, logic version 3
+ * and the SYSTEM role.
  */
 public final class DefineKey extends Command<DefineKey> {
     private final MessageHeaderEncoder messageHeader = new MessageHeaderEncoder();
@@ -32,7 +32,7 @@ public final class DefineKey extends Command<DefineKey> {
     /**
      * Sets the participant.
      *
-     * @param participant its id.
+     * @param participant the participant id.
      * @return this.
      */
     public DefineKey participant(final int participant) {
@@ -41,11 +41,11 @@ public final class DefineKey extends Command<DefineKey> {
     }
 
     /**
-     * Sets who holds it, a person or a program.
+     * Sets the key's name, which identifies the person or program that holds it.
      *
-     * @param name up to 32 letters, digits and {@code . _ @ -}, a letter or digit first.
+     * @param name up to 32 letters, digits and {@code . _ @ -}, starting with a letter or digit.
      * @return this.
-     * @throws EverbookException if it is longer, or not ASCII.
+     * @throws EverbookException if the name is too long or is not printable ASCII.
      */
     public DefineKey name(final String name) {
         this.name = FieldText.ascii("a key's name", name, DefineKeyEncoder.nameLength());
@@ -53,11 +53,12 @@ public final class DefineKey extends Command<DefineKey> {
     }
 
     /**
-     * Sets what sites know it by.
+     * Sets the value against which the sites verify the holder's credentials.
      *
-     * @param proof {@code ed25519:} and a public key, or the {@code pbkdf2:} digest of a secret; up to 128 characters.
+     * @param proof {@code ed25519:} followed by a public key, or the {@code pbkdf2:} digest of a secret; up to 128
+     *     characters.
      * @return this.
-     * @throws EverbookException if it is longer, or not ASCII.
+     * @throws EverbookException if the value is too long or is not printable ASCII.
      */
     public DefineKey proof(final String proof) {
         this.proof = FieldText.ascii("a key's proof", proof, DefineKeyEncoder.proofLength());
@@ -65,11 +66,11 @@ public final class DefineKey extends Command<DefineKey> {
     }
 
     /**
-     * Sets from where it is taken; from anywhere unless set.
+     * Restricts the source addresses from which the key is accepted. By default there is no restriction.
      *
-     * @param networks such as {@code 10.20.0.0/16,10.9.0.7}; up to 128 characters.
+     * @param networks a comma-separated list such as {@code 10.20.0.0/16,10.9.0.7}; up to 128 characters.
      * @return this.
-     * @throws EverbookException if it is longer, or not ASCII.
+     * @throws EverbookException if the list is too long or is not printable ASCII.
      */
     public DefineKey networks(final String networks) {
         this.networks = FieldText.ascii("a key's list of networks", networks, DefineKeyEncoder.networksLength());
@@ -77,11 +78,11 @@ public final class DefineKey extends Command<DefineKey> {
     }
 
     /**
-     * Sets the only sessions that it opens; all of its participant unless set.
+     * Restricts the key to certain sessions. By default it is authorised for all sessions of its participant.
      *
-     * @param sessions up to 16.
+     * @param sessions up to 16 session ids.
      * @return this.
-     * @throws EverbookException if there are more.
+     * @throws EverbookException if there are more than 16.
      */
     public DefineKey sessions(final int... sessions) {
         if (sessions.length > DefineKeyEncoder.sessionsLength()) {
@@ -94,9 +95,9 @@ public final class DefineKey extends Command<DefineKey> {
     }
 
     /**
-     * Sets what it opens; TRADER unless set.
+     * Sets what the key is authorised for. The default is TRADER.
      *
-     * @param rights at least one.
+     * @param rights at least one right.
      * @return this.
      */
     public DefineKey rights(final KeyRight... rights) {
@@ -105,9 +106,9 @@ public final class DefineKey extends Command<DefineKey> {
     }
 
     /**
-     * Sets from when on it opens nothing; its connections end then.
+     * Sets the time at which the key expires and its connections are closed.
      *
-     * @param expireTimeNs engine time; 0, the default: never.
+     * @param expireTimeNs the engine time in nanoseconds since the Unix epoch, or 0, the default, for no expiry.
      * @return this.
      */
     public DefineKey expireTimeNs(final long expireTimeNs) {

@@ -6,7 +6,9 @@ import io.everbook.protocol.MessageHeaderEncoder;
 import org.agrona.MutableDirectBuffer;
 
 /**
- * Defines a participant. Answered by ParticipantDefined or CommandRejected. Needs the SYSTEM role.
+ * Defines a participant.
+ *
+ * <p>The response is ParticipantDefined or CommandRejected. The command requires the SYSTEM role.
  */
 public final class DefineParticipant extends Command<DefineParticipant> {
     private final MessageHeaderEncoder messageHeader = new MessageHeaderEncoder();

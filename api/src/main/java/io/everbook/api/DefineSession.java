@@ -6,7 +6,9 @@ import io.everbook.protocol.MessageHeaderEncoder;
 import org.agrona.MutableDirectBuffer;
 
 /**
- * Defines a trading session of a participant. Answered by SessionDefined or CommandRejected. Needs the SYSTEM role.
+ * Defines a trading session of a participant.
+ *
+ * <p>The response is SessionDefined or CommandRejected. The command requires the SYSTEM role.
  */
 public final class DefineSession extends Command<DefineSession> {
     private final MessageHeaderEncoder messageHeader = new MessageHeaderEncoder();
@@ -37,9 +39,9 @@ public final class DefineSession extends Command<DefineSession> {
     }
 
     /**
-     * Sets the participant it belongs to.
+     * Sets the owning participant.
      *
-     * @param participant a defined participant.
+     * @param participant the id of a defined participant.
      * @return this.
      */
     public DefineSession participant(final int participant) {
@@ -48,7 +50,8 @@ public final class DefineSession extends Command<DefineSession> {
     }
 
     /**
-     * Sets how many decided commands the engine remembers for it, which is also how many may be in flight.
+     * Sets how many decided commands the engine remembers for the session in order to detect duplicates. This is also
+     * the maximum number of commands in flight.
      *
      * @param window a power of two, 1 to 4,096.
      * @return this.
@@ -59,9 +62,9 @@ public final class DefineSession extends Command<DefineSession> {
     }
 
     /**
-     * Gives or takes the TRADER role; a new session has it unless told otherwise.
+     * Sets whether the session has the TRADER role. The default is true.
      *
-     * @param trader true to have it.
+     * @param trader true to grant the role.
      * @return this.
      */
     public DefineSession trader(final boolean trader) {
@@ -70,9 +73,9 @@ public final class DefineSession extends Command<DefineSession> {
     }
 
     /**
-     * Gives or takes the RISK role.
+     * Sets whether the session has the RISK role.
      *
-     * @param risk true to have it.
+     * @param risk true to grant the role.
      * @return this.
      */
     public DefineSession risk(final boolean risk) {
@@ -81,9 +84,9 @@ public final class DefineSession extends Command<DefineSession> {
     }
 
     /**
-     * Gives or takes the MARKET_OPS role.
+     * Sets whether the session has the MARKET_OPS role.
      *
-     * @param marketOps true to have it.
+     * @param marketOps true to grant the role.
      * @return this.
      */
     public DefineSession marketOps(final boolean marketOps) {
@@ -92,9 +95,9 @@ public final class DefineSession extends Command<DefineSession> {
     }
 
     /**
-     * Gives or takes the SYSTEM role.
+     * Sets whether the session has the SYSTEM role.
      *
-     * @param system true to have it.
+     * @param system true to grant the role.
      * @return this.
      */
     public DefineSession system(final boolean system) {

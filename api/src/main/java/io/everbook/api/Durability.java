@@ -1,20 +1,20 @@
 package io.everbook.api;
 
 /**
- * What an embedded exchange waits for before it acknowledges a command.
+ * The level of durability that an embedded exchange reaches before it acknowledges a command.
  */
 public enum Durability {
     /**
-     * The record is in the journal's mapped file, and with it in the memory of the operating system. Survives a crash
-     * of the process, {@code kill -9} included. Does not survive a power cut or a crash of the operating system: the
-     * newest commands, acknowledged ones too, may be gone then, as far back as the operating system had not written
-     * them by itself (on Linux half a minute); what is left is a whole beginning of the journal.
+     * The record has been written to the journal's memory-mapped file, and is therefore in the operating system's page
+     * cache. It survives a crash of the process, including {@code kill -9}. After a power failure or an operating
+     * system crash, acknowledged commands that the operating system had not yet written to disk may be lost (on Linux,
+     * about the last 30 seconds). The remaining records are a prefix of the journal without gaps.
      */
     PROCESS,
     /**
-     * The record is forced to the disk, together with the others of its group: listeners are told by the thread that
-     * submits or polls, once the force that covers the group has succeeded. Survives a power cut too, as far as the
-     * disk keeps its own promise. Does not survive the loss of the disk.
+     * The record has been synced to disk (fsync) in a group commit. The thread that submits or polls calls the
+     * listeners after the sync has succeeded. The record also survives a power failure, provided that the disk honours
+     * the sync. It does not survive the loss of the disk.
      */
     DISK
 }

@@ -1,13 +1,15 @@
 package io.everbook.api;
 
 /**
- * The parts of an epoch: the generation in its upper 16 bits, the leadership term below.
+ * Composes and decomposes epochs. An epoch has the generation in its upper 16 bits and the leadership term in the
+ * remaining bits. This class is stateless.
  *
- * <p>A generation begins with each promotion and each planned move. Its number is 32 times their count plus the id of
- * the site that began it, so that two sites never begin the same. The first is 0.
+ * <p>Each promotion and each planned migration starts a generation. Its number is {@code 32 * n + id}, where {@code n}
+ * counts the promotions and planned migrations and {@code id} is the site that started it, so two sites never start the
+ * same generation. The first generation is 0.
  */
 public final class Epoch {
-    /** A site whose id is this or more can't vote in a later generation. */
+    /** The exclusive upper limit for the id of a site that votes in any generation after the first. */
     public static final int SITES = 32;
 
     /** The highest generation. */
@@ -21,8 +23,8 @@ public final class Epoch {
     /**
      * {@return the epoch of a term}
      *
-     * @param generation that the term is of.
-     * @param term       counted from 0 in each generation.
+     * @param generation the generation to which the term belongs.
+     * @param term the leadership term, counted from 0 in each generation.
      */
     public static long of(final int generation, final long term) {
         return (long) generation << TERM_BITS | term;
@@ -31,7 +33,7 @@ public final class Epoch {
     /**
      * {@return the generation of an epoch}
      *
-     * @param epoch as records and logons have it.
+     * @param epoch an epoch from a record or a logon response.
      */
     public static int generation(final long epoch) {
         return (int) (epoch >>> TERM_BITS);
@@ -40,17 +42,17 @@ public final class Epoch {
     /**
      * {@return the leadership term of an epoch}
      *
-     * @param epoch as records and logons have it.
+     * @param epoch an epoch from a record or a logon response.
      */
     public static long term(final long epoch) {
         return epoch & (1L << TERM_BITS) - 1;
     }
 
     /**
-     * {@return the generation that a site begins}
+     * {@return the number of the next generation if the given site starts it}
      *
-     * @param generation the one before.
-     * @param site       its id.
+     * @param generation the current generation.
+     * @param site the site id.
      */
     public static int generationAfter(final int generation, final int site) {
         return (generation / SITES + 1) * SITES + site;

@@ -5,8 +5,9 @@ import io.everbook.protocol.MessageHeaderDecoder;
 import org.agrona.DirectBuffer;
 
 /**
- * Walks events that lie back to back, such as those of a journal's record. It trusts their lengths, as an engine wrote
- * them. Not thread safe; allocates nothing.
+ * Iterates over consecutive encoded events, such as those of a journal record. The cursor does not validate their
+ * lengths, so the events must have been written by an engine. This class is not thread safe and does not allocate
+ * memory.
  */
 public final class EventCursor {
     private final MessageHeaderDecoder messageHeader = new MessageHeaderDecoder();
@@ -23,11 +24,11 @@ public final class EventCursor {
     }
 
     /**
-     * Begins before the first event.
+     * Positions the cursor before the first event.
      *
-     * @param events       holding them.
-     * @param eventsOffset of the first one's message header.
-     * @param eventsLength of all together, in bytes.
+     * @param events the buffer that contains the events.
+     * @param eventsOffset the offset of the first event's message header.
+     * @param eventsLength the total length of the events in bytes.
      * @return this.
      */
     public EventCursor wrap(final DirectBuffer events, final int eventsOffset, final int eventsLength) {
@@ -38,9 +39,9 @@ public final class EventCursor {
     }
 
     /**
-     * Begins before the first event of a record.
+     * Positions the cursor before the first event of a record.
      *
-     * @param record whose events.
+     * @param record the record to read.
      * @return this.
      */
     public EventCursor wrap(final JournalRecord record) {
@@ -63,22 +64,22 @@ public final class EventCursor {
         return true;
     }
 
-    /** {@return the template of the event} */
+    /** {@return the SBE template id of the current event} */
     public int templateId() {
         return messageHeader.templateId();
     }
 
-    /** {@return what every event begins with; valid until the next move} */
+    /** {@return the common header of the current event, which is valid until the cursor moves} */
     public EventHeaderDecoder header() {
         return header;
     }
 
-    /** {@return what holds the event} */
+    /** {@return the buffer that contains the current event} */
     public DirectBuffer buffer() {
         return buffer;
     }
 
-    /** {@return where the event's message header begins} */
+    /** {@return the offset of the current event's message header} */
     public int offset() {
         return offset;
     }

@@ -52,11 +52,12 @@ import io.everbook.protocol.UncrossedDecoder;
 import org.agrona.DirectBuffer;
 
 /**
- * Decodes encoded events and calls the listener's method for each.
+ * Decodes events and calls the corresponding method of an {@link EventListener} for each.
  *
- * <p>An event is a message header and a fixed block, without variable data, so that its length is the header's length
- * plus the block length it names; the events of a record stand back to back. Templates it does not know are skipped, so
- * that an older reader stays usable. Not thread safe. Allocates nothing after construction.
+ * <p>An event consists of a message header and a fixed-length block, so its length is the header length plus the block
+ * length in the header. The events of a record are contiguous. Unknown templates are skipped, so that an older reader
+ * can process the events of a newer engine. This class is not thread safe and does not allocate memory after
+ * construction.
  */
 public final class EventDispatcher {
     private static final int COMMAND_NUMBER = CommandRejectedDecoder.commandNumberEncodingOffset();
@@ -118,12 +119,12 @@ public final class EventDispatcher {
     }
 
     /**
-     * Dispatches every event of a range of bytes.
+     * Dispatches every event in a range of bytes.
      *
-     * @param buffer   holding events back to back.
-     * @param offset   of the first event's message header.
-     * @param length   of all events together, in bytes.
-     * @param listener to call.
+     * @param buffer the buffer that contains the events.
+     * @param offset the offset of the first event's message header.
+     * @param length the total length of the events in bytes.
+     * @param listener the listener to call.
      */
     public void dispatchAll(
         final DirectBuffer buffer, final int offset, final int length, final EventListener listener) {
@@ -136,9 +137,9 @@ public final class EventDispatcher {
     /**
      * Dispatches one event.
      *
-     * @param buffer   holding it.
-     * @param offset   of its message header.
-     * @param listener to call.
+     * @param buffer the buffer that contains the event.
+     * @param offset the offset of the event's message header.
+     * @param listener the listener to call.
      * @return the event's length in bytes, message header included.
      */
     public int dispatch(final DirectBuffer buffer, final int offset, final EventListener listener) {

@@ -49,388 +49,404 @@ import io.everbook.protocol.TradeBustedDecoder;
 import io.everbook.protocol.UncrossedDecoder;
 
 /**
- * Receives events, one method a template; each does nothing unless overridden. {@link ExchangeListener} is the same by
- * a name that {@code java.util} doesn't have too.
+ * Receives the events of a session. There is one method for each event type, and each does nothing by default.
+ * {@link ExchangeListener} is an alias whose name does not clash with {@code java.util.EventListener}.
  *
- * <p>Called on the thread that polls or submits. The decoder is reused and valid only during the call. Every decoder's
- * {@code header()} carries sequence, engine time, execution id, session, event number and the terminal flag.
+ * <p>Each decided command has exactly one <em>terminal response</em>, the event that reports whether the command was
+ * accepted. Other events, such as fills, may precede or follow it.
+ *
+ * <p>The methods are called on the thread that polls or submits. Decoders are reused and are valid only during the
+ * call, so copy any values that are needed later. Each decoder's {@code header()} contains the sequence, engine time,
+ * execution id, session, event number and terminal flag.
  */
 public interface EventListener {
     /**
-     * The session is logged on, for the first time or again after a failover.
+     * Called when the session has logged on, either for the first time or after a failover.
      *
-     * @param event valid during the call.
+     * @param event the event, valid only during the call.
      */
     default void onLogonAccepted(final LogonAcceptedDecoder event) {
     }
 
     /**
-     * The answer to a test request.
+     * Called with the response to a test request.
      *
-     * @param event valid during the call.
+     * @param event the event, valid only during the call.
      */
     default void onTestResponse(final TestResponseDecoder event) {
     }
 
     /**
-     * A command was refused without being decided, for a reason that sending again does not heal.
+     * Called when a command was refused without being decided, for a reason that resending does not resolve.
      *
-     * @param event valid during the call.
+     * @param event the event, valid only during the call.
      */
     default void onCommandRefused(final CommandRefusedDecoder event) {
     }
 
     /**
-     * A repeated command had been decided before; this is its first result again.
+     * Called with the original result of a resent command that had already been decided.
      *
-     * @param event valid during the call.
+     * @param event the event, valid only during the call.
      */
     default void onAlreadyDecided(final AlreadyDecidedDecoder event) {
     }
 
     /**
-     * The terminal response of a command that was rejected, with its reason.
+     * Called with the terminal response to a rejected command, which contains the reject reason.
      *
-     * @param event valid during the call.
+     * @param event the event, valid only during the call.
      */
     default void onCommandRejected(final CommandRejectedDecoder event) {
     }
 
     /**
-     * A new order was accepted: the terminal response, but on a mass quote's orders and a list's later ones.
+     * Called when a new order has been accepted. This is the terminal response, except for the orders of a mass quote
+     * and for the second and third order of a list.
      *
-     * @param event valid during the call.
+     * @param event the event, valid only during the call.
      */
     default void onOrderAccepted(final OrderAcceptedDecoder event) {
     }
 
     /**
-     * An order of the session traded; each side of a trade gets one.
+     * Called when one of the session's orders has traded. Each side of a trade receives its own event.
      *
-     * @param event valid during the call.
+     * @param event the event, valid only during the call.
      */
     default void onOrderExecuted(final OrderExecutedDecoder event) {
     }
 
     /**
-     * An order of the session ended by a cancel: the terminal response, if a command of the session did it.
+     * Called when one of the session's orders has been cancelled. This is the terminal response if the session's own
+     * command cancelled that single order.
      *
-     * @param event valid during the call.
+     * @param event the event, valid only during the call.
      */
     default void onOrderCancelled(final OrderCancelledDecoder event) {
     }
 
     /**
-     * The rest of an order of the session ended by its own terms.
+     * Called when the remainder of one of the session's orders has expired under the order's own terms.
      *
-     * @param event valid during the call.
+     * @param event the event, valid only during the call.
      */
     default void onOrderExpired(final OrderExpiredDecoder event) {
     }
 
     /**
-     * The terminal response of an amend; fills may follow.
+     * Called with the terminal response to an amendment. Fills may follow.
      *
-     * @param event valid during the call.
+     * @param event the event, valid only during the call.
      */
     default void onOrderAmended(final OrderAmendedDecoder event) {
     }
 
     /**
-     * The terminal response of a mass cancel, after the events of the orders it ended.
+     * Called with the terminal response to {@link MassCancel}, after the events of the cancelled orders.
      *
-     * @param event valid during the call.
+     * @param event the event, valid only during the call.
      */
     default void onMassCancelled(final MassCancelledDecoder event) {
     }
 
     /**
-     * The terminal response of a participant defined.
+     * Called with the terminal response to {@link DefineParticipant}.
      *
-     * @param event valid during the call.
+     * @param event the event, valid only during the call.
      */
     default void onParticipantDefined(final ParticipantDefinedDecoder event) {
     }
 
     /**
-     * The terminal response of a session defined.
+     * Called with the terminal response to {@link DefineSession}.
      *
-     * @param event valid during the call.
+     * @param event the event, valid only during the call.
      */
     default void onSessionDefined(final SessionDefinedDecoder event) {
     }
 
     /**
-     * The terminal response of an instrument defined, or given new filters.
+     * Called with the terminal response to {@link DefineInstrument} or {@link ChangeInstrument}.
      *
-     * @param event valid during the call.
+     * @param event the event, valid only during the call.
      */
     default void onInstrumentDefined(final InstrumentDefinedDecoder event) {
     }
 
     /**
-     * An instrument's state changed: the terminal response, or to the operator where the engine did it by itself.
+     * Called when an instrument's state has changed. This is the terminal response to {@link ChangeInstrumentState}. If
+     * the engine itself changed the state, the operator's session receives the event.
      *
-     * @param event valid during the call.
+     * @param event the event, valid only during the call.
      */
     default void onInstrumentStateChanged(final InstrumentStateChangedDecoder event) {
     }
 
     /**
-     * The terminal response of a change of the logic version.
+     * Called with the terminal response to {@link ChangeLogicVersion}.
      *
-     * @param event valid during the call.
+     * @param event the event, valid only during the call.
      */
     default void onLogicVersionChanged(final LogicVersionChangedDecoder event) {
     }
 
     /**
-     * An order of the session goes live: its trigger was met, or an order of its list has filled.
+     * Called when one of the session's orders becomes active, because its trigger price was reached or another order in
+     * its list has filled.
      *
-     * @param event valid during the call.
+     * @param event the event, valid only during the call.
      */
     default void onOrderTriggered(final OrderTriggeredDecoder event) {
     }
 
     /**
-     * A part of a special order of the session shows in the book from now on.
+     * Called when part of one of the session's special orders becomes visible in the book.
      *
-     * @param event valid during the call.
+     * @param event the event, valid only during the call.
      */
     default void onOrderDisplayed(final OrderDisplayedDecoder event) {
     }
 
     /**
-     * An order of the session met one that belongs together with it, and they didn't trade.
+     * Called when self-trade prevention has stopped one of the session's orders from trading with another order.
      *
-     * @param event valid during the call.
+     * @param event the event, valid only during the call.
      */
     default void onMatchPrevented(final MatchPreventedDecoder event) {
     }
 
     /**
-     * What else was entered or amended of a special order; follows onOrderAccepted or onOrderAmended.
+     * Called with the additional terms of a special order, after {@link #onOrderAccepted} or {@link #onOrderAmended}.
      *
-     * @param event valid during the call.
+     * @param event the event, valid only during the call.
      */
     default void onOrderInstructions(final OrderInstructionsDecoder event) {
     }
 
     /**
-     * The terminal response of a mass quote, after the events of its orders.
+     * Called with the terminal response to {@link MassQuote}, after the events of its orders.
      *
-     * @param event valid during the call.
+     * @param event the event, valid only during the call.
      */
     default void onMassQuoteAccepted(final MassQuoteAcceptedDecoder event) {
     }
 
     /**
-     * The session's quotes in an instrument traded up to their limit, and are cancelled.
+     * Called when the session's quotes in an instrument have reached their traded-quantity limit and are cancelled.
      *
-     * @param event valid during the call.
+     * @param event the event, valid only during the call.
      */
     default void onMarketMakerProtectionTriggered(final MarketMakerProtectionTriggeredDecoder event) {
     }
 
     /**
-     * The terminal response of a dead man's switch set.
+     * Called with the terminal response to {@link SetDeadMansSwitch}.
      *
-     * @param event valid during the call.
+     * @param event the event, valid only during the call.
      */
     default void onDeadMansSwitchSet(final DeadMansSwitchSetDecoder event) {
     }
 
     /**
-     * The terminal response of a market maker's protection set.
+     * Called with the terminal response to {@link SetMarketMakerProtection}.
      *
-     * @param event valid during the call.
+     * @param event the event, valid only during the call.
      */
     default void onMarketMakerProtectionSet(final MarketMakerProtectionSetDecoder event) {
     }
 
     /**
-     * The terminal response of an instrument's rules changed.
+     * Called with the terminal response to {@link ChangeInstrumentRules}.
      *
-     * @param event valid during the call.
+     * @param event the event, valid only during the call.
      */
     default void onInstrumentRulesChanged(final InstrumentRulesChangedDecoder event) {
     }
 
     /**
-     * The terminal response of an instrument removed; its orders' cancellations follow.
+     * Called with the terminal response to {@link RemoveInstrument}. The cancellations of the instrument's orders
+     * follow.
      *
-     * @param event valid during the call.
+     * @param event the event, valid only during the call.
      */
     default void onInstrumentRemoved(final InstrumentRemovedDecoder event) {
     }
 
     /**
-     * The terminal response of a change of state scheduled.
+     * Called with the terminal response to {@link ScheduleInstrumentState}.
      *
-     * @param event valid during the call.
+     * @param event the event, valid only during the call.
      */
     default void onInstrumentStateScheduled(final InstrumentStateScheduledDecoder event) {
     }
 
     /**
-     * To the operator: an auction ended; its trades follow.
+     * Called on the operator's session when an auction has ended. The auction's trades follow.
      *
-     * @param event valid during the call.
+     * @param event the event, valid only during the call.
      */
     default void onUncrossed(final UncrossedDecoder event) {
     }
 
     /**
-     * To the operator: what an auction would do if it ended now.
+     * Called on the operator's session with the result that an auction would have if it ended now.
      *
-     * @param event valid during the call.
+     * @param event the event, valid only during the call.
      */
     default void onIndicativePrice(final IndicativePriceDecoder event) {
     }
 
     /**
-     * The terminal response of an account defined.
+     * Called with the terminal response to {@link DefineAccount}.
      *
-     * @param event valid during the call.
+     * @param event the event, valid only during the call.
      */
     default void onAccountDefined(final AccountDefinedDecoder event) {
     }
 
     /**
-     * The terminal response of an account changed, after the events of the orders it ended.
+     * Called with the terminal response to {@link ChangeAccount}, after the events of any cancelled orders.
      *
-     * @param event valid during the call.
+     * @param event the event, valid only during the call.
      */
     default void onAccountChanged(final AccountChangedDecoder event) {
     }
 
     /**
-     * The terminal response of a session changed.
+     * Called with the terminal response to {@link ChangeSession}.
      *
-     * @param event valid during the call.
+     * @param event the event, valid only during the call.
      */
     default void onSessionChanged(final SessionChangedDecoder event) {
     }
 
     /**
-     * The terminal response of a balance adjusted.
+     * Called with the terminal response to {@link AdjustBalance}.
      *
-     * @param event valid during the call.
+     * @param event the event, valid only during the call.
      */
     default void onBalanceAdjusted(final BalanceAdjustedDecoder event) {
     }
 
     /**
-     * The terminal response of fees set.
+     * Called with the terminal response to {@link SetFees}.
      *
-     * @param event valid during the call.
+     * @param event the event, valid only during the call.
      */
     default void onFeesSet(final FeesSetDecoder event) {
     }
 
     /**
-     * A trade was busted or corrected: to each side, and as the terminal response.
+     * Called when a trade has been busted or corrected. Both sides of the trade receive the event, and the sender of
+     * {@link BustTrade} receives it as the terminal response.
      *
-     * @param event valid during the call.
+     * @param event the event, valid only during the call.
      */
     default void onTradeBusted(final TradeBustedDecoder event) {
     }
 
     /**
-     * The fee of an execution of the session; follows onOrderExecuted.
+     * Called with the fee for one of the session's fills, after {@link #onOrderExecuted}.
      *
-     * @param event valid during the call.
+     * @param event the event, valid only during the call.
      */
     default void onFillSettled(final FillSettledDecoder event) {
     }
 
     /**
-     * To the operator: a policy of the integrator threw, or answered what can't be.
+     * Called on the operator's session when a custom policy has thrown an exception or returned an invalid result.
      *
-     * @param event valid during the call.
+     * @param event the event, valid only during the call.
      */
     default void onPolicyFailed(final PolicyFailedDecoder event) {
     }
 
     /**
-     * The terminal response of a policy changed.
+     * Called with the terminal response to {@link ChangePolicy}.
      *
-     * @param event valid during the call.
+     * @param event the event, valid only during the call.
      */
     default void onPolicyChanged(final PolicyChangedDecoder event) {
     }
 
     /**
-     * The terminal response of a command that has nothing more to tell, such as one about keys.
+     * Called with the terminal response to an accepted command that has no specific response, such as
+     * {@link DefineKey}.
      *
-     * @param event valid during the call.
+     * @param event the event, valid only during the call.
      */
     default void onCommandAccepted(final CommandAcceptedDecoder event) {
     }
 
     /**
-     * Whose key a command that administers came by; before its other events.
+     * Called with the key that authenticated an administrative command, before the command's other events.
      *
-     * @param event valid during the call.
+     * @param event the event, valid only during the call.
      */
     default void onCommandAttributed(final CommandAttributedDecoder event) {
     }
 
     /**
-     * An instrument has another scale, tick table or rule of calls.
+     * Called when an instrument's scale, tick table or auction price rules have changed.
      *
-     * @param event valid during the call.
+     * @param event the event, valid only during the call.
      */
     default void onInstrumentTermsChanged(final InstrumentTermsChangedDecoder event) {
     }
 
     /**
-     * An order came again under its client order id: what became of the first (ID-3). The repeat's reject follows.
+     * Called with the status of the original order when a new order repeats its client order id (ID-3). The rejection
+     * of the duplicate follows.
      *
-     * @param event valid during the call.
+     * @param event the event, valid only during the call.
      */
     default void onOrderRepeated(final OrderRepeatedDecoder event) {
     }
 
     /**
-     * The old order of a {@link CancelReplace} couldn't be cancelled; the new one is entered all the same (REP-1).
+     * Called when the old order of a {@link CancelReplace} could not be cancelled, but the new order is still entered
+     * (REP-1).
      *
-     * @param event valid during the call.
+     * @param event the event, valid only during the call.
      */
     default void onCancelFailed(final CancelFailedDecoder event) {
     }
 
     /**
-     * Tells the operator that a trade has moved no money and that its instrument is being halted (rule AST-3).
+     * Called on the operator's session when a trade could not be settled. No funds have moved, and the instrument is
+     * being halted (rule AST-3).
      *
-     * @param event valid during the call.
+     * @param event the event, valid only during the call.
      */
     default void onSettlementFailed(final SettlementFailedDecoder event) {
     }
 
     /**
-     * Tells the operator that an instrument is frozen until later records have finished its work (rule WRK-1).
+     * Called on the operator's session when an instrument is frozen until later records have finished its pending work
+     * (rule WRK-1).
      *
-     * @param event valid during the call.
+     * @param event the event, valid only during the call.
      */
     default void onMatchingPaused(final MatchingPausedDecoder event) {
     }
 
     /**
-     * Tells the operator that paused work continues. It is finished unless the same record pauses it again.
+     * Called on the operator's session when paused work resumes. The work is finished unless the same record pauses it
+     * again.
      *
-     * @param event valid during the call.
+     * @param event the event, valid only during the call.
      */
     default void onMatchingResumed(final MatchingResumedDecoder event) {
     }
 
     /**
-     * A command of the session was decided: one call for each, whatever its terminal response is, right after the
-     * method of that. Events of the same record, such as fills, may follow.
+     * Called once for each decided command of the session, immediately after the method for its terminal response.
+     * Further events of the same record, such as fills, may follow.
      *
-     * @param commandNumber that {@link TradingSession#submit} returned.
-     * @param reason        NONE: accepted; else why it was rejected.
-     * @param sequence      of the record that holds the command.
+     * @param commandNumber the number that {@link TradingSession#submit} returned.
+     * @param reason NONE if the command was accepted, otherwise the reject reason.
+     * @param sequence the sequence of the command's record.
      */
     default void onCommandDecided(final long commandNumber, final Reason reason, final long sequence) {
     }

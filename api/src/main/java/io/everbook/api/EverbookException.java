@@ -1,28 +1,26 @@
 package io.everbook.api;
 
 /**
- * Something went wrong that the exchange does not carry on from. The message says what, where (file, offset, sequence)
- * and what to do.
+ * The unchecked exception for failures in Everbook. The message describes the failure, its location (file, offset or
+ * sequence) and the action to take. {@link #category()} indicates whether the component can continue.
  */
 public class EverbookException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
     private final Category category;
 
-    /**
-     * How far it reaches.
-     */
+    /** The severity of a failure. */
     public enum Category {
-        /** The exchange, site or journal that says so goes no further before somebody has acted. */
+        /** The exchange, site or journal cannot continue until an operator intervenes. */
         FATAL,
-        /** What was asked for was not done; everything else goes on. */
+        /** The requested operation failed, but the component continues to work. */
         ERROR,
-        /** Nothing was done, and the same may be taken later. */
+        /** The operation had no effect, and may succeed if it is retried later. */
         WARN
     }
 
     /**
-     * Creates it as an {@link Category#ERROR}.
+     * Creates an exception of category {@link Category#ERROR}.
      *
      * @param message what happened, where, and what to do.
      */
@@ -31,20 +29,20 @@ public class EverbookException extends RuntimeException {
     }
 
     /**
-     * Creates it as an {@link Category#ERROR}, with its cause.
+     * Creates an exception of category {@link Category#ERROR} with a cause.
      *
      * @param message what happened, where, and what to do.
-     * @param cause   what it was found by.
+     * @param cause the underlying failure.
      */
     public EverbookException(final String message, final Throwable cause) {
         this(Category.ERROR, message, cause);
     }
 
     /**
-     * Creates it.
+     * Creates an exception of the given category.
      *
-     * @param category how far it reaches.
-     * @param message  what happened, where, and what to do.
+     * @param category the severity.
+     * @param message what happened, where, and what to do.
      */
     public EverbookException(final Category category, final String message) {
         super(message);
@@ -52,22 +50,18 @@ public class EverbookException extends RuntimeException {
     }
 
     /**
-     * Creates it with its cause.
+     * Creates an exception of the given category with a cause.
      *
-     * @param category how far it reaches.
-     * @param message  what happened, where, and what to do.
-     * @param cause    what it was found by.
+     * @param category the severity.
+     * @param message what happened, where, and what to do.
+     * @param cause the underlying failure.
      */
     public EverbookException(final Category category, final String message, final Throwable cause) {
         super(message, cause);
         this.category = category;
     }
 
-    /**
-     * How far it reaches.
-     *
-     * @return never null.
-     */
+    /** {@return the severity of the failure, which is never null} */
     public final Category category() {
         return category;
     }

@@ -1,8 +1,8 @@
 package io.everbook.api;
 
 /**
- * An {@link EventListener} by a name that {@code java.util} doesn't have too, for files that import both packages
- * whole.
+ * An alias of {@link EventListener} for source files that import both {@code io.everbook.api.*} and
+ * {@code java.util.*}, where that name is ambiguous.
  */
 public interface ExchangeListener extends EventListener {
 }

@@ -6,10 +6,11 @@ import io.everbook.protocol.MessageHeaderEncoder;
 import org.agrona.MutableDirectBuffer;
 
 /**
- * Puts into the log why the session sends the commands that follow on its connection; an audit shows it with each.
+ * Records in the log the reason for the commands that the session sends next on its connection. The audit trail shows
+ * the reason with each of them.
  *
- * <p>Answered by CommandAccepted or CommandRejected. Needs several sites on logic version 3, and
- * another role than TRADER.
+ * <p>The response is CommandAccepted or CommandRejected. The command requires a replicated exchange, logic version 3
+ * and a role other than TRADER.
  */
 public final class Explain extends Command<Explain> {
     private final MessageHeaderEncoder messageHeader = new MessageHeaderEncoder();
@@ -27,7 +28,7 @@ public final class Explain extends Command<Explain> {
      *
      * @param text up to 256 bytes of UTF-8.
      * @return this.
-     * @throws EverbookException if it is longer.
+     * @throws EverbookException if the text is too long.
      */
     public Explain text(final String text) {
         this.text = FieldText.utf8("a reason", text, ExplainEncoder.textLength());

@@ -4,7 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
 /**
- * Refuses a text that a field of fixed length would cut or garble.
+ * Validates text for fixed-length message fields, so that it is never truncated or garbled. This class is stateless.
  */
 final class FieldText {
     private FieldText() {
@@ -17,7 +17,7 @@ final class FieldText {
         return text;
     }
 
-    /** With zeros up to the field's length. */
+    /** Encodes the text as UTF-8 and pads it with zeros to the field's length. */
     static byte[] utf8(final String what, final String text, final int length) {
         final byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
         if (bytes.length > length) {

@@ -3,73 +3,62 @@ package io.everbook.api;
 import java.nio.file.Path;
 
 /**
- * Reads a site's journal, in any process of the site, from any place on, and follows it as it grows. Takes no lock and
- * writes nothing there, so that a reader which is slow, stopped or killed slows nobody.
+ * Reads a journal from any position, and tails it as it grows. A reader can run in any process on the site's host. It
+ * takes no lock and does not write to the journal, so a slow, paused or killed reader does not affect the exchange.
  *
- * <p>One thread at a time. Nothing here blocks; nothing allocates from record to record of a file. What does not verify
- * is never returned: an {@link EverbookException} names file, offset and sequence.
+ * <p>Only one thread may use a reader at a time. No method blocks, and reading within one file does not allocate
+ * memory. A record that fails verification is never returned: the reader throws an {@link EverbookException} that names
+ * the file, offset and sequence.
  */
 public interface JournalReader extends AutoCloseable {
     /**
-     * Where the journal lies. The snapshots of its exchange lie beside it, in {@code snapshots}.
+     * Returns the journal's directory. The exchange's snapshots are in the sibling directory {@code snapshots}.
      *
-     * @return its directory; null from a reader that doesn't tell.
+     * @return the directory, or null if the implementation does not provide it.
      */
     default Path directory() {
         return null;
     }
 
-    /**
-     * The sequence of the oldest record that is there.
-     *
-     * @return 0 if there is none.
-     */
+    /** {@return the sequence of the oldest retained record, or 0 if the journal is empty} */
     long firstSequence();
 
-    /**
-     * The sequence of the newest record that was appended.
-     *
-     * @return 0 if there is none.
-     */
+    /** {@return the sequence of the newest record, or 0 if the journal is empty} */
     long lastSequence();
 
-    /**
-     * The sequence of the record that {@link #next()} returns next.
-     *
-     * @return from 1.
-     */
+    /** {@return the sequence of the record that {@link #next()} will return, at least 1} */
     long nextSequence();
 
     /**
-     * Moves so that {@link #next()} returns a given record. Takes microseconds.
+     * Positions the reader so that {@link #next()} returns the given record.
      *
-     * @param sequence from the first sequence to the last plus one.
-     * @throws EverbookException if the journal doesn't hold it, or not any more.
+     * @param sequence a value from {@link #firstSequence()} to {@link #lastSequence()} plus one.
+     * @throws EverbookException if the record does not exist or has been deleted.
      */
     void seek(long sequence);
 
     /**
-     * Moves so that {@link #next()} returns the first record whose engine time is not before a given one.
+     * Positions the reader at the first record whose engine time is at or after the given time.
      *
-     * @param timeNs nanoseconds since the epoch.
-     * @return the sequence moved to: the last plus one if every record is before that time.
+     * @param timeNs the time in nanoseconds since the Unix epoch.
+     * @return the new position, which is the last sequence plus one if all records are earlier.
      */
     long seekTime(long timeNs);
 
     /**
-     * Moves so that {@link #next()} returns the record that holds a numbered event, or the last record if that event is
-     * not there yet.
+     * Positions the reader at the record that contains a numbered event, or at the last record if the event does not
+     * exist yet.
      *
-     * @param executionId of the event, from 1.
-     * @return the sequence moved to.
-     * @throws EverbookException if the journal doesn't hold it any more.
+     * @param executionId the event's execution id, at least 1.
+     * @return the sequence of that record.
+     * @throws EverbookException if the record has been deleted.
      */
     long seekExecution(long executionId);
 
     /**
-     * Reads the next record, verified.
+     * Reads and verifies the next record.
      *
-     * @return the record, valid until the next call of this reader; null if there is none yet.
+     * @return the record, which is valid until the next call to this reader, or null if no record is available yet.
      */
     JournalRecord next();
 

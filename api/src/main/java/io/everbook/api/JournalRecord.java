@@ -3,113 +3,60 @@ package io.everbook.api;
 import org.agrona.DirectBuffer;
 
 /**
- * One record of the journal, a command with all the events it caused, where it lies: its bytes are valid until its
- * reader is used again. The events stand back to back, each with its message header, as {@link EventDispatcher} takes
- * them. Not thread safe.
+ * A view of one journal record, which consists of a command and all the events that it caused. The view does not copy
+ * the bytes, and is valid only until its reader is used again. The events are contiguous and each has a message header,
+ * which is the format that {@link EventDispatcher} expects. Records are not thread safe.
  */
 public interface JournalRecord {
-    /**
-     * The record's sequence.
-     *
-     * @return from 1.
-     */
+    /** {@return the record's sequence, starting at 1} */
     long sequence();
 
-    /**
-     * The epoch it was decided in.
-     *
-     * @return generation in the upper 16 bits, leadership term below.
-     */
+    /** {@return the epoch in which the command was decided; see {@link Epoch}} */
     long epoch();
 
-    /**
-     * The engine time of the command.
-     *
-     * @return nanoseconds since the epoch.
-     */
+    /** {@return the engine time of the command, in nanoseconds since the Unix epoch} */
     long timeNs();
 
-    /**
-     * The log's position when it was decided.
-     *
-     * @return 0 without a log.
-     */
+    /** {@return the position of the Raft log when the command was decided, or 0 if the exchange has no log} */
     long logPosition();
 
     /**
-     * The connection that delivered the command.
-     *
-     * @return 0: the log itself.
+     * {@return the id of the connection that delivered the command, or 0 if the command originated in the log itself}
      */
     long connection();
 
     /**
-     * The execution id of its first numbered event, or that of the next numbered event if it has none.
+     * Returns the execution id of the record's first numbered event. If the record has none, this is the id that the
+     * next numbered event receives.
      *
-     * @return from 1.
+     * @return the execution id, at least 1.
      */
     long firstExecutionId();
 
-    /**
-     * How many events it holds.
-     *
-     * @return the count.
-     */
+    /** {@return the number of events in the record} */
     int eventCount();
 
-    /**
-     * The record's bytes.
-     *
-     * @return holding them from {@link #offset()}.
-     */
+    /** {@return the buffer that contains the record, starting at {@link #offset()}} */
     DirectBuffer buffer();
 
-    /**
-     * Where the record begins in the buffer.
-     *
-     * @return the offset of its header.
-     */
+    /** {@return the offset of the record's header in the buffer} */
     int offset();
 
-    /**
-     * The record's length, checksum included.
-     *
-     * @return in bytes.
-     */
+    /** {@return the length of the record in bytes, including its checksum} */
     int length();
 
-    /**
-     * Where the command begins in the buffer.
-     *
-     * @return the offset of its message header.
-     */
+    /** {@return the offset of the command's message header in the buffer} */
     int commandOffset();
 
-    /**
-     * The command's length without padding.
-     *
-     * @return in bytes.
-     */
+    /** {@return the length of the command in bytes, without padding} */
     int commandLength();
 
-    /**
-     * Where the events begin in the buffer.
-     *
-     * @return the offset of the first event's message header.
-     */
+    /** {@return the offset of the first event's message header in the buffer} */
     int eventsOffset();
 
-    /**
-     * The length of all events together.
-     *
-     * @return in bytes.
-     */
+    /** {@return the total length of the events in bytes} */
     int eventsLength();
 
-    /**
-     * The checksum, which stands for this record and all before it.
-     *
-     * @return as stored; verified.
-     */
+    /** {@return the stored and verified checksum, which covers this record and all earlier records} */
     long checksum();
 }

@@ -1,36 +1,43 @@
 package io.everbook.api;
 
 /**
- * What a key opens. The first four are the roles of sessions: a key opens a session only if it has all of its roles.
+ * The rights that a key can have. The first four correspond to session roles: a key is authorised for a session only if
+ * it has the right for each of the session's roles.
  */
 public enum KeyRight {
-    /** Sessions that trade. */
+    /** Authorises sessions that trade. */
     TRADER,
-    /** Sessions that govern a firm's accounts and sessions. */
+    /** Authorises sessions that manage a firm's accounts and sessions. */
     RISK,
-    /** Sessions that run the market. */
+    /** Authorises sessions that operate the market. */
     MARKET_OPS,
-    /** Sessions that define participants, sessions and keys. */
+    /** Authorises sessions that define participants, sessions and keys. */
     SYSTEM,
-    /** Its participant's drop copy and outcomes; with a key of the operator, everybody's. */
+    /**
+     * Authorises reading the participant's drop copy and outcomes. An operator's key can read those of all
+     * participants.
+     */
     DROP_COPY,
-    /** The status of sites. */
+    /** Authorises reading the status of sites. */
     STATUS,
-    /** Sessions of other participants too, whose owners have proved themselves to its holder. */
+    /** Authorises sessions of other participants. The key's holder is responsible for authenticating them. */
     GATEWAY,
-    /** Every record of the journal, which its connections get in place of events; needs logic version 5. */
+    /**
+     * Authorises reading the whole journal. The key's connections receive records instead of events. This right
+     * requires logic version 5.
+     */
     JOURNAL;
 
-    /** {@return its bit in the schema's set KeyRights} */
+    /** {@return the bit of this right in the schema's set {@code KeyRights}} */
     public int bit() {
         return 1 << ordinal();
     }
 
     /**
-     * Makes a set.
+     * Combines rights into a bit set.
      *
-     * @param rights any.
-     * @return their bits.
+     * @param rights the rights to include.
+     * @return the bitwise OR of their bits.
      */
     public static int bits(final KeyRight... rights) {
         int bits = 0;

@@ -6,10 +6,11 @@ import io.everbook.protocol.MessageHeaderEncoder;
 import org.agrona.MutableDirectBuffer;
 
 /**
- * Ends a participant's connections, but for the one that this comes by. Its keys stay, so that it may log on again.
+ * Closes all connections of a participant, except the one that sends this command. The participant's keys remain valid,
+ * so it can log on again.
  *
- * <p>Answered by CommandAccepted or CommandRejected. Needs several sites on logic version 3, and
- * the MARKET_OPS or SYSTEM role.
+ * <p>The response is CommandAccepted or CommandRejected. The command requires a replicated exchange, logic version 3
+ * and the MARKET_OPS or SYSTEM role.
  */
 public final class LogOutParticipant extends Command<LogOutParticipant> {
     private final MessageHeaderEncoder messageHeader = new MessageHeaderEncoder();
@@ -25,7 +26,7 @@ public final class LogOutParticipant extends Command<LogOutParticipant> {
     /**
      * Sets the participant.
      *
-     * @param participant its id.
+     * @param participant the participant id.
      * @return this.
      */
     public LogOutParticipant participant(final int participant) {

@@ -7,10 +7,12 @@ import io.everbook.protocol.Side;
 import org.agrona.MutableDirectBuffer;
 
 /**
- * Cancels up to 10,000 orders of one session, oldest first, in one instrument or in all (instrument 0), on one side or
- * both, of one account or all: an OrderCancelled to the owner for each, then MassCancelled with the total and what
- * remains (MAS-1, SEQ-5). The session's own orders need the TRADER role, those of another session of the participant
- * RISK, any others MARKET_OPS or SYSTEM.
+ * Cancels up to 10,000 orders of one session, oldest first (MAS-1, SEQ-5). The selection can be restricted to one
+ * instrument, side or account; instrument 0 selects all instruments.
+ *
+ * <p>The owning session receives an OrderCancelled for each order. The response is then MassCancelled, with the numbers
+ * of cancelled and remaining orders. The command requires the TRADER role for the sender's own orders, the RISK role
+ * for another session of the same participant, and the MARKET_OPS or SYSTEM role for any other session.
  */
 public final class MassCancel extends Command<MassCancel> {
     private final MessageHeaderEncoder messageHeader = new MessageHeaderEncoder();
@@ -26,9 +28,9 @@ public final class MassCancel extends Command<MassCancel> {
     }
 
     /**
-     * Names the session whose orders are cancelled; 0, the default, for the sender's own.
+     * Sets the session whose orders are cancelled.
      *
-     * @param targetSession the session.
+     * @param targetSession the session id, or 0, the default, for the sending session.
      * @return this.
      */
     public MassCancel targetSession(final int targetSession) {
@@ -37,9 +39,9 @@ public final class MassCancel extends Command<MassCancel> {
     }
 
     /**
-     * Restricts it to one side; null, the default, for both.
+     * Restricts the cancellation to one side.
      *
-     * @param side buy, sell or null.
+     * @param side BUY or SELL, or null, the default, for both sides.
      * @return this.
      */
     public MassCancel side(final Side side) {
@@ -48,9 +50,9 @@ public final class MassCancel extends Command<MassCancel> {
     }
 
     /**
-     * Restricts it to one account; 0, the default, for all.
+     * Restricts the cancellation to one account.
      *
-     * @param account the account.
+     * @param account the account id, or 0, the default, for all accounts.
      * @return this.
      */
     public MassCancel account(final int account) {

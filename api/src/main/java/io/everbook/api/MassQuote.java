@@ -7,14 +7,16 @@ import io.everbook.protocol.QuoteEncoder;
 import org.agrona.MutableDirectBuffer;
 
 /**
- * Quotes up to eight instruments at once, in place of the session's earlier quotes in each (MMP-1).
+ * Enters quotes in up to eight instruments, replacing the session's previous quotes in each of them (MMP-1).
  *
- * <p>The orders it enters have the client order ids (quoteId, twice the instrument) for the bid and one more for the
- * offer. Answered by MassQuoteAccepted, after the events of those orders, or by CommandRejected, which leaves the
- * earlier quotes as they are. Needs the TRADER role.
+ * <p>The client order id of each resulting order has {@code quoteId} as its high half. The low half is {@code 2 *
+ * instrument} for the bid and {@code 2 * instrument + 1} for the offer.
+ *
+ * <p>The response is MassQuoteAccepted, after the events of those orders, or CommandRejected, which leaves the previous
+ * quotes unchanged. The command requires the TRADER role.
  */
 public final class MassQuote extends Command<MassQuote> {
-    /** How many instruments one command quotes at most. */
+    /** The maximum number of instruments in one command. */
     public static final int MAX_QUOTES = 8;
 
     private static final int FIELDS = 5;
@@ -29,16 +31,14 @@ public final class MassQuote extends Command<MassQuote> {
     private long quoteId;
     private int account;
 
-    /**
-     * Creates the command, still without quotes.
-     */
+    /** Creates a command without quotes. */
     public MassQuote() {
     }
 
     /**
-     * Sets the id of this set of quotes, other than 0.
+     * Sets the id of this set of quotes.
      *
-     * @param quoteId the sender's own.
+     * @param quoteId a non-zero id that the sender chooses.
      * @return this.
      */
     public MassQuote quoteId(final long quoteId) {
@@ -47,9 +47,9 @@ public final class MassQuote extends Command<MassQuote> {
     }
 
     /**
-     * Sets the account of all its orders; 0, the default, for the session's own.
+     * Sets the account for all orders of this command.
      *
-     * @param account an account of the session's participant.
+     * @param account an account of the session's participant, or 0, the default, for the session's default account.
      * @return this.
      */
     public MassQuote account(final int account) {
@@ -58,15 +58,16 @@ public final class MassQuote extends Command<MassQuote> {
     }
 
     /**
-     * Adds a quote. A side of quantity 0 isn't quoted, and its price is 0 too; with both, the earlier quote just goes.
+     * Adds a quote. To omit a side, set its quantity and its price to 0. Omitting both sides cancels the previous
+     * quote.
      *
-     * @param instrument that is quoted.
-     * @param bidPrice whole ticks, in the instrument's price unit.
-     * @param bidQuantity whole lots, in the instrument's quantity unit.
-     * @param askPrice whole ticks, in the instrument's price unit.
-     * @param askQuantity whole lots, in the instrument's quantity unit.
+     * @param instrument the instrument id.
+     * @param bidPrice the bid price in price units; must be a multiple of the tick size.
+     * @param bidQuantity the bid quantity in quantity units; must be a multiple of the lot size.
+     * @param askPrice the offer price in price units; must be a multiple of the tick size.
+     * @param askQuantity the offer quantity in quantity units; must be a multiple of the lot size.
      * @return this.
-     * @throws IllegalStateException if it holds {@link #MAX_QUOTES} already.
+     * @throws IllegalStateException if the command already has {@link #MAX_QUOTES} quotes.
      */
     public MassQuote quote(
         final int instrument,
@@ -88,7 +89,7 @@ public final class MassQuote extends Command<MassQuote> {
     }
 
     /**
-     * Takes all quotes out, for reuse of this object.
+     * Removes all quotes, so that this object can be reused.
      *
      * @return this.
      */

@@ -8,12 +8,12 @@ import org.agrona.MutableDirectBuffer;
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
 /**
- * Finds what {@link Command#memo} has put behind a command. Any thread.
+ * Reads the memo that {@link Command#memo} appends to a command. This class is thread safe.
  */
 public final class Memos {
     static final int HEADER_LENGTH = MessageHeaderEncoder.ENCODED_LENGTH + Integer.BYTES;
 
-    /** Block length 0, template, schema, and the version that brought it. */
+    /** The memo's message header: block length 0, template id, schema id, and the version that introduced it. */
     private static final long HEADER =
         2L << 48 | (long) MemoEncoder.SCHEMA_ID << 32 | (long) MemoEncoder.TEMPLATE_ID << 16;
 
@@ -21,10 +21,11 @@ public final class Memos {
     }
 
     /**
-     * The memo of a record's command, whether that was accepted or not. Any trader can write any bytes there.
+     * Returns the memo of a record's command, whether or not the command was accepted. Treat the result as untrusted
+     * input, because a trader can send any bytes.
      *
-     * @param record any.
-     * @return a copy; null if there is none.
+     * @param record the journal record.
+     * @return a copy of the memo, or null if there is none.
      */
     public static byte[] of(final JournalRecord record) {
         if (record.commandLength() < HEADER_LENGTH) {
@@ -42,12 +43,12 @@ public final class Memos {
     }
 
     /**
-     * Whether some bytes are one whole memo. Allocates nothing.
+     * Checks whether a range of bytes is exactly one memo. This method does not allocate memory.
      *
-     * @param buffer holding them.
-     * @param offset of the first, behind a command's block.
-     * @param length of all that follow there; may be negative.
-     * @return true if so.
+     * @param buffer the buffer that contains the bytes.
+     * @param offset the offset of the first byte after a command's block.
+     * @param length the number of bytes after the block; may be negative.
+     * @return true if the range is a complete memo.
      */
     public static boolean isMemo(final DirectBuffer buffer, final int offset, final int length) {
         return length >= HEADER_LENGTH && buffer.getLong(offset, LITTLE_ENDIAN) == HEADER

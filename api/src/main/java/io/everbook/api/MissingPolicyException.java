@@ -1,6 +1,8 @@
 package io.everbook.api;
 
-/** This process lacks the code of a policy that it needs. The stored data is not at fault. */
+/**
+ * Thrown when this process cannot load a policy that it needs. The stored data is not damaged.
+ */
 public final class MissingPolicyException extends EverbookException {
     private static final long serialVersionUID = 1L;
 

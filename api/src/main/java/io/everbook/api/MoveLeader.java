@@ -6,10 +6,10 @@ import io.everbook.protocol.MoveLeaderEncoder;
 import org.agrona.MutableDirectBuffer;
 
 /**
- * Asks the leader of several sites to hand over. It does so if the other site can take over at once.
+ * Requests a switchover to another site. The leader hands over only if the target can take over immediately.
  *
- * <p>Answered by CommandAccepted or CommandRejected. Needs several sites on logic version 3, and
- * the SYSTEM role.
+ * <p>The response is CommandAccepted or CommandRejected. The command requires a replicated exchange, logic version 3
+ * and the SYSTEM role.
  */
 public final class MoveLeader extends Command<MoveLeader> {
     private final MessageHeaderEncoder messageHeader = new MessageHeaderEncoder();
@@ -23,9 +23,9 @@ public final class MoveLeader extends Command<MoveLeader> {
     }
 
     /**
-     * Sets the site that is to lead.
+     * Sets the site that should become the leader.
      *
-     * @param target its id among the members.
+     * @param target the site's member id.
      * @return this.
      */
     public MoveLeader target(final int target) {

@@ -11,9 +11,11 @@ import org.agrona.MutableDirectBuffer;
 import java.util.UUID;
 
 /**
- * Enters a plain limit or market order; {@link NewSpecialOrder} enters all others. Answered by OrderAccepted or
- * CommandRejected; fills and an expiry of the rest follow in the same record. Needs the TRADER role and a client order
- * id that no live order of the session has (ID-2).
+ * Enters a plain limit or market order. Use {@link NewSpecialOrder} for all other order types.
+ *
+ * <p>The response is OrderAccepted or CommandRejected. Immediate fills, and the expiry of any remainder that cannot
+ * rest, follow in the same record. The command requires the TRADER role and a client order id that is unique among the
+ * session's live orders (ID-2).
  */
 public final class NewOrder extends Command<NewOrder> {
     private final MessageHeaderEncoder messageHeader = new MessageHeaderEncoder();
@@ -35,7 +37,7 @@ public final class NewOrder extends Command<NewOrder> {
     }
 
     /**
-     * Sets the client order id: 16 bytes, as the two halves of a UUID; both zero for none.
+     * Sets the 16-byte client order id as two halves. If both are zero, there is no client order id.
      *
      * @param high the first eight bytes.
      * @param low the last eight bytes.
@@ -50,7 +52,7 @@ public final class NewOrder extends Command<NewOrder> {
     /**
      * Sets the client order id as a UUID.
      *
-     * @param id the UUID; events carry the same.
+     * @param id the UUID, which events return unchanged.
      * @return this.
      */
     public NewOrder clientOrderId(final UUID id) {
@@ -60,18 +62,18 @@ public final class NewOrder extends Command<NewOrder> {
     /**
      * Sets the client order id as text.
      *
-     * @param id up to 16 characters, or a UUID's text, as {@link ClientOrderId} says; events carry the same.
+     * @param id up to 16 ASCII characters, or the text of a UUID; see {@link ClientOrderId}.
      * @return this.
-     * @throws IllegalArgumentException if it is neither.
+     * @throws IllegalArgumentException if the text has neither form.
      */
     public NewOrder clientOrderId(final String id) {
         return clientOrderId(ClientOrderId.parse(id));
     }
 
     /**
-     * Sets the account; 0, the default, for the session's own.
+     * Sets the order's account.
      *
-     * @param account an account of the session's participant.
+     * @param account an account of the session's participant, or 0, the default, for the session's default account.
      * @return this.
      */
     public NewOrder account(final int account) {
@@ -91,9 +93,9 @@ public final class NewOrder extends Command<NewOrder> {
     }
 
     /**
-     * Makes it a limit order, the default.
+     * Makes this a limit order, which is the default type.
      *
-     * @param price whole ticks, in the instrument's price unit.
+     * @param price the price in price units; must be a multiple of the tick size.
      * @return this.
      */
     public NewOrder limit(final long price) {
@@ -103,7 +105,7 @@ public final class NewOrder extends Command<NewOrder> {
     }
 
     /**
-     * Makes it a market order: it walks the book, and what cannot fill expires (MKT-1).
+     * Makes this a market order. It trades at the best available prices, and any remainder expires (MKT-1).
      *
      * @return this.
      */
@@ -116,7 +118,7 @@ public final class NewOrder extends Command<NewOrder> {
     /**
      * Sets the quantity.
      *
-     * @param quantity whole lots, in the instrument's quantity unit.
+     * @param quantity the quantity in quantity units; must be a multiple of the lot size.
      * @return this.
      */
     public NewOrder quantity(final long quantity) {
@@ -127,7 +129,7 @@ public final class NewOrder extends Command<NewOrder> {
     /**
      * Sets the time in force; GTC is the default.
      *
-     * @param timeInForce any but GTD, which takes a {@link NewSpecialOrder}.
+     * @param timeInForce any value except GTD, which requires a {@link NewSpecialOrder}.
      * @return this.
      */
     public NewOrder timeInForce(final TimeInForce timeInForce) {
@@ -136,7 +138,7 @@ public final class NewOrder extends Command<NewOrder> {
     }
 
     /**
-     * Makes the order one that is rejected if any part of it would trade on entry (PST-1).
+     * Sets whether the order is post-only. A post-only order is rejected if any part would trade on entry (PST-1).
      *
      * @param postOnly true for post-only.
      * @return this.

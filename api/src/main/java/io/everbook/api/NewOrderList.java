@@ -7,11 +7,11 @@ import io.everbook.protocol.NewOrderListEncoder;
 import org.agrona.MutableDirectBuffer;
 
 /**
- * Enters two or three orders in the command's instrument that depend on each other: {@link #oco}, {@link #oto} or
- * {@link #otoco}, one of which has to be called.
+ * Enters two or three contingent orders in the command's instrument. Call one of {@link #oco}, {@link #oto} and
+ * {@link #otoco} before submitting the command.
  *
- * <p>Answered by OrderAccepted and OrderInstructions for each order, the first being the terminal response, or by
- * CommandRejected, and then none is entered. Needs the TRADER role.
+ * <p>The response is OrderAccepted and OrderInstructions for each order; the first OrderAccepted is the terminal
+ * response. If the response is CommandRejected, no order is entered. The command requires the TRADER role.
  */
 public final class NewOrderList extends Command<NewOrderList> {
     private final MessageHeaderEncoder messageHeader = new MessageHeaderEncoder();
@@ -22,15 +22,13 @@ public final class NewOrderList extends Command<NewOrderList> {
     private OrderLeg leg3;
     private int account;
 
-    /**
-     * Creates the command, still without orders.
-     */
+    /** Creates a command without orders. */
     public NewOrderList() {
     }
 
     /**
-     * One cancels the other: a limit order and a stop of the same side and quantity, of which the first that trades or
-     * is elected ends the other (OCO-1).
+     * Makes this a one-cancels-the-other list (OCO-1): a limit order and a stop order with the same side and quantity.
+     * When either order trades or is triggered, the other is cancelled.
      *
      * @param limit the limit order.
      * @param stop a stop or a take-profit.
@@ -41,7 +39,7 @@ public final class NewOrderList extends Command<NewOrderList> {
     }
 
     /**
-     * One triggers the other: the second order goes live once the first has filled (OTO-1).
+     * Makes this a one-triggers-the-other list (OTO-1). The second order becomes active when the first has filled.
      *
      * @param working a limit or a market order.
      * @param pending a limit or a market order, a stop or a take-profit.
@@ -52,8 +50,8 @@ public final class NewOrderList extends Command<NewOrderList> {
     }
 
     /**
-     * One triggers two, and those cancel each other: a limit order and a stop of the same side and quantity go live
-     * once the first order has filled (OTO-1, OCO-1).
+     * Makes this a list in which one order triggers a one-cancels-the-other pair (OTO-1, OCO-1). When the first order
+     * has filled, a limit order and a stop order with the same side and quantity become active.
      *
      * @param working a limit or a market order.
      * @param limit the pending limit order.
@@ -65,9 +63,9 @@ public final class NewOrderList extends Command<NewOrderList> {
     }
 
     /**
-     * Sets the account of all its orders; 0, the default, for the session's own.
+     * Sets the account for all orders of this command.
      *
-     * @param account an account of the session's participant.
+     * @param account an account of the session's participant, or 0, the default, for the session's default account.
      * @return this.
      */
     public NewOrderList account(final int account) {

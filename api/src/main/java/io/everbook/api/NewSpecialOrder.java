@@ -13,13 +13,16 @@ import org.agrona.MutableDirectBuffer;
 import java.util.UUID;
 
 /**
- * Enters an order with what {@link NewOrder} lacks: stops, take-profits, trailing stops, icebergs, hidden and pegged
- * orders, protection, a minimum quantity, an amount to spend, an expiry, a self-trade prevention mode of its own.
+ * Enters an order with features that {@link NewOrder} does not have. It supports stop, take-profit, trailing stop,
+ * iceberg, hidden and pegged orders, as well as price protection, a minimum quantity, an amount to spend, an expiry
+ * time and a self-trade prevention mode for the individual order.
  *
- * <p>Such as {@code new NewSpecialOrder().clientOrderId(0, 7).side(Side.SELL).quantity(50).stopLimit(9_900, 9_880)}.
- * The type's method, {@link #limit}, {@link #market}, {@link #stop} and so on, sets the prices that the type has and
- * clears all others; {@link #reset} makes the object as new. Answered by OrderAccepted and OrderInstructions, or by
- * CommandRejected. Needs the TRADER role and a client order id that no live order of the session has (ID-2).
+ * <p>Example: {@code new NewSpecialOrder().clientOrderId(0, 7).side(Side.SELL).quantity(50).stopLimit(9_900, 9_880)}.
+ * Each method that selects an order type, such as {@link #limit}, {@link #market} or {@link #stop}, sets the prices of
+ * that type and clears the others. Call {@link #reset} before reusing the object for a different kind of order.
+ *
+ * <p>The response is OrderAccepted followed by OrderInstructions, or CommandRejected. The command requires the TRADER
+ * role and a client order id that is unique among the session's live orders (ID-2).
  */
 public final class NewSpecialOrder extends Command<NewSpecialOrder> {
     private final MessageHeaderEncoder messageHeader = new MessageHeaderEncoder();
@@ -56,7 +59,8 @@ public final class NewSpecialOrder extends Command<NewSpecialOrder> {
     }
 
     /**
-     * Puts everything but the instrument and the valid-until time back to its default, for reuse of this object.
+     * Resets the order's fields to their defaults, so that this object can be reused. The instrument, the valid-until
+     * time and the memo are unchanged.
      *
      * @return this.
      */
@@ -75,7 +79,7 @@ public final class NewSpecialOrder extends Command<NewSpecialOrder> {
     }
 
     /**
-     * Sets the client order id: 16 bytes, as the two halves of a UUID; both zero for none.
+     * Sets the 16-byte client order id as two halves. If both are zero, there is no client order id.
      *
      * @param high the first eight bytes.
      * @param low the last eight bytes.
@@ -90,7 +94,7 @@ public final class NewSpecialOrder extends Command<NewSpecialOrder> {
     /**
      * Sets the client order id as a UUID.
      *
-     * @param id the UUID; events carry the same.
+     * @param id the UUID, which events return unchanged.
      * @return this.
      */
     public NewSpecialOrder clientOrderId(final UUID id) {
@@ -100,18 +104,18 @@ public final class NewSpecialOrder extends Command<NewSpecialOrder> {
     /**
      * Sets the client order id as text.
      *
-     * @param id up to 16 characters, or a UUID's text, as {@link ClientOrderId} says; events carry the same.
+     * @param id up to 16 ASCII characters, or the text of a UUID; see {@link ClientOrderId}.
      * @return this.
-     * @throws IllegalArgumentException if it is neither.
+     * @throws IllegalArgumentException if the text has neither form.
      */
     public NewSpecialOrder clientOrderId(final String id) {
         return clientOrderId(ClientOrderId.parse(id));
     }
 
     /**
-     * Sets the account; 0, the default, for the session's own.
+     * Sets the order's account.
      *
-     * @param account an account of the session's participant.
+     * @param account an account of the session's participant, or 0, the default, for the session's default account.
      * @return this.
      */
     public NewSpecialOrder account(final int account) {
@@ -133,7 +137,7 @@ public final class NewSpecialOrder extends Command<NewSpecialOrder> {
     /**
      * Sets the quantity.
      *
-     * @param quantity whole lots, in the instrument's quantity unit.
+     * @param quantity the quantity in quantity units; must be a multiple of the lot size.
      * @return this.
      */
     public NewSpecialOrder quantity(final long quantity) {
@@ -143,9 +147,9 @@ public final class NewSpecialOrder extends Command<NewSpecialOrder> {
     }
 
     /**
-     * Sets, in place of the quantity, what a market order spends or gains at most, fees excluded (MKT-3).
+     * Sizes a market order by the maximum amount to spend or receive, excluding fees, instead of by quantity (MKT-3).
      *
-     * @param quoteAmount in units of the quote asset: without a scale, price units times quantity units.
+     * @param quoteAmount the amount in units of the quote asset; without a scale, in price units times quantity units.
      * @return this.
      */
     public NewSpecialOrder quoteAmount(final long quoteAmount) {
@@ -155,9 +159,9 @@ public final class NewSpecialOrder extends Command<NewSpecialOrder> {
     }
 
     /**
-     * Makes it a limit order, the default.
+     * Makes this a limit order, which is the default type.
      *
-     * @param price whole ticks, in the instrument's price unit.
+     * @param price the price in price units; must be a multiple of the tick size.
      * @return this.
      */
     public NewSpecialOrder limit(final long price) {
@@ -165,7 +169,7 @@ public final class NewSpecialOrder extends Command<NewSpecialOrder> {
     }
 
     /**
-     * Makes it a market order: it walks the book, and what cannot fill expires (MKT-1).
+     * Makes this a market order. It trades at the best available prices, and any remainder expires (MKT-1).
      *
      * @return this.
      */
@@ -175,9 +179,9 @@ public final class NewSpecialOrder extends Command<NewSpecialOrder> {
     }
 
     /**
-     * Makes it a stop: a market order once a trade is at the trigger or beyond (STP-1).
+     * Makes this a stop order, which becomes a market order when a trade occurs at or beyond the trigger price (STP-1).
      *
-     * @param trigger whole ticks, in the instrument's price unit.
+     * @param trigger the trigger price in price units; must be a multiple of the tick size.
      * @return this.
      */
     public NewSpecialOrder stop(final long trigger) {
@@ -185,10 +189,11 @@ public final class NewSpecialOrder extends Command<NewSpecialOrder> {
     }
 
     /**
-     * Makes it a stop-limit: a limit order once a trade is at the trigger or beyond (STP-1).
+     * Makes this a stop-limit order, which becomes a limit order when a trade occurs at or beyond the trigger price
+     * (STP-1).
      *
-     * @param trigger whole ticks, in the instrument's price unit.
-     * @param price the limit, likewise.
+     * @param trigger the trigger price in price units; must be a multiple of the tick size.
+     * @param price the limit price in price units; must be a multiple of the tick size.
      * @return this.
      */
     public NewSpecialOrder stopLimit(final long trigger, final long price) {
@@ -196,9 +201,10 @@ public final class NewSpecialOrder extends Command<NewSpecialOrder> {
     }
 
     /**
-     * Makes it a take-profit: a market order once a trade is at the trigger or better (STP-1).
+     * Makes this a take-profit order, which becomes a market order when a trade occurs at the trigger price or better
+     * (STP-1).
      *
-     * @param trigger whole ticks, in the instrument's price unit.
+     * @param trigger the trigger price in price units; must be a multiple of the tick size.
      * @return this.
      */
     public NewSpecialOrder marketIfTouched(final long trigger) {
@@ -206,10 +212,11 @@ public final class NewSpecialOrder extends Command<NewSpecialOrder> {
     }
 
     /**
-     * Makes it a take-profit with a limit: a limit order once a trade is at the trigger or better (STP-1).
+     * Makes this a take-profit limit order, which becomes a limit order when a trade occurs at the trigger price or
+     * better (STP-1).
      *
-     * @param trigger whole ticks, in the instrument's price unit.
-     * @param price the limit, likewise.
+     * @param trigger the trigger price in price units; must be a multiple of the tick size.
+     * @param price the limit price in price units; must be a multiple of the tick size.
      * @return this.
      */
     public NewSpecialOrder limitIfTouched(final long trigger, final long price) {
@@ -217,9 +224,10 @@ public final class NewSpecialOrder extends Command<NewSpecialOrder> {
     }
 
     /**
-     * Makes it a trailing stop: a market order once the price has turned by so much from its best since (TRL-1).
+     * Makes this a trailing stop, which becomes a market order when the price has reversed by the given distance from
+     * its best level since tracking began (TRL-1).
      *
-     * @param basisPoints 1 to 9,999.
+     * @param basisPoints the trailing distance, 1 to 9,999 basis points.
      * @return this.
      */
     public NewSpecialOrder trailing(final int basisPoints) {
@@ -227,10 +235,11 @@ public final class NewSpecialOrder extends Command<NewSpecialOrder> {
     }
 
     /**
-     * Makes it a trailing stop with a limit: a limit order once the price has turned by so much (TRL-1).
+     * Makes this a trailing stop-limit order, which is triggered like {@link #trailing} but becomes a limit order
+     * (TRL-1).
      *
-     * @param basisPoints 1 to 9,999.
-     * @param price the limit: whole ticks, in the instrument's price unit.
+     * @param basisPoints the trailing distance, 1 to 9,999 basis points.
+     * @param price the limit price in price units; must be a multiple of the tick size.
      * @return this.
      */
     public NewSpecialOrder trailingLimit(final int basisPoints, final long price) {
@@ -238,10 +247,11 @@ public final class NewSpecialOrder extends Command<NewSpecialOrder> {
     }
 
     /**
-     * Sets where a trailing stop begins to follow the price, above the market or below it; without this call it does so
-     * at once. Comes after {@link #trailing} or {@link #trailingLimit}.
+     * Sets the activation price at which a trailing stop starts to track the market. It may be above or below the
+     * current price. By default tracking starts immediately. Call this after {@link #trailing} or
+     * {@link #trailingLimit}.
      *
-     * @param price whole ticks, in the instrument's price unit.
+     * @param price the price in price units; must be a multiple of the tick size.
      * @return this.
      */
     public NewSpecialOrder followFrom(final long price) {
@@ -250,10 +260,11 @@ public final class NewSpecialOrder extends Command<NewSpecialOrder> {
     }
 
     /**
-     * Makes it a pegged order: a limit order whose price is computed once, at entry (PEG-1).
+     * Makes this a pegged order, which is a limit order whose price is computed from the book (PEG-1). The price is
+     * computed once, on entry, unless {@link #following} is also called.
      *
-     * @param pegPrice the best price of which side, or the middle.
-     * @param offset added to it, in the instrument's price unit.
+     * @param pegPrice the reference: the best price of one side, or the midpoint.
+     * @param offset the amount added to the reference, in price units.
      * @return this.
      */
     public NewSpecialOrder pegged(final PegPrice pegPrice, final long offset) {
@@ -264,7 +275,8 @@ public final class NewSpecialOrder extends Command<NewSpecialOrder> {
     }
 
     /**
-     * Has a pegged order move with the market (PEG-2). Comes after {@link #pegged}; needs logic version 4.
+     * Makes the engine reprice a pegged order as the market moves (PEG-2). Call this after {@link #pegged}. It requires
+     * logic version 4.
      *
      * @return this.
      */
@@ -274,9 +286,10 @@ public final class NewSpecialOrder extends Command<NewSpecialOrder> {
     }
 
     /**
-     * Sets the price beyond which a pegged order never goes. Comes after {@link #pegged}; needs logic version 4.
+     * Sets the limit beyond which a pegged order is never priced. Call this after {@link #pegged}. It requires logic
+     * version 4.
      *
-     * @param price whole ticks, in the instrument's price unit.
+     * @param price the price in price units; must be a multiple of the tick size.
      * @return this.
      */
     public NewSpecialOrder pegLimit(final long price) {
@@ -285,8 +298,8 @@ public final class NewSpecialOrder extends Command<NewSpecialOrder> {
     }
 
     /**
-     * Lets the order make the account's position smaller and no more (RED-1). Needs logic version 4 and a risk policy
-     * with positions.
+     * Makes this a reduce-only order, which can only decrease the account's position (RED-1). It requires logic version
+     * 4 and a risk policy with positions.
      *
      * @return this.
      */
@@ -296,9 +309,9 @@ public final class NewSpecialOrder extends Command<NewSpecialOrder> {
     }
 
     /**
-     * Makes it an iceberg: so much of it shows at a time (ICE-1).
+     * Makes this an iceberg order, which displays only part of its quantity at a time (ICE-1).
      *
-     * @param displayQuantity whole lots, in the instrument's quantity unit.
+     * @param displayQuantity the peak in quantity units; must be a multiple of the lot size.
      * @return this.
      */
     public NewSpecialOrder iceberg(final long displayQuantity) {
@@ -307,7 +320,7 @@ public final class NewSpecialOrder extends Command<NewSpecialOrder> {
     }
 
     /**
-     * Makes it a hidden order, which ranks after all that shows at its price (HID-1).
+     * Makes this a hidden order, which ranks after all displayed quantity at its price (HID-1).
      *
      * @return this.
      */
@@ -316,7 +329,7 @@ public final class NewSpecialOrder extends Command<NewSpecialOrder> {
     }
 
     /**
-     * Shows all of it, the default.
+     * Displays the order's full quantity. This is the default.
      *
      * @return this.
      */
@@ -325,9 +338,9 @@ public final class NewSpecialOrder extends Command<NewSpecialOrder> {
     }
 
     /**
-     * Sets how much has to fill at once, or else the order expires (MIN-1).
+     * Sets the minimum quantity that must fill immediately. If less is available, the order expires (MIN-1).
      *
-     * @param minQuantity in the instrument's quantity unit; 0, the default: none.
+     * @param minQuantity the minimum in quantity units, or 0, the default, for no minimum.
      * @return this.
      */
     public NewSpecialOrder minQuantity(final long minQuantity) {
@@ -338,7 +351,7 @@ public final class NewSpecialOrder extends Command<NewSpecialOrder> {
     /**
      * Sets the time in force; GTC is the default. For GTD use {@link #goodTill}.
      *
-     * @param timeInForce any but GTD.
+     * @param timeInForce any value except GTD.
      * @return this.
      */
     public NewSpecialOrder timeInForce(final TimeInForce timeInForce) {
@@ -348,9 +361,9 @@ public final class NewSpecialOrder extends Command<NewSpecialOrder> {
     }
 
     /**
-     * Lets the order expire by time: GTD.
+     * Makes the order good till date (GTD).
      *
-     * @param expireTimeNs engine time in nanoseconds since the epoch, inclusive.
+     * @param expireTimeNs the last engine time at which the order is valid, in nanoseconds since the Unix epoch.
      * @return this.
      */
     public NewSpecialOrder goodTill(final long expireTimeNs) {
@@ -360,10 +373,10 @@ public final class NewSpecialOrder extends Command<NewSpecialOrder> {
     }
 
     /**
-     * Sets how far a market order may trade from the best opposite price, or a stop from its trigger; what is left then
-     * expires (MKT-2).
+     * Limits how far a market order may trade from the best opposite price, or a stop order from its trigger price. Any
+     * remainder expires (MKT-2).
      *
-     * @param distance in the instrument's price unit.
+     * @param distance the maximum distance in price units.
      * @return this.
      */
     public NewSpecialOrder protection(final long distance) {
@@ -373,9 +386,10 @@ public final class NewSpecialOrder extends Command<NewSpecialOrder> {
     }
 
     /**
-     * As {@link #protection}, but what is left rests at the protection price; of a stop since logic version 4.
+     * Limits the price like {@link #protection}, but any remainder rests in the book at the protection price. For a
+     * stop order this requires logic version 4.
      *
-     * @param distance in the instrument's price unit.
+     * @param distance the maximum distance in price units.
      * @return this.
      */
     public NewSpecialOrder restAtProtection(final long distance) {
@@ -385,7 +399,7 @@ public final class NewSpecialOrder extends Command<NewSpecialOrder> {
     }
 
     /**
-     * Makes the order one that is rejected if any part of it would trade on entry (PST-1).
+     * Makes the order post-only: it is rejected if any part of it would trade on entry (PST-1).
      *
      * @return this.
      */
@@ -396,7 +410,8 @@ public final class NewSpecialOrder extends Command<NewSpecialOrder> {
     }
 
     /**
-     * Makes the order post-only, and priced one tick inside the best opposite price where it would trade (PST-1).
+     * Makes the order post-only with repricing: if it would trade on entry, it is priced one tick away from the best
+     * opposite price instead (PST-1).
      *
      * @return this.
      */
@@ -407,8 +422,7 @@ public final class NewSpecialOrder extends Command<NewSpecialOrder> {
     }
 
     /**
-     * Sets what happens where the order meets one that belongs together with it (SMP-1); without this call the
-     * session's mode decides.
+     * Sets the order's self-trade prevention mode (SMP-1). By default the session's mode applies.
      *
      * @param mode the mode.
      * @return this.

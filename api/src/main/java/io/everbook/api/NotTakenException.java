@@ -1,7 +1,8 @@
 package io.everbook.api;
 
 /**
- * A command was not taken: it is not in the journal and never will be, so that it may be sent again.
+ * Thrown when a command could not be submitted. The command is not in the journal and never will be, so it is safe to
+ * submit it again.
  */
 public final class NotTakenException extends EverbookException {
     private static final long serialVersionUID = 1L;
@@ -9,10 +10,10 @@ public final class NotTakenException extends EverbookException {
     private final long code;
 
     /**
-     * Creates it.
+     * Creates the exception.
      *
-     * @param code    one of the negative values of {@link TradingSession}.
-     * @param message why, and what to do.
+     * @param code one of the negative constants of {@link TradingSession}.
+     * @param message the cause and the action to take.
      */
     public NotTakenException(final long code, final String message) {
         super(Category.WARN, message);
@@ -20,10 +21,10 @@ public final class NotTakenException extends EverbookException {
     }
 
     /**
-     * Why it was not taken.
+     * Returns the reason why the command was not submitted.
      *
-     * @return such as {@link TradingSession#BACK_PRESSURED}: as many commands wait as may; or
-     *         {@link TradingSession#NO_SPACE}, {@link TradingSession#CLOSED}.
+     * @return a constant such as {@link TradingSession#BACK_PRESSURED} if the command queue is full,
+     *     {@link TradingSession#NO_SPACE} or {@link TradingSession#CLOSED}.
      */
     public long code() {
         return code;

@@ -8,9 +8,9 @@ import io.everbook.protocol.TimeInForce;
 import java.util.UUID;
 
 /**
- * One order of a {@link NewOrderList}: a mutable value, read when the list is encoded.
+ * One order of a {@link NewOrderList}. A leg is mutable, and its fields are read when the list is encoded.
  *
- * <p>Not thread safe. Allocates nothing after construction.
+ * <p>This class is not thread safe. Encoding does not allocate memory.
  */
 public final class OrderLeg {
     private long clientOrderIdHigh;
@@ -31,7 +31,7 @@ public final class OrderLeg {
     }
 
     /**
-     * Sets the client order id, which no other leg and no live order of the session has (ID-2).
+     * Sets the client order id, which must be unique among the legs and the session's live orders (ID-2).
      *
      * @param high the first eight bytes.
      * @param low the last eight bytes.
@@ -46,7 +46,7 @@ public final class OrderLeg {
     /**
      * Sets the client order id as a UUID.
      *
-     * @param id the UUID; events carry the same.
+     * @param id the UUID, which events return unchanged.
      * @return this.
      */
     public OrderLeg clientOrderId(final UUID id) {
@@ -56,9 +56,9 @@ public final class OrderLeg {
     /**
      * Sets the client order id as text.
      *
-     * @param id up to 16 characters, or a UUID's text, as {@link ClientOrderId} says; events carry the same.
+     * @param id up to 16 ASCII characters, or the text of a UUID; see {@link ClientOrderId}.
      * @return this.
-     * @throws IllegalArgumentException if it is neither.
+     * @throws IllegalArgumentException if the text has neither form.
      */
     public OrderLeg clientOrderId(final String id) {
         return clientOrderId(ClientOrderId.parse(id));
@@ -78,7 +78,7 @@ public final class OrderLeg {
     /**
      * Sets the quantity.
      *
-     * @param quantity whole lots, in the instrument's quantity unit.
+     * @param quantity the quantity in quantity units; must be a multiple of the lot size.
      * @return this.
      */
     public OrderLeg quantity(final long quantity) {
@@ -87,9 +87,9 @@ public final class OrderLeg {
     }
 
     /**
-     * Makes it a limit order, the default.
+     * Makes this a limit order, which is the default type.
      *
-     * @param price whole ticks, in the instrument's price unit.
+     * @param price the price in price units; must be a multiple of the tick size.
      * @return this.
      */
     public OrderLeg limit(final long price) {
@@ -97,7 +97,7 @@ public final class OrderLeg {
     }
 
     /**
-     * Makes it a market order.
+     * Makes this a market order.
      *
      * @return this.
      */
@@ -106,9 +106,9 @@ public final class OrderLeg {
     }
 
     /**
-     * Makes it a stop: a market order once a trade is at the trigger or beyond (STP-1).
+     * Makes this a stop order, which becomes a market order when a trade occurs at or beyond the trigger price (STP-1).
      *
-     * @param trigger whole ticks, in the instrument's price unit.
+     * @param trigger the trigger price in price units; must be a multiple of the tick size.
      * @return this.
      */
     public OrderLeg stop(final long trigger) {
@@ -116,10 +116,11 @@ public final class OrderLeg {
     }
 
     /**
-     * Makes it a stop-limit: a limit order once a trade is at the trigger or beyond (STP-1).
+     * Makes this a stop-limit order, which becomes a limit order when a trade occurs at or beyond the trigger price
+     * (STP-1).
      *
-     * @param trigger whole ticks, in the instrument's price unit.
-     * @param price the limit, likewise.
+     * @param trigger the trigger price in price units; must be a multiple of the tick size.
+     * @param price the limit price in price units; must be a multiple of the tick size.
      * @return this.
      */
     public OrderLeg stopLimit(final long trigger, final long price) {
@@ -127,9 +128,10 @@ public final class OrderLeg {
     }
 
     /**
-     * Makes it a take-profit: a market order once a trade is at the trigger or better (STP-1).
+     * Makes this a take-profit order, which becomes a market order when a trade occurs at the trigger price or better
+     * (STP-1).
      *
-     * @param trigger whole ticks, in the instrument's price unit.
+     * @param trigger the trigger price in price units; must be a multiple of the tick size.
      * @return this.
      */
     public OrderLeg marketIfTouched(final long trigger) {
@@ -137,10 +139,11 @@ public final class OrderLeg {
     }
 
     /**
-     * Makes it a take-profit with a limit: a limit order once a trade is at the trigger or better (STP-1).
+     * Makes this a take-profit limit order, which becomes a limit order when a trade occurs at the trigger price or
+     * better (STP-1).
      *
-     * @param trigger whole ticks, in the instrument's price unit.
-     * @param price the limit, likewise.
+     * @param trigger the trigger price in price units; must be a multiple of the tick size.
+     * @param price the limit price in price units; must be a multiple of the tick size.
      * @return this.
      */
     public OrderLeg limitIfTouched(final long trigger, final long price) {
@@ -159,7 +162,7 @@ public final class OrderLeg {
     }
 
     /**
-     * Makes the order one that is rejected if any part of it would trade on entry (PST-1).
+     * Sets whether the order is post-only. A post-only order is rejected if any part would trade on entry (PST-1).
      *
      * @param postOnly true for post-only.
      * @return this.
@@ -170,9 +173,10 @@ public final class OrderLeg {
     }
 
     /**
-     * Lets the order make the account's position smaller and no more (RED-1), as a take-profit and a stop-loss should.
+     * Sets whether the order can only decrease the account's position (RED-1). This is recommended for take-profit and
+     * stop-loss orders.
      *
-     * @param reduceOnly true needs logic version 4 and a risk policy with positions.
+     * @param reduceOnly true for reduce-only, which requires logic version 4 and a risk policy with positions.
      * @return this.
      */
     public OrderLeg reduceOnly(final boolean reduceOnly) {

@@ -3,30 +3,31 @@ package io.everbook.api;
 import java.util.List;
 
 /**
- * A key as {@link DefineKey} has set it. Immutable, and holds nothing secret.
+ * A participant's authentication key, as defined by {@link DefineKey}. It is immutable and contains no secret.
  *
- * @param id           counts the exchange's keys from 1, and is never given again; 0: that of the configuration.
- * @param participant  whose it is.
- * @param name         of who holds it.
- * @param proof        a public key, or the slow digest of a secret.
- * @param rights       the bits of its {@link KeyRight}s.
- * @param sessions     the only ones that it opens; empty: all.
- * @param networks     from where it is taken, between commas; empty: anywhere.
- * @param expireTimeNs from when on it opens nothing; 0: never.
+ * @param id the key's number, which starts at 1 and is never reused; 0 for a key from the site configuration.
+ * @param participant the id of the owning participant.
+ * @param name the name of the key's holder.
+ * @param proof a public key, or the PBKDF2 digest of a secret.
+ * @param rights the bit set of the key's {@link KeyRight}s.
+ * @param sessions the sessions to which the key is restricted; empty for no restriction.
+ * @param networks the comma-separated source networks from which the key is accepted; empty for no restriction.
+ * @param expireTimeNs the expiry time in nanoseconds since the Unix epoch, or 0 for no expiry.
  */
 public record ParticipantKey(
     int id, int participant, String name, String proof, int rights, List<Integer> sessions, String networks,
     long expireTimeNs) {
-    /** The name of what the sites' configurations have for a participant, as {@code auth.N}. */
+    /** The name of the key that the site configuration defines for a participant with {@code auth.N}. */
     public static final String CONFIGURED = "auth";
 
     private static final int CONFIGURED_RIGHTS =
         KeyRight.bits(KeyRight.values()) & ~KeyRight.bits(KeyRight.GATEWAY, KeyRight.JOURNAL);
 
     /**
-     * What the configuration gives a participant: all that is its own, from anywhere, until it is revoked.
+     * Returns the key that the site configuration gives a participant. It is authorised for everything that belongs to
+     * the participant, from any address, until it is revoked.
      *
-     * @param participant its id.
+     * @param participant the participant id.
      * @return the key, without its proof.
      */
     public static ParticipantKey configured(final int participant) {
@@ -34,41 +35,34 @@ public record ParticipantKey(
     }
 
     /**
-     * Whether it has a right.
+     * {@return whether the key has the given right}
      *
-     * @param right any.
-     * @return true if so.
+     * @param right the right to check.
      */
     public boolean has(final KeyRight right) {
         return (rights & right.bit()) != 0;
     }
 
-    /**
-     * Whether it opens sessions at all.
-     *
-     * @return false if it only reads.
-     */
+    /** {@return true if the key has any session role, and false if it is read-only} */
     public boolean hasRole() {
         return has(KeyRight.TRADER) || has(KeyRight.RISK) || has(KeyRight.MARKET_OPS) || has(KeyRight.SYSTEM);
     }
 
     /**
-     * Whether its time is over.
+     * {@return whether the given time is at or after the key's expiry time}
      *
-     * @param timeNs since the epoch.
-     * @return true from its expiry on.
+     * @param timeNs the time in nanoseconds since the Unix epoch.
      */
     public boolean isExpired(final long timeNs) {
         return expireTimeNs != 0 && timeNs >= expireTimeNs;
     }
 
     /**
-     * Whether it opens a session.
+     * {@return whether the key is authorised for a session}
      *
      * @param session the session's id.
-     * @param owner   the session's participant.
-     * @param roles   the bits of the session's roles.
-     * @return true if so.
+     * @param owner the session's participant.
+     * @param roles the bits of the session's roles.
      */
     public boolean opens(final int session, final int owner, final int roles) {
         return (owner == participant || has(KeyRight.GATEWAY)) && (roles & ~rights) == 0

@@ -10,7 +10,11 @@ import java.util.function.Function;
  * the plug-in directory. Any thread may create and call a provider, more than once.
  */
 public interface PolicyProvider {
-    /** {@return letters, digits and underscores; a name must always stand for the same rules and parameters} */
+    /**
+     * Returns the name of the provider's policies. A name must always stand for the same rules and parameters.
+     *
+     * @return a name that consists of letters, digits and underscores.
+     */
     String name();
 
     /** {@return a function that creates a new risk policy for each engine, or null if there is none} */

@@ -22,7 +22,11 @@ import java.util.function.Function;
 import java.util.jar.JarFile;
 import java.util.stream.Stream;
 
-/** Finds {@link PolicyProvider}s by name. Thread safe. */
+/**
+ * Finds {@link PolicyProvider}s by name. This class is thread safe.
+ *
+ * @hidden
+ */
 @Internal
 public final class PolicyProviders {
     /** The system property that names the plug-in directory. It overrides the environment variable. */
@@ -38,10 +42,10 @@ public final class PolicyProviders {
     /**
      * Finds a policy.
      *
-     * @param kind   of the policy, for messages.
-     * @param name   of its provider.
+     * @param kind the kind of policy, for error messages.
+     * @param name the provider's name.
      * @param getter the provider's method for that kind.
-     * @param <T>    the policy's type.
+     * @param <T> the policy's type.
      * @return the policy.
      * @throws MissingPolicyException unless exactly one provider offers it.
      */

@@ -1,13 +1,13 @@
 package io.everbook.api;
 
 /**
- * What a participant may ask of the sites, as {@link SetQuota} has set it; 0: no limit.
+ * A participant's connection and rate limits, as set by {@link SetQuota}. A value of 0 means no limit.
  *
- * @param connections at once.
- * @param messages    commands a second.
- * @param questions   a second.
+ * @param connections the maximum number of concurrent connections.
+ * @param messages the maximum number of commands per second.
+ * @param questions the maximum number of queries per second.
  */
 public record Quota(int connections, int messages, int questions) {
-    /** No limit at all. */
+    /** The quota without any limits. */
     public static final Quota NONE = new Quota(0, 0, 0);
 }

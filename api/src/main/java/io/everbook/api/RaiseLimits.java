@@ -6,11 +6,11 @@ import io.everbook.protocol.RaiseLimitsEncoder;
 import org.agrona.MutableDirectBuffer;
 
 /**
- * Lets the engine hold more from the next command on, on all sites at the same sequence (rule CAP-1). The engine's
- * configuration stays as it is: it has the limits that the exchange began with.
+ * Raises the engine's capacity limits from the next command on, at the same sequence on all sites (rule CAP-1). Do not
+ * change the engine's configuration: it holds the limits with which the exchange started.
  *
- * <p>Answered by CommandAccepted, or by CommandRejected INVALID_FIELD, and then none is raised, where one is below the
- * limit in force or above the most. Needs logic version 6 and the SYSTEM role.
+ * <p>The response is CommandAccepted or CommandRejected. If any value is below the current limit or above the maximum,
+ * the reason is INVALID_FIELD and no limit is raised. The command requires logic version 6 and the SYSTEM role.
  */
 public final class RaiseLimits extends Command<RaiseLimits> {
     private final MessageHeaderEncoder messageHeader = new MessageHeaderEncoder();
@@ -22,16 +22,14 @@ public final class RaiseLimits extends Command<RaiseLimits> {
     private int maxInstruments;
     private int maxAccounts;
 
-    /**
-     * Creates the command that leaves every limit as it is.
-     */
+    /** Creates a command that leaves every limit unchanged. */
     public RaiseLimits() {
     }
 
     /**
      * Sets how many orders may be live at once.
      *
-     * @param maxOrders up to 16,777,216; 0: as before.
+     * @param maxOrders up to 16,777,216; 0 keeps the current limit.
      * @return this.
      */
     public RaiseLimits maxOrders(final int maxOrders) {
@@ -42,7 +40,7 @@ public final class RaiseLimits extends Command<RaiseLimits> {
     /**
      * Sets how many participants may be defined, the operator included.
      *
-     * @param maxParticipants up to 1,048,576; 0: as before.
+     * @param maxParticipants up to 1,048,576; 0 keeps the current limit.
      * @return this.
      */
     public RaiseLimits maxParticipants(final int maxParticipants) {
@@ -53,7 +51,7 @@ public final class RaiseLimits extends Command<RaiseLimits> {
     /**
      * Sets how many sessions may be defined, the operator's included.
      *
-     * @param maxSessions up to 1,048,576; 0: as before.
+     * @param maxSessions up to 1,048,576; 0 keeps the current limit.
      * @return this.
      */
     public RaiseLimits maxSessions(final int maxSessions) {
@@ -64,7 +62,7 @@ public final class RaiseLimits extends Command<RaiseLimits> {
     /**
      * Sets how many connections may be open at once.
      *
-     * @param maxConnections up to 1,048,576; 0: as before.
+     * @param maxConnections up to 1,048,576; 0 keeps the current limit.
      * @return this.
      */
     public RaiseLimits maxConnections(final int maxConnections) {
@@ -75,7 +73,7 @@ public final class RaiseLimits extends Command<RaiseLimits> {
     /**
      * Sets how many instruments may be defined, removed ones included.
      *
-     * @param maxInstruments up to 1,048,576; 0: as before.
+     * @param maxInstruments up to 1,048,576; 0 keeps the current limit.
      * @return this.
      */
     public RaiseLimits maxInstruments(final int maxInstruments) {
@@ -86,7 +84,7 @@ public final class RaiseLimits extends Command<RaiseLimits> {
     /**
      * Sets how many accounts may be defined.
      *
-     * @param maxAccounts up to 16,777,215, or 1,048,576 before logic version 7; 0: as before.
+     * @param maxAccounts up to 16,777,215, or 1,048,576 before logic version 7; 0 keeps the current limit.
      * @return this.
      */
     public RaiseLimits maxAccounts(final int maxAccounts) {

@@ -1,41 +1,39 @@
 package io.everbook.api;
 
 /**
- * A reader of the journal whose position is kept by name beside the journal, so that whoever opens the name again goes
- * on where the last one left off, and nothing it still needs is removed meanwhile.
+ * A journal reader whose position is stored under a name alongside the journal. A reader that is opened with the same
+ * name resumes from that position, and retention does not delete records that it still needs.
  *
- * <p>A position is a sequence and an index: all records below that sequence, and so many of the events of that one, are
- * processed. It is where the last {@link #commit()} left it, and survives the death of the process; after a power cut
- * it may be an older one. So every event is processed at least once; who keeps sequence and index together with the
- * result of processing, and skips what isn't above them, processes each exactly once.
+ * <p>A position consists of a sequence and an event index: all earlier records, and that many events of the record at
+ * the sequence, have been processed. Only a commit changes the stored position; seeking does not. The position survives
+ * a crash of the process, but may be an older one after a power failure. Delivery is therefore at least once. For
+ * exactly-once processing, store the sequence and index atomically with your results, and skip the events that they
+ * cover.
  *
- * <p>One open reader a name. Seeking moves the reader, not the position.
+ * <p>Only one reader with a given name can be open at a time.
  */
 public interface RegisteredReader extends JournalReader {
     /**
-     * The name the position is kept by.
+     * Returns the name under which the position is stored.
      *
-     * @return letters, digits, dots, dashes and underscores, 64 at most.
+     * @return up to 64 letters, digits, dots, dashes and underscores.
      */
     String name();
 
     /**
-     * How many events of the record last returned were processed already, as the position says that the reader was
-     * opened at.
+     * Returns how many events of the current record had already been processed when the reader was opened.
      *
-     * @return 0 but on the first record after opening; the events from this index on are to be processed.
+     * @return the index of the first event to process, which is 0 except for the first record after opening.
      */
     int eventsProcessed();
 
-    /**
-     * Moves the position behind every record returned so far.
-     */
+    /** Stores the position after all records returned so far. */
     void commit();
 
     /**
-     * Moves the position into the record that the last call of {@link #next()} returned.
+     * Stores a position within the record that {@link #next()} last returned.
      *
-     * @param events of that record that are processed, from 0 to its count.
+     * @param events the number of that record's events that have been processed, from 0 to its event count.
      */
     void commit(int events);
 }

@@ -6,10 +6,10 @@ import io.everbook.protocol.RemarkEncoder;
 import org.agrona.MutableDirectBuffer;
 
 /**
- * Puts a {@link #memo} into the log, in its place among the session's commands and events, and changes nothing (rule
- * MEM-1).
+ * Writes a {@link #memo} to the log, in order with the session's commands and events (rule MEM-1). The command has no
+ * other effect.
  *
- * <p>Answered by CommandAccepted or CommandRejected. Needs logic version 5 and the role TRADER.
+ * <p>The response is CommandAccepted or CommandRejected. The command requires logic version 5 and the TRADER role.
  */
 public final class Remark extends Command<Remark> {
     private final MessageHeaderEncoder messageHeader = new MessageHeaderEncoder();

@@ -6,10 +6,10 @@ import io.everbook.protocol.RemoveInstrumentEncoder;
 import org.agrona.MutableDirectBuffer;
 
 /**
- * Removes the command's instrument for good and cancels its orders (INS-1); its id is never defined again. Answered by
- * InstrumentRemoved or CommandRejected. Needs the MARKET_OPS role.
+ * Permanently removes the command's instrument and cancels its orders (INS-1). The instrument id cannot be reused.
  *
- * <p>From logic version 7 on, it is rejected OPEN_POSITIONS while an account has a position there (RSK-6).
+ * <p>The response is InstrumentRemoved or CommandRejected. The command requires the MARKET_OPS role. From logic version
+ * 7 on, it is rejected with OPEN_POSITIONS while an account has a position in the instrument (RSK-6).
  */
 public final class RemoveInstrument extends Command<RemoveInstrument> {
     private final MessageHeaderEncoder messageHeader = new MessageHeaderEncoder();

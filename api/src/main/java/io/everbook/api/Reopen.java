@@ -7,14 +7,15 @@ import io.everbook.protocol.ReopenEncoder;
 import org.agrona.MutableDirectBuffer;
 
 /**
- * Takes instruments to trading step by step, after an outage or in the morning (rule REO-2). The plan is state of the
- * engine, and goes on whichever site leads.
+ * Starts a plan that returns instruments to trading in steps, after an outage or at the start of the day (rule REO-2).
+ * The plan is part of the engine's state, so it continues after a failover.
  *
- * <p>Answered by CommandAccepted, behind an InstrumentStateChanged to the operator for each instrument that moves, or
- * by CommandRejected. Needs logic version 4 and the MARKET_OPS role.
+ * <p>The response is CommandAccepted or CommandRejected. Before CommandAccepted, the operator receives an
+ * InstrumentStateChanged for each instrument that changes state. The command requires logic version 4 and the
+ * MARKET_OPS role.
  */
 public final class Reopen extends Command<Reopen> {
-    /** A plan has no more steps. */
+    /** The maximum number of steps in a plan. */
     public static final int MAX_STEPS = ReopenEncoder.statesLength();
 
     private final MessageHeaderEncoder messageHeader = new MessageHeaderEncoder();
@@ -33,10 +34,10 @@ public final class Reopen extends Command<Reopen> {
     }
 
     /**
-     * Sets a range of instruments, in place of one or all.
+     * Selects a range of instruments instead of one instrument or all.
      *
-     * @param first the lowest id.
-     * @param last  the highest.
+     * @param first the lowest instrument id.
+     * @param last the highest instrument id.
      * @return this.
      */
     public Reopen instruments(final int first, final int last) {
@@ -47,8 +48,9 @@ public final class Reopen extends Command<Reopen> {
     /**
      * Adds a step without conditions.
      *
-     * @param state      HALTED, CANCEL_ONLY, POST_ONLY, LIMIT_ONLY, OPENING_AUCTION or CONTINUOUS.
-     * @param durationNs 0: until an operator goes on, and for the last step.
+     * @param state HALTED, CANCEL_ONLY, POST_ONLY, LIMIT_ONLY, OPENING_AUCTION or CONTINUOUS.
+     * @param durationNs the duration in nanoseconds of engine time; 0 for the last step, or to wait until an operator
+     *     advances the plan.
      * @return this.
      */
     public Reopen step(final InstrumentState state, final long durationNs) {
@@ -56,14 +58,15 @@ public final class Reopen extends Command<Reopen> {
     }
 
     /**
-     * Adds a step, which lasts beyond its time until its conditions hold.
+     * Adds a step that is extended beyond its duration until its conditions are met.
      *
-     * @param state      as above; the last is one that matches.
-     * @param durationNs as above.
-     * @param loggedOn   how many participants must have a trading session logged on.
-     * @param band       of a call: basis points around the last price that its price must lie within; 0: any.
+     * @param state a state as in {@link #step(InstrumentState, long)}; the state of the last step must allow matching.
+     * @param durationNs the duration, as in {@link #step(InstrumentState, long)}.
+     * @param loggedOn how many participants must have a trading session logged on.
+     * @param band for an auction, the maximum distance of its price from the last price in basis points, or 0 for no
+     *     limit.
      * @return this.
-     * @throws EverbookException if it has {@link #MAX_STEPS} already.
+     * @throws EverbookException if the plan already has {@link #MAX_STEPS} steps.
      */
     public Reopen step(final InstrumentState state, final long durationNs, final int loggedOn, final int band) {
         if (steps == MAX_STEPS) {

@@ -6,12 +6,13 @@ import io.everbook.protocol.RequireApprovalEncoder;
 import org.agrona.MutableDirectBuffer;
 
 /**
- * Has a command of MARKET_OPS or SYSTEM sessions take two persons: the first is answered AWAITS_APPROVAL, and it is
- * carried out when the holder of a key of another name sends the same within an hour. While any command takes two, so
- * do this one and {@link DefineKey}.
+ * Places a type of MARKET_OPS or SYSTEM command under dual control (four-eyes approval). The first submission of such a
+ * command receives the reason AWAITS_APPROVAL. The command is executed when the holder of a key with a different name
+ * submits the same command within an hour. While any command is under dual control, this command and {@link DefineKey}
+ * are also under dual control.
  *
- * <p>Answered by CommandAccepted or CommandRejected. Needs several sites on logic version 3, and
- * the SYSTEM role.
+ * <p>The response is CommandAccepted or CommandRejected. The command requires a replicated exchange, logic version 3
+ * and the SYSTEM role.
  */
 public final class RequireApproval extends Command<RequireApproval> {
     private final MessageHeaderEncoder messageHeader = new MessageHeaderEncoder();
@@ -26,9 +27,9 @@ public final class RequireApproval extends Command<RequireApproval> {
     }
 
     /**
-     * Sets the kind of command.
+     * Sets the type of command.
      *
-     * @param commandTemplate its {@link Command#templateId()}; none that a TRADER may send.
+     * @param commandTemplate the command's {@link Command#templateId()}; must not be a command that a TRADER may send.
      * @return this.
      */
     public RequireApproval commandTemplate(final int commandTemplate) {
@@ -37,9 +38,9 @@ public final class RequireApproval extends Command<RequireApproval> {
     }
 
     /**
-     * Sets whether it takes two.
+     * Sets whether the command type requires dual control.
      *
-     * @param required true unless set.
+     * @param required true, the default, to require it.
      * @return this.
      */
     public RequireApproval required(final boolean required) {

@@ -6,10 +6,11 @@ import io.everbook.protocol.RevokeKeyEncoder;
 import org.agrona.MutableDirectBuffer;
 
 /**
- * Ends a key at every site, and the connections that it opened. Their orders stay or go as on any lost connection.
+ * Revokes a key at every site and closes the connections that it authenticated. Each session's cancel-on-disconnect
+ * setting determines what happens to its orders.
  *
- * <p>Answered by CommandAccepted or CommandRejected. Needs several sites on logic version 3, and
- * the SYSTEM role.
+ * <p>The response is CommandAccepted or CommandRejected. The command requires a replicated exchange, logic version 3
+ * and the SYSTEM role.
  */
 public final class RevokeKey extends Command<RevokeKey> {
     private final MessageHeaderEncoder messageHeader = new MessageHeaderEncoder();
@@ -26,7 +27,7 @@ public final class RevokeKey extends Command<RevokeKey> {
     /**
      * Sets the participant.
      *
-     * @param participant its id.
+     * @param participant the participant id.
      * @return this.
      */
     public RevokeKey participant(final int participant) {
@@ -35,11 +36,11 @@ public final class RevokeKey extends Command<RevokeKey> {
     }
 
     /**
-     * Sets the key.
+     * Sets the name of the key to revoke.
      *
-     * @param name up to 32 characters; {@link ParticipantKey#CONFIGURED}: the line of the sites' configurations.
+     * @param name up to 32 characters, or {@link ParticipantKey#CONFIGURED} for the key in the site configuration.
      * @return this.
-     * @throws EverbookException if it is longer, or not ASCII.
+     * @throws EverbookException if the name is too long or is not printable ASCII.
      */
     public RevokeKey name(final String name) {
         this.name = FieldText.ascii("a key's name", name, RevokeKeyEncoder.nameLength());

@@ -3,148 +3,120 @@ package io.everbook.api;
 import io.everbook.protocol.Side;
 
 /**
- * An order as a {@link RiskPolicy} sees it, and what is known of how it may trade. Valid during the call alone.
+ * The view of an order or a trade that the engine passes to a {@link RiskPolicy}. It is valid only during the call, on
+ * the engine's thread.
  */
 public interface RiskOrder {
-    /** What stands for a price that isn't known. */
+    /** The value of a price that is not known. */
     long NO_PRICE = Long.MIN_VALUE;
 
-    /**
-     * The account that it is for.
-     *
-     * @return the account's id.
-     */
+    /** {@return the id of the order's account} */
     int account();
 
     /**
-     * The account that it trades with, where a trade is judged or settled.
+     * Returns the account on the other side when a trade is checked or settled.
      *
-     * @return the account's id; 0: it has none, or there is no trade.
+     * @return the account id, or 0 if the other order has no account or there is no trade.
      */
     default int counterparty() {
         return 0;
     }
 
-    /**
-     * What it buys or sells.
-     *
-     * @return the instrument's id.
-     */
+    /** {@return the id of the order's instrument} */
     int instrument();
 
-    /**
-     * The asset that is traded.
-     *
-     * @return as the instrument's rules name it; 0: not at all.
-     */
+    /** {@return the id of the asset that is bought or sold, or 0 if the instrument's rules define none} */
     int baseAsset();
 
-    /**
-     * The asset that is paid.
-     *
-     * @return as the instrument's rules name it; 0: not at all.
-     */
+    /** {@return the id of the asset in which trades are paid, or 0 if the instrument's rules define none} */
     int quoteAsset();
 
-    /**
-     * The instrument's tick size.
-     *
-     * @return in price units.
-     */
+    /** {@return the instrument's tick size, in price units} */
     default long tickSize() {
         return 1;
     }
 
-    /**
-     * The instrument's lot size.
-     *
-     * @return in quantity units.
-     */
+    /** {@return the instrument's lot size, in quantity units} */
     default long lotSize() {
         return 1;
     }
 
     /**
-     * What a quantity is in the asset that is traded, by the instrument's scale (SCL-1).
+     * Converts a quantity to the base asset, using the instrument's scale (SCL-1).
      *
-     * @param quantity in quantity units, of either sign.
-     * @return in units of the asset.
+     * @param quantity a positive or negative quantity, in quantity units.
+     * @return the amount in units of the base asset.
      */
     default long baseUnits(final long quantity) {
         return quantity;
     }
 
     /**
-     * What a trade is worth in the asset that is paid, by the instrument's scale (SCL-1).
+     * Computes the value of a trade in the quote asset, using the instrument's scale (SCL-1).
      *
-     * @param price    in price units.
-     * @param quantity in quantity units, of either sign.
-     * @return whole units of the asset, rounded toward zero; the engine settles the fraction with the fees.
+     * @param price the price in price units.
+     * @param quantity a positive or negative quantity, in quantity units.
+     * @return the value in units of the quote asset, rounded towards zero; the engine settles the fraction with the
+     *     fees.
      */
     default long quoteUnits(final long price, final long quantity) {
         return price * quantity;
     }
 
-    /**
-     * Its side.
-     *
-     * @return BUY or SELL.
-     */
+    /** {@return the order's side, BUY or SELL} */
     Side side();
 
-    /**
-     * What is open of it.
-     *
-     * @return in quantity units.
-     */
+    /** {@return the order's open quantity, in quantity units} */
     long quantity();
 
     /**
-     * The worst price that it may trade at: its limit, or the highest price that it may be bought at without one.
+     * Returns the worst price at which the order can trade. This is its limit price or, for a buy order without a
+     * limit, the highest price that it can pay.
      *
-     * @return in price units; {@link #NO_PRICE} where there is none, or nobody knows it yet.
+     * @return the price in price units, or {@link #NO_PRICE} if there is none or it is not known yet.
      */
     long price();
 
     /**
-     * Tells whether it waits, off the book, for a trade or for another order. It is judged anew when it goes live.
+     * Returns whether the order is waiting outside the book for its trigger price or for another order to fill. Such an
+     * order is checked again when it becomes active.
      *
-     * @return whether it does.
+     * @return true if the order is not active yet.
      */
     boolean isWaiting();
 
     /**
-     * Tells whether it is known what it may cost: not of a market order that waits, or that a call collects without a
-     * band.
+     * Returns whether the order's maximum cost is known. The cost is unknown for a market order that is waiting, or
+     * that is entered into an auction without a price band.
      *
-     * @return whether {@link #notional()} and {@link #fees()} say something.
+     * @return true if {@link #notional()} and {@link #fees()} are meaningful.
      */
     boolean isPriced();
 
     /**
-     * What its open quantity costs or brings: at its worst price, or, of a market order about to run, at the prices
-     * that it will meet.
+     * Returns the value of the open quantity at the order's worst price. For a market order that is about to execute,
+     * the value is computed from the prices at which it will trade.
      *
-     * @return in units of the asset that is paid, rounded up; Long.MAX_VALUE where that doesn't fit.
+     * @return the value in units of the quote asset, rounded up, or {@code Long.MAX_VALUE} on overflow.
      */
     long notional();
 
     /**
-     * What else the account has open in the instrument, this order aside: orders that wait for another to fill don't
-     * count, both of a pair do. A policy that lets an order pass because it closes a position looks here at what
-     * closes it already.
+     * Returns the open quantity of the account's other orders in the instrument. Orders that wait for another order to
+     * fill are excluded, and both orders of a one-cancels-the-other pair are included. A policy that accepts an order
+     * because it closes a position can use this to see how much of the position other orders already close.
      *
-     * @param side of those orders.
-     * @return in quantity units.
+     * @param side the side of the orders to count.
+     * @return the quantity in quantity units.
      */
     default long openQuantity(final Side side) {
         return 0;
     }
 
     /**
-     * The most that the fees of its open quantity can come to.
+     * Returns the maximum fee for the open quantity.
      *
-     * @return in the asset that is paid; below 0 where a rebate is certain.
+     * @return the fee in units of the quote asset; negative if a rebate is certain.
      */
     long fees();
 }

@@ -6,106 +6,112 @@ import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 
 /**
- * Decides which orders accounts may have, and what their trades do to their {@link Balances} (rules RSK-1 to RSK-4).
+ * Performs pre-trade risk checks and settles trades in the accounts' {@link Balances} (rules RSK-1 to RSK-4).
  *
- * <p>The engine keeps the reserves: it asks for an order's each time what is open of it changes, holds it against what
- * is available, reserves it and releases it. A policy says how much and of what, and settles trades; what it reserves
- * for positions it reserves itself.
+ * <p>The engine manages the reserves of orders. Whenever an order's open quantity changes, the engine asks the policy
+ * for the required amount, compares it with the available balance, and reserves or releases the difference. The policy
+ * chooses the asset and the amount, and settles trades. A policy that reserves funds for positions must do so itself.
  *
- * <p>Called on the engine's thread, on every site, and again when a journal is replayed. What it answers must follow
- * from its arguments, the balances and its own state, which {@link #write(LongConsumer)} makes part of the engine's; no
- * clock, no chance, no order of a hash table. It allocates nothing once it has grown. Each engine has a policy of its
- * own, made by the function that the engine's configuration holds.
+ * <p>The engine calls the policy on its own thread, on every site, and again when a journal is replayed, so the policy
+ * must be deterministic. Its results may depend only on the arguments, the balances and the state that it saves in
+ * {@link #write(LongConsumer)}. It must not use a clock, random numbers or the iteration order of a hash table, and
+ * must not allocate memory in the steady state. Each engine has its own instance, created by the function in the
+ * engine's configuration.
  *
- * <p>From logic version 2 on a policy that throws does bounded harm. An order that it should have judged is refused. A
- * trade that it should have settled stands, since both sides were told: what {@link #settle} did to balances before it
- * threw is taken back, and the instrument is halted, for the operator to correct the books and the policy.
+ * <p>From logic version 2 on, the engine contains the effect of an exception from the policy. An order that was being
+ * checked is rejected. A trade that was being settled stands, because it has been reported to both sides. The balance
+ * changes that {@link #settle} made before the exception are rolled back, and the instrument is halted so that the
+ * operator can correct the balances and the policy.
  *
- * <p>From logic version 7 on, the postings of both sides and their fees are taken back together, also when one of them
+ * <p>From logic version 7 on, the postings and fees of both sides are rolled back together, including when one of them
  * overflows (AST-3). Each call of {@link #settle} that had returned is first repeated with the negated quantity, as in
  * a bust, so that the policy can reverse its own state. A bust that fails in this way is rejected.
  */
 public interface RiskPolicy {
     /**
-     * Judges an order, funds aside. Changes nothing.
+     * Checks an order. The engine checks the available funds separately. This method must not change any state.
      *
-     * @param order that is new, to be amended, or about to go live.
-     * @return NONE, or why it can't be: RISK_REFUSED, unless another reason of the schema says it better.
+     * @param order an order that is new, is being amended or is about to become active.
+     * @return NONE to accept the order, otherwise RISK_REFUSED or a more specific reject reason.
      */
     Reason judge(RiskOrder order);
 
     /**
-     * Names the asset that an order ties up.
+     * Returns the asset in which funds are reserved for an order.
      *
-     * @param order that was judged.
-     * @return the asset.
+     * @param order an order that has passed {@link #judge}.
+     * @return the asset id.
      */
     int reservedAsset(RiskOrder order);
 
     /**
-     * Computes how much of that asset an order needs. Changes nothing.
+     * Computes the amount of {@link #reservedAsset} to reserve for an order. This method must not change any state.
      *
-     * @param order that was judged; what is open of it may have become less since.
-     * @return 0 or above.
+     * @param order an order that has passed {@link #judge}; its open quantity may have decreased since then.
+     * @return the amount in units of the asset, 0 or above.
      */
     long reserve(RiskOrder order);
 
     /**
-     * Tells whether the engine is to keep what each account has bought less what it has sold, by instrument, which
-     * reduce-only orders go by (RED-1). Asked once, of the policy that an exchange begins with.
+     * Returns whether the engine should track each account's net position per instrument, which reduce-only orders
+     * require (RED-1). The engine calls this once, on the exchange's initial policy. The result must not change during
+     * the life of the exchange.
      *
-     * @return the same for as long as the exchange exists; false, the default, has such orders rejected.
+     * @return true to track positions; with false, the default, reduce-only orders are rejected.
      */
     default boolean hasPositions() {
         return false;
     }
 
     /**
-     * Tells whether {@link #mayTrade(RiskOrder)} is to be asked: for credit limits between two accounts, or where what
-     * was right when an order was entered may be wrong by the time that it trades.
+     * Returns whether the engine should call {@link #mayTrade(RiskOrder)} before each trade. Use this for bilateral
+     * credit limits, or for conditions that can change between an order's entry and its execution.
      *
-     * @return whether it is; the same for as long as this policy decides.
+     * @return true to check trades; the result must not change while this policy is in force.
      */
     default boolean judgesTrades() {
         return false;
     }
 
     /**
-     * Judges a trade of an order that comes with one that rests, before it happens (rule RSK-4). Changes nothing. Not
-     * asked in an auction, where all trade at once.
+     * Checks a trade between an incoming order and a resting order before it is executed (rule RSK-4). This method must
+     * not change any state. It is not called in an auction, where all orders trade simultaneously.
      *
-     * <p>An order that must fill at once is asked about before its first trade: {@link RiskOrder#quantity()} is then
-     * what it may take of each order on its way, and what it trades with several of one account is not added up.
      *
-     * @param trade of the order that comes, with its price, its quantity and the counterparty.
-     * @return false: what is left of the order that comes is cancelled, and the one that rests stays.
+     * <p>For an order that must fill immediately, all prospective trades are checked before the first is executed.
+     * {@link RiskOrder#quantity()} is then the quantity that the order may take from each resting order. Quantities are
+     * not accumulated over several resting orders of the same account.
+     *
+     * @param trade the incoming order, with the trade's price, quantity and counterparty.
+     * @return true to allow the trade; false to cancel the remainder of the incoming order and keep the resting order.
      */
     default boolean mayTrade(final RiskOrder trade) {
         return true;
     }
 
     /**
-     * Settles one side of a trade, fees aside, which the engine moves itself.
+     * Settles one side of a trade. The engine transfers the fees itself.
      *
-     * @param order    that traded, or had traded, with account, counterparty, instrument, assets and side alone.
-     * @param price    of the trade, in price units.
-     * @param quantity of the trade, in quantity units; below 0: the trade is busted (rule BST-1).
+     * @param order the order that traded; only its account, counterparty, instrument, assets and side are valid.
+     * @param price the trade price in price units.
+     * @param quantity the traded quantity in quantity units; negative if the trade is being busted (rule BST-1).
      */
     void settle(RiskOrder order, long price, long quantity);
 
     /**
-     * Writes everything that later answers depend on, beside the balances. Equal states must write equal words.
+     * Saves all state, other than the balances, on which later results depend. Equal states must produce equal
+     * sequences of values.
      *
-     * @param out takes it word by word.
+     * @param out receives the state as a sequence of {@code long} values.
      */
     default void write(final LongConsumer out) {
     }
 
     /**
-     * Takes back what {@link #write(LongConsumer)} wrote, into a policy just made.
+     * Restores the state that {@link #write(LongConsumer)} saved into a newly created policy.
      *
-     * @param in gives it word by word.
-     * @throws IllegalArgumentException if a word is out of its range: the snapshot is damaged.
+     * @param in supplies the values in the order in which they were written.
+     * @throws IllegalArgumentException if a value is out of range, which means that the snapshot is damaged.
      */
     default void read(final LongSupplier in) {
     }

@@ -7,9 +7,10 @@ import io.everbook.protocol.ScheduleInstrumentStateEncoder;
 import org.agrona.MutableDirectBuffer;
 
 /**
- * Moves an instrument to another state at a time to come (STA-2), in place of what was scheduled before. Answered by
- * InstrumentStateScheduled or CommandRejected; the move itself is told by InstrumentStateChanged. Needs the MARKET_OPS
- * role.
+ * Schedules a change of an instrument's state, replacing any previously scheduled change (STA-2).
+ *
+ * <p>The response is InstrumentStateScheduled or CommandRejected. The transition itself is reported later by
+ * InstrumentStateChanged. The command requires the MARKET_OPS role.
  */
 public final class ScheduleInstrumentState extends Command<ScheduleInstrumentState> {
     private final MessageHeaderEncoder messageHeader = new MessageHeaderEncoder();
@@ -35,9 +36,10 @@ public final class ScheduleInstrumentState extends Command<ScheduleInstrumentSta
     }
 
     /**
-     * Sets when; 0, the default, takes back what was scheduled.
+     * Sets the time of the transition.
      *
-     * @param atNs engine time in nanoseconds since the epoch.
+     * @param atNs the engine time in nanoseconds since the Unix epoch, or 0, the default, to cancel the scheduled
+     *     change.
      * @return this.
      */
     public ScheduleInstrumentState atNs(final long atNs) {

@@ -9,7 +9,7 @@ import org.agrona.MutableDirectBuffer;
  * Sets how many of the partition's latest trades {@link BustTrade} can reach (BST-2). Memory is taken as trades fill
  * the window. A larger window does not bring back trades that have left the previous one.
  *
- * <p>Answered by CommandAccepted or CommandRejected. Needs logic version 7 and the SYSTEM role.
+ * <p>The response is CommandAccepted or CommandRejected. The command requires logic version 7 and the SYSTEM role.
  */
 public final class SetBustWindow extends Command<SetBustWindow> {
     /** The window of an exchange that has never set one. */

@@ -6,12 +6,14 @@ import io.everbook.protocol.SetClientIdWindowEncoder;
 import org.agrona.MutableDirectBuffer;
 
 /**
- * Keeps the client order ids of the session's last ended orders taken, so that an order that is sent again after it has
- * filled doesn't trade twice (ID-3). The repeat is answered by OrderRepeated, which tells what became of the first, and
- * by CommandRejected DUPLICATE_CLIENT_ORDER_ID.
+ * Keeps the client order ids of the session's most recently closed orders in use, which makes retries idempotent: an
+ * order that is resent after it has filled does not trade twice (ID-3). The duplicate receives OrderRepeated, with the
+ * status of the original order, and then CommandRejected with DUPLICATE_CLIENT_ORDER_ID.
  *
- * <p>A session has no window at first, or one of 1,024 orders where a gateway's key logs it on before its first
- * command. Answered by CommandAccepted or CommandRejected. Needs logic version 4 and the TRADER role.
+ * <p>A session initially has no window. If a gateway's key logs the session on before its first command, it has a
+ * window of 1,024 orders.
+ *
+ * <p>The response is CommandAccepted or CommandRejected. The command requires logic version 4 and the TRADER role.
  */
 public final class SetClientIdWindow extends Command<SetClientIdWindow> {
     private final MessageHeaderEncoder messageHeader = new MessageHeaderEncoder();
@@ -25,9 +27,10 @@ public final class SetClientIdWindow extends Command<SetClientIdWindow> {
     }
 
     /**
-     * Sets the size of the window; the newest ids that it holds stay.
+     * Sets the size of the window. If the window shrinks, the newest ids are kept.
      *
-     * @param orders up to 16,384; 0, the default: an id is free as soon as its order has ended.
+     * @param orders the number of closed orders, up to 16,384; with 0, the default, an id can be reused as soon as its
+     *     order is closed.
      * @return this.
      */
     public SetClientIdWindow orders(final int orders) {

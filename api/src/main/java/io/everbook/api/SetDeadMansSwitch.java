@@ -6,8 +6,10 @@ import io.everbook.protocol.SetDeadMansSwitchEncoder;
 import org.agrona.MutableDirectBuffer;
 
 /**
- * Sets the session's dead man's switch: unless this command comes again within the timeout, every order of the session
- * is cancelled (DMS-1). Answered by DeadMansSwitchSet or CommandRejected. Needs the TRADER role.
+ * Sets the session's dead man's switch (DMS-1). Unless the session sends this command again within the timeout, all its
+ * orders are cancelled.
+ *
+ * <p>The response is DeadMansSwitchSet or CommandRejected. The command requires the TRADER role.
  */
 public final class SetDeadMansSwitch extends Command<SetDeadMansSwitch> {
     private final MessageHeaderEncoder messageHeader = new MessageHeaderEncoder();
@@ -21,9 +23,9 @@ public final class SetDeadMansSwitch extends Command<SetDeadMansSwitch> {
     }
 
     /**
-     * Sets how long from this command on; 0, the default, switches it off.
+     * Sets the timeout, measured from this command.
      *
-     * @param timeoutNs nanoseconds of engine time.
+     * @param timeoutNs the timeout in nanoseconds of engine time, or 0, the default, to disable the switch.
      * @return this.
      */
     public SetDeadMansSwitch timeoutNs(final long timeoutNs) {

@@ -6,10 +6,12 @@ import io.everbook.protocol.SetFeesEncoder;
 import org.agrona.MutableDirectBuffer;
 
 /**
- * Sets what an account pays for its trades in an instrument (FEE-1), for orders entered from now on. Account 0 stands
- * for every account, instrument 0 for every instrument, that has no rates of its own. Answered by FeesSet or
- * CommandRejected. Needs the MARKET_OPS role; with logic version 1 RISK suffices for an account of the sender's
- * participant.
+ * Sets an account's fee rates in an instrument (FEE-1). The rates apply to orders entered after this command. Account 0
+ * sets the default for accounts without their own rates, and instrument 0 sets the default for instruments without
+ * their own rates.
+ *
+ * <p>The response is FeesSet or CommandRejected. The command requires the MARKET_OPS role. Under logic version 1, the
+ * RISK role is sufficient for an account of the sender's participant.
  */
 public final class SetFees extends Command<SetFees> {
     private final MessageHeaderEncoder messageHeader = new MessageHeaderEncoder();
@@ -25,9 +27,9 @@ public final class SetFees extends Command<SetFees> {
     }
 
     /**
-     * Sets the account; 0, the default, for every account without rates of its own.
+     * Sets the account.
      *
-     * @param account the account.
+     * @param account the account id, or 0, the default, for all accounts without their own rates.
      * @return this.
      */
     public SetFees account(final int account) {
@@ -36,10 +38,10 @@ public final class SetFees extends Command<SetFees> {
     }
 
     /**
-     * Sets the rates; a negative one is a rebate.
+     * Sets the fee rates. A negative rate is a rebate.
      *
-     * @param makerRate of what a resting order trades, in millionths of the notional.
-     * @param takerRate of what an incoming order trades, in millionths of the notional.
+     * @param makerRate the rate for resting orders, in millionths of the notional.
+     * @param takerRate the rate for incoming orders, in millionths of the notional.
      * @return this.
      */
     public SetFees rates(final int makerRate, final int takerRate) {

@@ -6,9 +6,11 @@ import io.everbook.protocol.SetMarketMakerProtectionEncoder;
 import org.agrona.MutableDirectBuffer;
 
 /**
- * Limits what the session's quotes in the command's instrument may trade within a rolling window; at the limit they are
- * cancelled, and new ones refused until this command comes again (MMP-1). Answered by MarketMakerProtectionSet or
- * CommandRejected. Needs the TRADER role.
+ * Limits the quantity that the session's quotes in the command's instrument may trade within a rolling window (MMP-1).
+ * When the limit is reached, the quotes are cancelled, and new quotes are rejected until the session sends this command
+ * again.
+ *
+ * <p>The response is MarketMakerProtectionSet or CommandRejected. The command requires the TRADER role.
  */
 public final class SetMarketMakerProtection extends Command<SetMarketMakerProtection> {
     private final MessageHeaderEncoder messageHeader = new MessageHeaderEncoder();
@@ -23,9 +25,9 @@ public final class SetMarketMakerProtection extends Command<SetMarketMakerProtec
     }
 
     /**
-     * Sets the limit; without this call there is none.
+     * Sets the limit. By default there is none.
      *
-     * @param quantityLimit in the instrument's quantity unit; 0: no protection.
+     * @param quantityLimit the limit in quantity units, or 0 to disable the protection.
      * @param windowNs the rolling window, in nanoseconds of engine time.
      * @return this.
      */

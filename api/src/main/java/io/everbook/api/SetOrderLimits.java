@@ -6,10 +6,10 @@ import io.everbook.protocol.SetOrderLimitsEncoder;
 import org.agrona.MutableDirectBuffer;
 
 /**
- * Chooses how the order limits of the command's instrument apply in the cases where venues differ. It replaces all
- * four options and leaves live orders as they are.
+ * Chooses how the order limits of the command's instrument apply in the cases where venues differ. It replaces all four
+ * options and leaves live orders as they are.
  *
- * <p>Answered by CommandAccepted or CommandRejected. Needs logic version 7 and the MARKET_OPS role.
+ * <p>The response is CommandAccepted or CommandRejected. The command requires logic version 7 and the MARKET_OPS role.
  */
 public final class SetOrderLimits extends Command<SetOrderLimits> {
     private final MessageHeaderEncoder messageHeader = new MessageHeaderEncoder();

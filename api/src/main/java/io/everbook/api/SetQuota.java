@@ -6,10 +6,10 @@ import io.everbook.protocol.SetQuotaEncoder;
 import org.agrona.MutableDirectBuffer;
 
 /**
- * Bounds what a participant may ask of the sites, in place of the bounds that it had. The operator has none.
+ * Replaces a participant's connection and rate limits. The operator is not subject to a quota.
  *
- * <p>Answered by CommandAccepted or CommandRejected. Needs several sites on logic version 3, and
- * the SYSTEM role.
+ * <p>The response is CommandAccepted or CommandRejected. The command requires a replicated exchange, logic version 3
+ * and the SYSTEM role.
  */
 public final class SetQuota extends Command<SetQuota> {
     private final MessageHeaderEncoder messageHeader = new MessageHeaderEncoder();
@@ -28,7 +28,7 @@ public final class SetQuota extends Command<SetQuota> {
     /**
      * Sets the participant.
      *
-     * @param participant its id.
+     * @param participant the participant id.
      * @return this.
      */
     public SetQuota participant(final int participant) {
@@ -37,9 +37,9 @@ public final class SetQuota extends Command<SetQuota> {
     }
 
     /**
-     * Sets how many connections it may have; a further one is refused.
+     * Limits the participant's concurrent connections. Further connections are refused.
      *
-     * @param connections at once; 0, the default: no limit.
+     * @param connections the maximum number, or 0, the default, for no limit.
      * @return this.
      */
     public SetQuota connections(final int connections) {
@@ -48,9 +48,9 @@ public final class SetQuota extends Command<SetQuota> {
     }
 
     /**
-     * Sets how many commands all its connections may send; one that sends more is closed.
+     * Limits the total command rate of the participant's connections. A connection that exceeds it is closed.
      *
-     * @param messages a second; 0, the default: no limit.
+     * @param messages the commands per second, or 0, the default, for no limit.
      * @return this.
      */
     public SetQuota messages(final int messages) {
@@ -59,9 +59,10 @@ public final class SetQuota extends Command<SetQuota> {
     }
 
     /**
-     * Sets how often it may ask a site for missed events, for outcomes and for drop copies; more isn't answered.
+     * Limits the rate of the participant's requests to a site for missed events, outcomes and drop copies. Requests
+     * above the limit receive no response.
      *
-     * @param questions a second, of each of the three; 0, the default: no limit.
+     * @param questions the requests per second for each of the three kinds, or 0, the default, for no limit.
      * @return this.
      */
     public SetQuota questions(final int questions) {

@@ -7,10 +7,11 @@ import io.everbook.protocol.Steering;
 import org.agrona.MutableDirectBuffer;
 
 /**
- * Holds a re-opening, takes it back or on, or halts instruments as an outage does (rule REO-3).
+ * Pauses a reopening plan, moves it back or forward, or halts instruments as an outage would (rule REO-3).
  *
- * <p>Answered by CommandAccepted, behind an InstrumentStateChanged to the operator for each instrument that moves, or
- * by CommandRejected. Needs logic version 4 and the MARKET_OPS role.
+ * <p>The response is CommandAccepted or CommandRejected. Before CommandAccepted, the operator receives an
+ * InstrumentStateChanged for each instrument that changes state. The command requires logic version 4 and the
+ * MARKET_OPS role.
  */
 public final class SteerReopening extends Command<SteerReopening> {
     private final MessageHeaderEncoder messageHeader = new MessageHeaderEncoder();
@@ -25,10 +26,10 @@ public final class SteerReopening extends Command<SteerReopening> {
     }
 
     /**
-     * Sets a range of instruments, in place of one or all.
+     * Selects a range of instruments instead of one instrument or all.
      *
-     * @param first the lowest id.
-     * @param last  the highest.
+     * @param first the lowest instrument id.
+     * @param last the highest instrument id.
      * @return this.
      */
     public SteerReopening instruments(final int first, final int last) {
@@ -37,9 +38,9 @@ public final class SteerReopening extends Command<SteerReopening> {
     }
 
     /**
-     * Sets what is done.
+     * Sets the action to take.
      *
-     * @param steering HOLD unless set.
+     * @param steering the action; the default is HOLD.
      * @return this.
      */
     public SteerReopening steering(final Steering steering) {

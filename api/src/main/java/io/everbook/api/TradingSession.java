@@ -1,59 +1,58 @@
 package io.everbook.api;
 
 /**
- * A logged-on trading session: commands go in numbered, each is decided exactly once, and every event to the session
- * reaches its listener once and in order, whatever fails in between.
+ * A logged-on trading session. The session numbers its commands, and each command is decided exactly once. Every event
+ * for the session is delivered to its listener once and in order, even across failures.
  *
- * <p>One thread uses a session. Nothing here blocks: the owner calls {@link #poll()} in its duty cycle, and the
- * listener is called from there or from {@link #submit(Command)}.
+ * <p>A session must be used by a single thread. No method blocks. The application calls {@link #poll()} in its duty
+ * cycle, and the listener is called from that method or from {@link #submit(Command)}.
  */
 public interface TradingSession extends AutoCloseable {
-    /** {@link #submit(Command)}: as many commands are unanswered as the session's window holds; poll and try again. */
+    /** Returned by {@link #submit(Command)} when the window of commands in flight is full. Poll and try again. */
     long WINDOW_FULL = -1;
-    /** {@link #submit(Command)}: not connected or not logged on at the moment; poll and try again. */
+    /** Returned by {@link #submit(Command)} while the session is not connected or not logged on. Poll and try again. */
     long NOT_CONNECTED = -2;
-    /** {@link #submit(Command)}: the transport takes no more at the moment; poll and try again. */
+    /** Returned by {@link #submit(Command)} when the transport applies back pressure. Poll and try again. */
     long BACK_PRESSURED = -3;
-    /** {@link #submit(Command)}: the session is closed for good. */
+    /** Returned by {@link #submit(Command)} when the session is permanently closed. */
     long CLOSED = -4;
     /**
-     * {@link #submit(Command)}: the disk of an exchange in the same process is short of space; what ends orders or
-     * halts trading is still taken, anything else is not.
+     * Returned by {@link #submit(Command)} when an embedded exchange is short of disk space. Only commands that cancel
+     * orders or halt trading can still be submitted.
      */
     long NO_SPACE = -5;
 
-    /**
-     * The session's id.
-     *
-     * @return the id.
-     */
+    /** {@return the session id} */
     int session();
 
     /**
-     * Submits a command. What returns a number will be decided exactly once, or is answered by the listener as not
-     * sequenced; what returns a negative value was not taken and consumed no number.
+     * Submits a command. If the result is positive, the command will be decided exactly once, or the listener is
+     * notified that it was not sequenced. If the result is negative, the command was not submitted and has not used a
+     * command number.
      *
-     * @param command to encode and send; the caller may reuse it at once.
-     * @return the command's number, above 0; or one of the negative values above.
+     * @param command the command to encode and send; the caller may reuse it as soon as this method returns.
+     * @return the command number, above 0, or one of {@link #WINDOW_FULL}, {@link #NOT_CONNECTED},
+     *     {@link #BACK_PRESSURED}, {@link #CLOSED} and {@link #NO_SPACE}.
      */
     long submit(Command<?> command);
 
     /**
-     * Does what is due: receives, delivers events, reconnects, fills gaps.
+     * Performs one duty cycle: receives messages, delivers events, reconnects and fills sequence gaps.
      *
      * @return the amount of work done, 0 when idle.
      */
     int poll();
 
     /**
-     * The number of submitted commands whose outcome is not known yet.
+     * Returns the number of submitted commands whose outcome is not known yet.
      *
      * @return the count, from 0 to the session's window.
      */
     int unanswered();
 
     /**
-     * Ends the use of the session on this side. Its orders stay; its numbers go on with the next logon.
+     * Closes this handle to the session. Orders remain in the book unless the session has cancel-on-disconnect. Command
+     * and event numbers continue at the next logon.
      */
     @Override
     void close();

@@ -9,8 +9,10 @@ import java.nio.ByteOrder;
 import java.util.zip.Checksum;
 
 /**
- * The 64-bit xxHash of a range of bytes, as its specification defines it (xxHash fast digest algorithm, revision
- * 0.1.1): the checksum of journal records and the digest of commands. A pure function; allocates nothing.
+ * Computes the 64-bit xxHash (xxHash fast digest algorithm, revision 0.1.1), which is the checksum of journal records.
+ * The static methods are pure functions and do not allocate memory.
+ *
+ * @hidden
  */
 public final class Xxh64 {
     private static final long PRIME_1 = 0x9E3779B185EBCA87L;
@@ -27,10 +29,10 @@ public final class Xxh64 {
     /**
      * Hashes a range of bytes.
      *
-     * @param buffer holding them.
-     * @param offset of the first.
-     * @param length how many.
-     * @param seed   chained values give each record the one before as its seed.
+     * @param buffer the buffer that contains the bytes.
+     * @param offset the offset of the first byte.
+     * @param length the number of bytes.
+     * @param seed the seed; the journal chains its records by passing the previous checksum.
      * @return the hash.
      */
     public static long hash(final DirectBuffer buffer, final int offset, final int length, final long seed) {
@@ -39,18 +41,18 @@ public final class Xxh64 {
     }
 
     /**
-     * Hashes a range of memory off the heap, without any check.
+     * Hashes a range of off-heap memory, without bounds checks.
      *
-     * @param address of the first byte.
-     * @param length  how many.
-     * @param seed    as above.
+     * @param address the address of the first byte.
+     * @param length the number of bytes.
+     * @param seed the seed.
      * @return the hash.
      */
     public static long hash(final long address, final int length, final long seed) {
         return hash(null, address, length, seed);
     }
 
-    /** Every read below is within the bounds that were checked, once for all. */
+    /** Reads without bounds checks, because the caller is responsible for the whole range. */
     private static long hash(final byte[] array, final long address, final int length, final long seed) {
         final long end = address + length;
         final long stripesEnd = address + (length & -STRIPE);
@@ -132,7 +134,11 @@ public final class Xxh64 {
         return h ^ (h >>> 32);
     }
 
-    /** The same hash with seed 0, of a stream of any length. Not thread safe. */
+    /**
+     * The same hash with seed 0, of a stream of any length. This class is not thread safe.
+     *
+     * @hidden
+     */
     @Internal
     public static final class Streaming implements Checksum {
         private static final long BASE = BufferUtil.ARRAY_BASE_OFFSET;

@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 
 /**
- * Keeps the machine's other users out of directories that hold orders, trades or credentials. Stateless.
+ * Keeps the machine's other users out of directories that hold orders, trades or credentials. This class is stateless.
  */
 public final class PrivateDirectories {
     private PrivateDirectories() {

@@ -12,7 +12,7 @@ import java.util.function.Consumer;
 /**
  * A snapshot that arrives from a site in parts. Sites serve their newest snapshot at or below a sequence, from an
  * offset on. This class chooses both, so that an interrupted transfer continues in the same file even if the site has
- * written a newer one, and so that a damaged snapshot is followed by an older one. Not thread safe.
+ * written a newer one, and so that a damaged snapshot is followed by an older one. This class is not thread safe.
  */
 public final class SnapshotDownload {
     private final Path file;

@@ -18,7 +18,8 @@ import java.nio.file.Path;
 /**
  * Reads the records of an engine snapshot through a small buffer, so that the file may have any size. The layout is
  * drawn in {@code io.everbook.embedded.SnapshotFile}. The hash is at the end of the file: records can be trusted only
- * after {@link #verify}. Every failure is an {@link EverbookException} that names the file. Not thread safe.
+ * after {@link #verify}. Every failure is an {@link EverbookException} that names the file. This class is not thread
+ * safe.
  */
 public final class SnapshotInput implements AutoCloseable {
     /** The first eight bytes of a snapshot. */
@@ -42,10 +43,10 @@ public final class SnapshotInput implements AutoCloseable {
     private boolean isAtEnd;
 
     /**
-     * What a snapshot says about itself.
+     * The metadata stored in a snapshot.
      *
      * @param sequence of the last command in the state.
-     * @param chain    the journal's checksum at that sequence.
+     * @param chain the journal's checksum at that sequence.
      * @param fullHash of the engine's state.
      */
     public record Summary(long sequence, long chain, long fullHash) {
@@ -69,7 +70,7 @@ public final class SnapshotInput implements AutoCloseable {
      * Reads a whole snapshot and checks its hash.
      *
      * @param file the snapshot.
-     * @return what it says about itself.
+     * @return the snapshot's metadata.
      */
     public static Summary verify(final Path file) {
         try (SnapshotInput input = new SnapshotInput(file)) {

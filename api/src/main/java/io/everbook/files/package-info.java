@@ -1,4 +1,4 @@
 /**
- * File permissions and snapshot input that all modules share. Not part of the promised API.
+ * File permissions and snapshot input that all modules share. This package is not part of the supported API.
  */
 package io.everbook.files;

@@ -2,7 +2,8 @@ package io.everbook.logging;
 
 /**
  * The launcher's logging backend: status lines go to standard output, warnings and errors to standard error. Only the
- * launcher registers it as a service, so an application that uses the libraries keeps its own backend. Thread safe.
+ * launcher registers it as a service, so an application that uses the libraries keeps its own backend. This class is
+ * thread safe.
  */
 public class ConsoleLoggerFinder extends System.LoggerFinder {
     /** Called by the service loader. */

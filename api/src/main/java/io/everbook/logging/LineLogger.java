@@ -9,7 +9,7 @@ import java.util.function.Function;
 
 /**
  * Prints messages in the format that operators parse: {@code WARN}, {@code ERROR} or {@code FATAL}, then the text.
- * Status lines have no prefix. It flushes each message, because the process may halt next. Thread safe.
+ * Status lines have no prefix. It flushes each message, because the process may halt next. This class is thread safe.
  */
 final class LineLogger implements System.Logger {
     private final String name;

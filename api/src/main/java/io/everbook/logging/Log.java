@@ -5,7 +5,7 @@ import java.util.ResourceBundle;
 
 /**
  * A {@link System.Logger} with one method for each of Everbook's severities. It implements that interface so that
- * logging backends skip it when they look for the caller. Thread safe.
+ * logging backends skip it when they look for the caller. This class is thread safe.
  */
 public final class Log implements System.Logger {
     /** Marks a fatal error, for which {@link System.Logger} has no level. */

@@ -5,6 +5,8 @@ import java.lang.annotation.Documented;
 /**
  * Marks a declaration that is public only because another package uses it. It is not part of the supported API and can
  * change in any release.
+ *
+ * @hidden
  */
 @Internal
 @Documented

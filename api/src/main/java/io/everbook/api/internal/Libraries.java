@@ -2,7 +2,9 @@ package io.everbook.api.internal;
 
 import java.util.Optional;
 
-/** Finds out whether and how the application has loaded a library. Thread safe. */
+/**
+ * Finds out whether and how the application has loaded a library. This class is thread safe.
+ */
 public final class Libraries {
     private Libraries() {
     }

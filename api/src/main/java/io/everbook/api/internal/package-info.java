@@ -1,2 +1,4 @@
-/** Shared by the modules of Everbook. Nothing here is part of the supported API. */
+/**
+ * Utilities that Everbook's modules share. This package is not part of the supported API.
+ */
 package io.everbook.api.internal;

@@ -14,10 +14,11 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * The link to an Aeron Cluster: a {@link LeaderSearch}, then the {@link ClusterConnection} that it has found.
+ * Connects a client to an Aeron Cluster. It runs a {@link LeaderSearch} and then uses the resulting
+ * {@link ClusterConnection}. It is used only by the client's thread.
  */
 final class AeronClusterLink implements ClusterLink {
-    /** Aeron asks again for a lost packet after a hundred times this: by default 800 times in a round trip of 80 ms. */
+    /** Aeron repeats a NAK after 100 times this delay. With the default it would send 800 in an 80 ms round trip. */
     private static final String FAR = "|nak-delay=300us";
     private static final int TIMEOUTS_A_MOVE = 4;
 
@@ -80,8 +81,9 @@ final class AeronClusterLink implements ClusterLink {
     }
 
     /**
-     * New members are all alive, and busy: to ask each of them, or to begin anew, would only keep them longer. The
-     * lowest has the first word in their election, and another would send the client there.
+     * Searches for the leader after a planned migration. The new members are alive but busy, so contacting all of them
+     * or restarting the search would only delay them. The member with the lowest id stands for election first, and the
+     * others would redirect the client to it.
      */
     private LeaderSearch follow(final Aeron aeron, final List<SiteAddress> members) {
         final long timeoutNs = config.timeouts().connectTimeoutNs();

@@ -10,8 +10,9 @@ import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.SleepingMillisIdleStrategy;
 
 /**
- * The Aeron client in use: the embedder's, or one of our own that is made anew when its media driver has died and
- * another runs in its place. With it, what all links of one client share.
+ * Holds the Aeron client and the site addresses that all links of one client share. If the application has not supplied
+ * an Aeron client, this class creates one, and recreates it after the media driver has been restarted. It is used only
+ * by the client's thread.
  */
 final class AeronHolder implements AutoCloseable {
     private static final long RETRY_INTERVAL_NS = 100_000_000L;
@@ -37,7 +38,7 @@ final class AeronHolder implements AutoCloseable {
         return sites;
     }
 
-    /** The Aeron client, or null as long as there is none to use. */
+    /** Returns the Aeron client, or null while none is available. */
     Aeron aeron() {
         if (null != aeron && !aeron.isClosed()) {
             return aeron;

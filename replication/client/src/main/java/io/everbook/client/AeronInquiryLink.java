@@ -14,13 +14,14 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The inquiry endpoints over Aeron: a publication to each site, and one subscription on a free port for the answers.
- * They are made in the background, and made anew when the Aeron client was.
+ * Connects to the sites' inquiry ports over Aeron, with one publication per site and one subscription on an ephemeral
+ * port for the responses. They are created asynchronously, and recreated when the Aeron client is replaced. It is used
+ * only by the client's thread.
  */
 final class AeronInquiryLink implements InquiryLink {
-    /** Status and replays. */
+    /** The stream id for status and replay requests. */
     static final int INQUIRIES = 20;
-    /** What became of commands, orders and trades. */
+    /** The stream id for queries about the outcomes of commands, orders and trades. */
     static final int OUTCOMES = 22;
 
     private static final String CHANNEL = "aeron:udp?term-length=64k|alias=everbook-inquiries|endpoint=";
@@ -38,7 +39,7 @@ final class AeronInquiryLink implements InquiryLink {
     private Aeron aeron;
     private Listener listener;
 
-    /** To one site. */
+    /** The publication to one site. */
     private final class Way implements AutoCloseable {
         private final SiteAddress site;
         private long registration = Aeron.NULL_VALUE;
@@ -85,7 +86,10 @@ final class AeronInquiryLink implements InquiryLink {
         address();
     }
 
-    /** The exchange is silent while it moves: the way to a site that it names is opened when there is a question. */
+    /**
+     * Updates the routes to the known sites. The route to a new site is opened by its first request, so that it adds no
+     * work during the outage of a planned migration.
+     */
     private void address() {
         sites = holder.sites().all();
         for (int i = 0; i < sites.size(); i++) {

@@ -6,8 +6,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Compares the history that answers a logon with the one that the session has seen so far. Sites of older builds
- * announce no lineage, and then only the generation numbers are compared. Used by the client's thread.
+ * Compares the history of the site that responds to a logon with the history that the session has seen so far. Sites of
+ * older builds announce no lineage, in which case only the generation numbers are compared. It is used only by the
+ * client's thread.
  */
 final class AncestryCheck {
     /** The generations that the session has followed and then given up as void. */
@@ -24,7 +25,7 @@ final class AncestryCheck {
         announced = lineage;
     }
 
-    /** The session continues in the history that has answered. */
+    /** Continues the session in the responding site's history. */
     void accept(final int generation) {
         if (isComparable()) {
             known.links().stream().filter(link -> !link.isAbandoned() && !announced.keeps(link)
@@ -35,7 +36,7 @@ final class AncestryCheck {
         }
     }
 
-    /** Whether the session has seen a history that replaced or outranks the one that answers. */
+    /** Returns whether the session has seen a history that replaced or outranks the responding site's. */
     boolean isOutdated(final int seen, final int answering) {
         if (!isComparable()) {
             return answering < seen;
@@ -50,7 +51,7 @@ final class AncestryCheck {
         return common == null ? seen : common.generation();
     }
 
-    /** Why no {@link Loss} can describe the difference between the two histories, or null if one can. */
+    /** Returns why no {@link Loss} can describe the difference between the two histories, or null if one can. */
     String conflict() {
         if (!isComparable()) {
             return null;

@@ -1,7 +1,8 @@
 package io.everbook.client;
 
 /**
- * Waits that double with each failure, up to a bound.
+ * Computes an exponential backoff: the delay doubles after each failure, up to a maximum. This class is not thread
+ * safe.
  */
 final class Backoff {
     private final long minNs;

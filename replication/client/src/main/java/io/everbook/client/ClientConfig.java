@@ -14,12 +14,15 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * The settings of an {@link ExchangeClient}: fluent, concluded once, then unchangeable.
+ * The configuration of an {@link ExchangeClient}. The members, session, participant, secret and listener are required,
+ * as is either an Aeron client or a media driver's directory.
+ *
+ * <p>After {@link #conclude()}, every setter throws an {@link EverbookException}. This class is not thread safe.
  */
 public final class ClientConfig {
-    /** {@link #resumeFromEvent(long)}: every event the session ever had. */
+    /** The value for {@link #resumeFromEvent(long)} that delivers all of the session's events, from the first. */
     public static final long ALL_EVENTS = 1;
-    /** {@link #resumeFromEvent(long)}: only events after those the session has when the client logs on first. */
+    /** The value for {@link #resumeFromEvent(long)} that delivers only events after this client's first logon. */
     public static final long NEW_EVENTS = 0;
 
     private static final Pattern IP = Pattern.compile("\\d{1,3}(\\.\\d{1,3}){3}|\\[[0-9a-fA-F:.]+\\]");
@@ -51,18 +54,16 @@ public final class ClientConfig {
     private NanoClock nanoClock = SystemNanoClock.INSTANCE;
     private EpochNanoClock epochClock;
 
-    /**
-     * Creates settings with their defaults.
-     */
+    /** Creates a configuration with default values. */
     public ClientConfig() {
     }
 
     /**
      * Adds a site.
      *
-     * @param id              the site's member id.
-     * @param ingressEndpoint where it takes commands, as {@code ip:port}.
-     * @param inquiryEndpoint where it takes inquiries, as {@code ip:port}.
+     * @param id the site's member id.
+     * @param ingressEndpoint the endpoint on which the site receives commands, as {@code ip:port}.
+     * @param inquiryEndpoint the site's inquiry port, as {@code ip:port}.
      * @return this.
      */
     public ClientConfig member(final int id, final String ingressEndpoint, final String inquiryEndpoint) {
@@ -72,8 +73,8 @@ public final class ClientConfig {
     }
 
     /**
-     * Adds every site of a site's {@code cluster.members} setting: entries separated by semicolons, each
-     * {@code name=id@address:port} or {@code id,name,ingress,consensus,log,catchup,archive,inquiry}.
+     * Adds all sites listed in a {@code cluster.members} setting. Entries are separated by semicolons, and each has the
+     * form {@code name=id@address:port} or {@code id,name,ingress,consensus,log,catchup,archive,inquiry}.
      *
      * @param clusterMembers the setting's value.
      * @return this.
@@ -85,7 +86,7 @@ public final class ClientConfig {
     }
 
     /**
-     * Adds the standbys, so that the client finds the exchange after a promotion or a planned move.
+     * Adds the standbys, so that the client can find the exchange after a promotion or a planned migration.
      *
      * @param clusterStandbys a site's {@code cluster.standbys} setting.
      * @return this.
@@ -102,7 +103,8 @@ public final class ClientConfig {
     }
 
     /**
-     * Sets who is told what a promotion has lost. Without one, such a loss ends the client as DIVERGED.
+     * Sets the listener that is notified when a promotion has lost acknowledged commands or delivered events. Without a
+     * listener, such a loss stops the client in the state {@link ClientState#DIVERGED}.
      *
      * @param lossListener called on the thread that polls.
      * @return this.
@@ -118,7 +120,7 @@ public final class ClientConfig {
     }
 
     /**
-     * Names the trading session to log on.
+     * Sets the trading session to log on to.
      *
      * @param session the session's id, above 0.
      * @return this.
@@ -134,7 +136,7 @@ public final class ClientConfig {
     }
 
     /**
-     * Names the participant the session belongs to.
+     * Sets the participant that owns the session.
      *
      * @param participant the participant's id, above 0.
      * @return this.
@@ -150,7 +152,7 @@ public final class ClientConfig {
     }
 
     /**
-     * Sets the participant's secret, or its private key; with the participant it makes the {@link Credentials}.
+     * Sets the participant's shared secret or private key. See {@link Credentials}.
      *
      * @param secret the secret, or {@code ed25519:KEY}; ASCII, without a line break.
      * @return this.
@@ -166,7 +168,7 @@ public final class ClientConfig {
     }
 
     /**
-     * Sets the partition the commands are for; 1 by default.
+     * Sets the partition to which commands are addressed. The default is 1.
      *
      * @param partition from 1 to 32,767.
      * @return this.
@@ -182,7 +184,7 @@ public final class ClientConfig {
     }
 
     /**
-     * Sets what receives the session's events.
+     * Sets the listener for the session's events.
      *
      * @param listener called on the thread that polls or submits.
      * @return this.
@@ -198,7 +200,7 @@ public final class ClientConfig {
     }
 
     /**
-     * Sets what is told how the client keeps the session whole; none by default.
+     * Sets an observer for connection changes, resends and replays. By default there is none.
      *
      * @param observer called on the thread that polls or submits.
      * @return this.
@@ -214,7 +216,7 @@ public final class ClientConfig {
     }
 
     /**
-     * Sets who is told the answers to {@link ExchangeClient#askOutcome(long)} and its like; nobody unless set.
+     * Sets the listener for responses to queries such as {@link ExchangeClient#askOutcome(long)}. The default is none.
      *
      * @param outcomeListener called on the client's thread.
      * @return this.
@@ -230,8 +232,8 @@ public final class ClientConfig {
     }
 
     /**
-     * Gives the Aeron client to use, which may be shared and stays the caller's to close. Without one the client
-     * connects its own to the media driver of {@link #aeronDirectory(String)}.
+     * Sets the Aeron client to use. It may be shared, and the caller remains responsible for closing it. If none is
+     * set, the client connects to the media driver in {@link #aeronDirectory(String)}.
      *
      * @param aeron the Aeron client.
      * @return this.
@@ -247,7 +249,7 @@ public final class ClientConfig {
     }
 
     /**
-     * Names the directory of the running media driver to connect to, where no Aeron client is given.
+     * Sets the directory of a running media driver. It is used only if no Aeron client is set.
      *
      * @param aeronDirectory the directory.
      * @return this.
@@ -263,9 +265,9 @@ public final class ClientConfig {
     }
 
     /**
-     * Sets this machine's address as the sites reach it; 127.0.0.1 by default. Events come to a free port of it.
+     * Sets this host's address, to which the sites send events on an ephemeral port. The default is 127.0.0.1.
      *
-     * @param localAddress an IP address, never a name.
+     * @param localAddress an IP address; host names are not resolved.
      * @return this.
      */
     public ClientConfig localAddress(final String localAddress) {
@@ -279,7 +281,7 @@ public final class ClientConfig {
     }
 
     /**
-     * Sets how many commands may be unanswered; 64 by default. The smaller of this and the session's window holds.
+     * Limits the commands in flight. The default is 64. The session's window at the exchange applies if it is smaller.
      *
      * @param window a power of two from 1 to 4,096.
      * @return this.
@@ -295,16 +297,15 @@ public final class ClientConfig {
     }
 
     /**
-     * Sets whether commands travel together: off by default, so that {@link ExchangeClient#submit} sends each at once.
+     * Sets whether commands are sent in batches, which increases throughput. By default each is sent immediately.
      *
-     * <p>With it, submitted commands leave in as few messages as hold them: as soon as they fill a packet, and the rest
-     * at the end of the next {@link ExchangeClient#poll()}, with what the listener submitted during it. The sites then
-     * agree on one message where they would on a dozen, and take several times as many commands a second. So poll as
-     * soon as there is nothing more to submit: a command alone is then as quick as without. Back-pressure, and the
-     * pause while the leadership moves, are waited out in the window, so that {@link ExchangeClient#BACK_PRESSURED} is
-     * never the answer.
      *
-     * @param batching whether they do.
+     * <p>A batch is sent when it fills a packet, or else at the end of the next {@link ExchangeClient#poll()},
+     * including any commands that the listener has submitted. Poll as soon as there is nothing more to submit, so that
+     * a single command is not delayed. During back pressure or a switchover, commands wait in the window, so
+     * {@link ExchangeClient#submit} never returns {@link ExchangeClient#BACK_PRESSURED}.
+     *
+     * @param batching true to enable batching.
      * @return this.
      */
     public ClientConfig batching(final boolean batching) {
@@ -318,9 +319,9 @@ public final class ClientConfig {
     }
 
     /**
-     * Sets how commands that the log holds are asked for after a failover; by replay by default.
+     * Sets how the client recovers the responses that it missed during a failover.
      *
-     * @param inDoubt by replay, or by sending again as well.
+     * @param inDoubt the recovery method; the default is {@link InDoubt#ASK_BY_REPLAY}.
      * @return this.
      */
     public ClientConfig inDoubt(final InDoubt inDoubt) {
@@ -334,10 +335,9 @@ public final class ClientConfig {
     }
 
     /**
-     * Sets the first event wanted by a client that has just started: {@link #ALL_EVENTS}, the default, or
-     * {@link #NEW_EVENTS}, or the number after the last one that an earlier process handled. Where the
-     * session has not even the event before it, nobody can have handled that: the client ends as
-     * {@link ClientState#DIVERGED}.
+     * Sets the first event that the client delivers. Use {@link #ALL_EVENTS} (the default), {@link #NEW_EVENTS}, or the
+     * number after the last event that a previous process handled. If the session does not have the preceding event,
+     * the client stops in the state {@link ClientState#DIVERGED}.
      *
      * @param resumeFromEvent an event number from 1, or 0 for new events only.
      * @return this.
@@ -353,10 +353,10 @@ public final class ClientConfig {
     }
 
     /**
-     * Sets the newest epoch known from earlier use; none by default. A site of a lower generation is refused, and a
-     * higher one says which events before {@link #resumeFromEvent(long)} it has lost.
+     * Sets the newest epoch that a previous process has seen. The client refuses a site of an older generation, and
+     * learns from a newer one which of the events before {@link #resumeFromEvent(long)} were lost.
      *
-     * @param epoch generation in the upper 16 bits, leadership term below.
+     * @param epoch a value of {@link ExchangeClient#epoch()}; by default there is none.
      * @return this.
      */
     public ClientConfig epoch(final long epoch) {
@@ -372,7 +372,7 @@ public final class ClientConfig {
     /**
      * Sets the timeouts.
      *
-     * @param timeouts not to be changed any more once these settings are concluded.
+     * @param timeouts the timeouts, which must not be changed after this configuration is concluded.
      * @return this.
      */
     public ClientConfig timeouts(final ClientTimeouts timeouts) {
@@ -386,9 +386,9 @@ public final class ClientConfig {
     }
 
     /**
-     * Sets the space for live events that arrive while a hole is being filled; 256 KiB by default.
+     * Sets the size of the buffer for live events that arrive while a sequence gap is being filled.
      *
-     * @param heldEventsLength bytes, at least 4,096.
+     * @param heldEventsLength the size in bytes, at least 4,096; the default is 256 KiB.
      * @return this.
      */
     public ClientConfig heldEventsLength(final int heldEventsLength) {
@@ -402,9 +402,9 @@ public final class ClientConfig {
     }
 
     /**
-     * Sets the clock that timeouts run by; the system's monotonic clock by default.
+     * Sets the clock for timeouts. The default is the system's monotonic clock.
      *
-     * @param nanoClock nanoseconds from any origin.
+     * @param nanoClock a clock in nanoseconds with any origin.
      * @return this.
      */
     public ClientConfig nanoClock(final NanoClock nanoClock) {
@@ -418,9 +418,9 @@ public final class ClientConfig {
     }
 
     /**
-     * Sets the clock that stamps send times.
+     * Sets the clock for the send times of commands.
      *
-     * @param epochClock nanoseconds since the epoch.
+     * @param epochClock a clock in nanoseconds since the Unix epoch.
      * @return this.
      */
     public ClientConfig epochClock(final EpochNanoClock epochClock) {
@@ -434,7 +434,7 @@ public final class ClientConfig {
     }
 
     /**
-     * Checks the settings and closes them to change.
+     * Validates the configuration and makes it unmodifiable.
      *
      * @return this.
      * @throws EverbookException if a setting is missing or out of its range; the message names it.
@@ -448,7 +448,7 @@ public final class ClientConfig {
         return this;
     }
 
-    /** Of a connection that has neither a session nor events of its own. */
+    /** Concludes the configuration for a {@link JournalClient}, which needs no session and no event listener. */
     ClientConfig concludeForJournal() {
         isForJournal = true;
         return conclude();
@@ -473,8 +473,7 @@ public final class ClientConfig {
         check(null != secret && StandardCharsets.US_ASCII.newEncoder().canEncode(secret), "secret is required and must"
             + " be ASCII");
         check(isForJournal || null != listener, "listener is required");
-        check(null != aeron || null != aeronDirectory, "either aeron (an Aeron client) or aeronDirectory (the"
-            + " directory of a media driver) is required");
+        check(null != aeron || null != aeronDirectory, "either aeron or aeronDirectory is required");
         check(IP.matcher(localAddress).matches(), "localAddress must be an IP address, but is " + localAddress);
     }
 

@@ -1,49 +1,49 @@
 package io.everbook.client;
 
 /**
- * What an {@link ExchangeClient} counts, see {@link ExchangeClient#counter(ClientCounter)}.
+ * The counters of an {@link ExchangeClient}. Read them with {@link ExchangeClient#counter(ClientCounter)}.
  */
 public enum ClientCounter {
-    /** Connections opened to a leader, the first included. */
+    /** Connections opened to a leader, including the first. */
     CONNECTS,
     /** Attempts to connect that failed. */
     CONNECT_FAILURES,
-    /** Connections given up or lost, each followed by another attempt. */
+    /** Connections that were lost or abandoned. Each is followed by another attempt to connect. */
     RECONNECTS,
     /** Changes of leader within a connection. */
     LEADER_CHANGES,
-    /** Logons answered. */
+    /** Successful logons. */
     LOGONS,
-    /** Logons sent again because no answer came in time. */
+    /** Logons that were repeated because the response was late or outdated. */
     LOGON_REPEATS,
-    /** Logons answered by a lower generation than one already seen, and not used. */
+    /** Logon responses that were ignored because they came from a superseded generation. */
     LOWER_GENERATIONS_REFUSED,
     /** Test requests sent. */
     TEST_REQUESTS,
-    /** Commands sent more than once, each time counted. */
+    /** Commands that were resent. Each resend is counted. */
     RESENDS,
-    /** AlreadyDecided received. */
+    /** AlreadyDecided responses received. */
     REPEATS_ANSWERED,
-    /** SEQUENCE_GAP received. */
+    /** Refusals with the reason SEQUENCE_GAP received. */
     SEQUENCE_GAPS,
     /** Numbered events delivered to the listener. */
     EVENTS_DELIVERED,
-    /** Numbered events received again and dropped. */
+    /** Duplicate numbered events that were dropped. */
     EVENTS_DUPLICATE,
-    /** Holes in the numbered events that were found. */
+    /** Gaps detected in the event numbers. */
     HOLES_FOUND,
-    /** Holes that were closed. */
+    /** Gaps in the event numbers that were filled. */
     HOLES_FILLED,
-    /** Numbered events that came by replay and were delivered. */
+    /** Numbered events delivered from a replay. */
     EVENTS_REPLAYED,
-    /** Replays asked for. */
+    /** Replays requested. */
     REPLAYS_ASKED,
-    /** Replays that timed out or ended incomplete, and were asked elsewhere. */
+    /** Replays that timed out or were incomplete, and were then requested from another site. */
     REPLAYS_FAILED,
-    /** Live events dropped while a hole was open because the space for them was full; they are replayed later. */
+    /** Live events that could not be buffered while a gap was being filled. They are replayed later. */
     HELD_EVENTS_DROPPED,
-    /** Submits not taken because the window was full, the client was not logged on, or the transport took no more. */
+    /** Calls of {@code submit} that failed because of a full window, a missing logon or back pressure. */
     SUBMITS_NOT_TAKEN,
-    /** Messages that could not be understood. */
+    /** Messages that could not be decoded or were not expected. */
     MESSAGES_UNKNOWN
 }

@@ -1,37 +1,38 @@
 package io.everbook.client;
 
 /**
- * What an {@link ExchangeClient} is doing. All but {@link #FENCED}, {@link #DIVERGED} and {@link #CLOSED}
- * lead back to {@link #LOGGED_ON} by themselves.
+ * The connection state of an {@link ExchangeClient}. Commands can be submitted only in {@link #LOGGED_ON}. The client
+ * returns to that state automatically from all states except the final ones: {@link #FENCED}, {@link #DIVERGED} and
+ * {@link #CLOSED}.
  */
 public enum ClientState {
-    /** Looking for the leader and opening a connection to it; commands are not taken. */
+    /** The client is searching for the leader and connecting to it. */
     CONNECTING,
-    /** Connected to a leader, the session's logon is sent and not answered yet; commands are not taken. */
+    /** The client is connected to a leader and is waiting for the response to its logon. */
     LOGGING_ON,
-    /** The session is bound to this connection: commands are taken, events arrive. */
+    /** The session is bound to this connection. Commands can be submitted, and events are delivered. */
     LOGGED_ON,
-    /** The leader went away; the connection is kept for the next leader to take over; commands are not taken. */
+    /** The leader has been lost. The client keeps the connection so that the next leader can take it over. */
     AWAITING_LEADER,
-    /** The connection was lost or refused; the next attempt waits for its time; commands are not taken. */
+    /** The connection was lost or refused, and the client is waiting before its next attempt. */
     BACKING_OFF,
-    /** Another logon of the same session took it over. It stays so: two owners must not take turns. */
+    /** Another logon has taken over the session. This state is final, so that two clients do not compete for it. */
     FENCED,
     /**
-     * The exchange knows fewer of the session's commands or events than were answered here, or than
-     * {@link ClientConfig#resumeFromEvent(long)} says: something acknowledged was lost, and no LossListener is set.
-     * Or every site has deleted the records of events that were missed, since the client was away for too long.
-     * It stays so; whoever owns the session decides how to go on.
+     * The client cannot continue the session's history. This state is final, and the application must decide how to
+     * proceed. The possible causes are:
+     * <ul>
+     * <li>The exchange has lost acknowledged commands or delivered events, and no {@link LossListener} is set.
+     * <li>The session has fewer events than {@link ClientConfig#resumeFromEvent(long)} implies.
+     * <li>The client was disconnected for so long that the sites have deleted the records of missed events.
+     * <li>The sites belong to another exchange, or to a fork whose difference no {@link Loss} can describe.
+     * </ul>
      */
     DIVERGED,
-    /** Closed by its owner. It stays so. */
+    /** The application has closed the client. This state is final. */
     CLOSED;
 
-    /**
-     * Does the client leave this state by itself?
-     *
-     * @return false if it never does.
-     */
+    /** {@return true if the client never leaves this state} */
     public boolean isFinal() {
         return FENCED == this || DIVERGED == this || CLOSED == this;
     }

@@ -1,11 +1,12 @@
 package io.everbook.client;
 
 /**
- * The times an {@link ExchangeClient} waits, in nanoseconds.
+ * The timeouts and intervals of an {@link ExchangeClient}. All values are in nanoseconds and must be above 0. This
+ * class is not thread safe.
  *
- * <p>The defaults are meant for sites that elect a new leader well under a second. What the media driver decides is not
- * set here: its {@code publicationConnectionTimeoutNs} (5 s) and {@code imageLivenessTimeoutNs} (10 s) only delay the
- * notice of a dead leader when no new one speaks up.
+ * <p>The defaults suit sites that elect a new leader in well under a second. The media driver's timeouts are configured
+ * separately. Its {@code publicationConnectionTimeoutNs} (5 s) and {@code imageLivenessTimeoutNs} (10 s) delay the
+ * detection of a dead leader only if no new leader announces itself.
  */
 public final class ClientTimeouts {
     private static final long MILLIS = 1_000_000L;
@@ -22,17 +23,15 @@ public final class ClientTimeouts {
     private long minBackoffNs = 10 * MILLIS;
     private long maxBackoffNs = 500 * MILLIS;
 
-    /**
-     * Creates them with their defaults.
-     */
+    /** Creates timeouts with default values. */
     public ClientTimeouts() {
     }
 
     /**
-     * Sets how long one attempt to find and reach the leader may take; 1 s by default. It also bounds the wait for the
-     * media driver when a new leader's channel is added.
+     * Sets the timeout for one attempt to find and connect to the leader. It also limits the wait for the media driver
+     * to add the channel to a new leader. The default is 1 s.
      *
-     * @param connectTimeoutNs nanoseconds.
+     * @param connectTimeoutNs the duration in nanoseconds.
      * @return this.
      */
     public ClientTimeouts connectTimeoutNs(final long connectTimeoutNs) {
@@ -45,10 +44,9 @@ public final class ClientTimeouts {
     }
 
     /**
-     * Sets how long a connection without a leader is kept for the next one before a new connection is made; 2 s by
-     * default.
+     * Sets how long a connection waits for a new leader before the client reconnects. The default is 2 s.
      *
-     * @param newLeaderTimeoutNs nanoseconds.
+     * @param newLeaderTimeoutNs the duration in nanoseconds.
      * @return this.
      */
     public ClientTimeouts newLeaderTimeoutNs(final long newLeaderTimeoutNs) {
@@ -61,9 +59,10 @@ public final class ClientTimeouts {
     }
 
     /**
-     * Sets when an unanswered logon is sent again, doubling each time up to eight times this; 100 ms by default.
+     * Sets how long the client waits for a logon response before it resends the logon. The wait doubles with each
+     * attempt, up to eight times this value. The default is 100 ms.
      *
-     * @param logonTimeoutNs nanoseconds.
+     * @param logonTimeoutNs the duration in nanoseconds.
      * @return this.
      */
     public ClientTimeouts logonTimeoutNs(final long logonTimeoutNs) {
@@ -76,10 +75,10 @@ public final class ClientTimeouts {
     }
 
     /**
-     * Sets how long the oldest unanswered command may wait, nothing arriving, before the session's numbers are asked
-     * for; 250 ms by default.
+     * Sets how long the oldest command may be without a response before the client sends a test request, which returns
+     * the session's last command and event numbers. The default is 250 ms.
      *
-     * @param answerTimeoutNs nanoseconds.
+     * @param answerTimeoutNs the duration in nanoseconds.
      * @return this.
      */
     public ClientTimeouts answerTimeoutNs(final long answerTimeoutNs) {
@@ -92,10 +91,10 @@ public final class ClientTimeouts {
     }
 
     /**
-     * Sets after how long without an outcome a command is told to be in doubt, see
-     * {@link ClientObserver#onOverdue(long, long)}; 10 s by default.
+     * Sets how long a command may be without a response before it is reported as in doubt to
+     * {@link ClientObserver#onOverdue(long, long)}. This is also the timeout of outcome queries. The default is 10 s.
      *
-     * @param outcomeTimeoutNs nanoseconds.
+     * @param outcomeTimeoutNs the duration in nanoseconds.
      * @return this.
      */
     public ClientTimeouts outcomeTimeoutNs(final long outcomeTimeoutNs) {
@@ -108,10 +107,10 @@ public final class ClientTimeouts {
     }
 
     /**
-     * Sets how long nothing may arrive, no command being unanswered, before the session's numbers are asked for; 1 s by
-     * default. It bounds how late a missed last event is found, and each question is a record of the journal.
+     * Sets how long the client may receive nothing before it sends a test request. The interval limits the time to
+     * detect that the most recent event was missed. Each test request adds a record to the journal. The default is 1 s.
      *
-     * @param testIntervalNs nanoseconds.
+     * @param testIntervalNs the duration in nanoseconds.
      * @return this.
      */
     public ClientTimeouts testIntervalNs(final long testIntervalNs) {
@@ -124,10 +123,10 @@ public final class ClientTimeouts {
     }
 
     /**
-     * Sets how long a logon or a question may stay unanswered, nothing else arriving, before the connection is given
-     * up; 2 s by default.
+     * Sets how long the client may receive nothing after a logon or a test request before it abandons the connection.
+     * The default is 2 s.
      *
-     * @param silenceTimeoutNs nanoseconds.
+     * @param silenceTimeoutNs the duration in nanoseconds.
      * @return this.
      */
     public ClientTimeouts silenceTimeoutNs(final long silenceTimeoutNs) {
@@ -140,10 +139,10 @@ public final class ClientTimeouts {
     }
 
     /**
-     * Sets how long a replay may make no progress before another site is asked; 200 ms by default, and twice as long
-     * after each round of all sites that brought nothing, up to sixteen times.
+     * Sets how long a replay may make no progress before the client tries another site. The timeout doubles each time
+     * that all sites have timed out, up to sixteen times this value. The default is 200 ms.
      *
-     * @param replayTimeoutNs nanoseconds.
+     * @param replayTimeoutNs the duration in nanoseconds.
      * @return this.
      */
     public ClientTimeouts replayTimeoutNs(final long replayTimeoutNs) {
@@ -156,10 +155,10 @@ public final class ClientTimeouts {
     }
 
     /**
-     * Sets how often the connection is kept alive when nothing is sent; 500 ms by default. The sites' session timeout
-     * must be longer.
+     * Sets the interval between keep-alive messages. It must be shorter than the sites' session timeout. The default is
+     * 500 ms.
      *
-     * @param keepAliveIntervalNs nanoseconds.
+     * @param keepAliveIntervalNs the duration in nanoseconds.
      * @return this.
      */
     public ClientTimeouts keepAliveIntervalNs(final long keepAliveIntervalNs) {
@@ -172,9 +171,10 @@ public final class ClientTimeouts {
     }
 
     /**
-     * Sets the wait after the first failed attempt, doubling with each; 10 ms by default.
+     * Sets the delay after the first failed attempt. The delay doubles after each further failure. The default is 10
+     * ms.
      *
-     * @param minBackoffNs nanoseconds.
+     * @param minBackoffNs the duration in nanoseconds.
      * @return this.
      */
     public ClientTimeouts minBackoffNs(final long minBackoffNs) {
@@ -187,9 +187,9 @@ public final class ClientTimeouts {
     }
 
     /**
-     * Sets the longest wait between attempts; 500 ms by default.
+     * Sets the maximum delay between attempts. The default is 500 ms.
      *
-     * @param maxBackoffNs nanoseconds.
+     * @param maxBackoffNs the duration in nanoseconds.
      * @return this.
      */
     public ClientTimeouts maxBackoffNs(final long maxBackoffNs) {

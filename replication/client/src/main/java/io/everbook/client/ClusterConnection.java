@@ -14,11 +14,12 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.NanoClock;
 
 /**
- * One connection to the cluster, from leader to leader. It ends when no new leader speaks up or listens in time, when
- * the cluster closes it, and when its position is used up.
+ * One connection to the cluster, which survives changes of leader. It ends if no new leader announces itself or becomes
+ * reachable in time, if the cluster closes it, or if its publication reaches the maximum position. It is used only by
+ * the client's thread.
  *
- * <p>Aeron Cluster's client makes the connection, but isn't polled. Told of a new leader, it waits for the media
- * driver inside its poll, and a gateway's thread would wait once for each of its sessions.
+ * <p>Aeron Cluster's client opens the connection, but is not polled. When the leader changes, that client blocks in its
+ * poll until the media driver responds, which would stall a gateway's thread once for each of its sessions.
  */
 final class ClusterConnection implements EgressListener, AutoCloseable {
     private static final int FRAGMENT_LIMIT = 10;
@@ -31,7 +32,7 @@ final class ClusterConnection implements EgressListener, AutoCloseable {
     private final FragmentHandler decoder;
     private ClusterLink.Listener listener;
     private Image speaker;
-    /** Null until the first leader has spoken. */
+    /** Null until a message from the first leader has arrived. */
     private Image leader;
     private boolean isWaiting;
     private long deadlineNs;
@@ -50,7 +51,7 @@ final class ClusterConnection implements EgressListener, AutoCloseable {
         return ingress;
     }
 
-    /** Why the connection is over, null while it lasts. */
+    /** Returns why the connection has ended, or null while it is open. */
     String end() {
         return end;
     }

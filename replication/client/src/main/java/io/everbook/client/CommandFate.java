@@ -1,17 +1,20 @@
 package io.everbook.client;
 
 /**
- * What a client knows of one of its session's commands, see {@link ExchangeClient#fate(long)}.
+ * The status of a command as far as the client knows it. See {@link ExchangeClient#fate(long)}.
  */
 public enum CommandFate {
-    /** The session has not got to this number: nothing was submitted under it. */
+    /** No command has been submitted with this number. */
     NOT_SUBMITTED,
-    /** Submitted, and its outcome has not come yet. */
+    /** The command has been submitted, and its response has not arrived yet. */
     UNANSWERED,
-    /** Unanswered for longer than the outcome timeout; it becomes ANSWERED once the exchange is reached again. */
+    /**
+     * The command has had no response for longer than the outcome timeout. It is resolved when the client reaches the
+     * exchange again.
+     */
     IN_DOUBT,
-    /** Its terminal response was given to the listener, or to an earlier owner of the session. */
+    /** The terminal response has been delivered to this client's listener or to an earlier client of the session. */
     ANSWERED,
-    /** It was acknowledged, and lost with a quorum: the {@link LossListener} was told. */
+    /** The command was acknowledged, but was then lost in a promotion. The {@link LossListener} has been notified. */
     LOST
 }

@@ -3,7 +3,7 @@ package io.everbook.client;
 import java.util.concurrent.atomic.AtomicLongArray;
 
 /**
- * One count for each {@link ClientCounter}: written by the client's thread, readable from any.
+ * Holds the value of each {@link ClientCounter}. The client's thread writes the values, and any thread may read them.
  */
 final class Counters {
     private final AtomicLongArray counts = new AtomicLongArray(ClientCounter.values().length);

@@ -15,15 +15,15 @@ import java.util.Arrays;
 import java.util.HexFormat;
 
 /**
- * How a participant proves who it is: by a secret that it shares with the sites and sends them, written
- * {@code participant:secret}, or by an Ed25519 key of its own, which never leaves its machine, written
- * {@code participant:ed25519:} and the private key in hexadecimal.
+ * The credentials with which a participant authenticates. They are either a shared secret, written as
+ * {@code participant:secret}, which is sent to the sites, or an Ed25519 private key, written as
+ * {@code participant:ed25519:KEY} with the key in hexadecimal, which never leaves the host.
  *
- * <p>With a key, a logon is the answer to a challenge that is never put twice, and a request is good for one address of
- * the answers alone: whoever hears them can open nothing. Not thread safe.
+ * <p>With a key, a logon signs a challenge that is never repeated, and a request is signed for one response address. An
+ * eavesdropper therefore cannot reuse either to gain access. This class is not thread safe.
  */
 public final class Credentials implements CredentialsSupplier {
-    /** Behind a participant's number and a colon: it proves itself by a key. */
+    /** The prefix, after the participant id and a colon, that marks credentials as an Ed25519 key. */
     public static final String KEY = "ed25519:";
 
     private static final byte[] KEY_HEADER = HexFormat.of().parseHex("302e020100300506032b657004220420");
@@ -41,11 +41,11 @@ public final class Credentials implements CredentialsSupplier {
     }
 
     /**
-     * Reads them.
+     * Parses credentials.
      *
      * @param credentials {@code participant:secret}, or {@code participant:ed25519:KEY}; ASCII.
      * @return the credentials.
-     * @throws EverbookException if they name a key that is none.
+     * @throws EverbookException if they contain an invalid private key.
      */
     public static Credentials of(final byte[] credentials) {
         final String text = new String(credentials, StandardCharsets.US_ASCII);
@@ -58,11 +58,11 @@ public final class Credentials implements CredentialsSupplier {
     }
 
     /**
-     * A private key as other programs read it.
+     * Converts a private key to the PKCS#8 format that other programs read.
      *
      * @param secret {@code ed25519:KEY}.
-     * @return the bytes of its PKCS#8, which PEM has in Base64.
-     * @throws IllegalArgumentException if the key isn't hexadecimal.
+     * @return the PKCS#8 bytes, which a PEM file contains in Base64.
+     * @throws IllegalArgumentException if the key is not hexadecimal.
      */
     public static byte[] pkcs8(final String secret) {
         final byte[] bytes = HexFormat.of().parseHex(secret.substring(KEY.length()).trim());
@@ -91,10 +91,10 @@ public final class Credentials implements CredentialsSupplier {
     }
 
     /**
-     * What a request carries.
+     * Returns the credentials to send with a request.
      *
-     * @param responseChannel where it is to be answered.
-     * @return the secret, or a signature that is good for this channel alone.
+     * @param responseChannel the Aeron channel for the response.
+     * @return the secret, or a signature that is valid only for this channel.
      */
     public byte[] forRequest(final byte[] responseChannel) {
         if (key == null) {
@@ -110,11 +110,11 @@ public final class Credentials implements CredentialsSupplier {
     }
 
     /**
-     * What is signed to log on.
+     * Builds the message that is signed for a logon.
      *
-     * @param participant who does.
-     * @param challenge   that the site has put.
-     * @return the bytes.
+     * @param participant the participant id.
+     * @param challenge the challenge that the site has sent.
+     * @return the bytes to sign.
      */
     public static byte[] logon(final String participant, final byte[] challenge) {
         final byte[] text = ascii("everbook logon " + participant + ' ');
@@ -124,21 +124,21 @@ public final class Credentials implements CredentialsSupplier {
     }
 
     /**
-     * What is signed to ask something.
+     * Builds the message that is signed for a request.
      *
-     * @param participant who does.
-     * @param endpoint    where the answers are to go, as {@link #endpoint} tells it.
-     * @return the bytes.
+     * @param participant the participant id.
+     * @param endpoint the response address, as returned by {@link #endpoint}.
+     * @return the bytes to sign.
      */
     public static byte[] request(final String participant, final String endpoint) {
         return ascii("everbook request " + participant + ' ' + endpoint);
     }
 
     /**
-     * Where a channel leads.
+     * Extracts the endpoint from an Aeron channel.
      *
-     * @param channel of Aeron.
-     * @return address:port, or {@code ipc} within a machine.
+     * @param channel the channel URI.
+     * @return {@code address:port}, or {@code ipc} if the channel has no endpoint.
      */
     public static String endpoint(final String channel) {
         return ChannelUri.parse(channel).get(CommonContext.ENDPOINT_PARAM_NAME, "ipc");

@@ -16,7 +16,8 @@ import io.everbook.protocol.TestResponseDecoder;
 import org.agrona.DirectBuffer;
 
 /**
- * Decodes what a site sends: one or more messages back to back.
+ * Decodes the messages that a site sends and passes them to a handler. One fragment may contain several messages. It is
+ * used only by the client's thread.
  */
 final class EgressAdapter {
     private static final int HEADER_LENGTH = MessageHeaderDecoder.ENCODED_LENGTH;
@@ -96,7 +97,7 @@ final class EgressAdapter {
         }
     }
 
-    /** What is called for each message; the decoders are valid during the call. */
+    /** Receives the decoded messages. The decoders are valid only during the call. */
     interface Handler {
         void onEvent(DirectBuffer buffer, int offset, int length);
 

@@ -7,15 +7,15 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * The session's numbered events, given to the listener in the order of their numbers, each once, from wherever they
- * come.
- *
+ * Delivers the session's numbered events to the listener in order and exactly once, whether they arrive live or in a
+ * replay. It is used only by the client's thread.
  * <pre>
- *   delivered | next ... hole ... | held: live, contiguous | known to exist
+ *   delivered | next ... gap ... | held: live, contiguous | known to exist
  * </pre>
  *
- * <p>What is below {@code next} is a repeat and is dropped. What comes live above it opens a hole, and is held until
- * the hole is filled; live events that don't fit behind those held are dropped, and are a hole of their own later.
+ * <p>An event below {@code next} is a duplicate and is dropped. A live event above it reveals a gap, and is buffered
+ * until the gap is filled. A live event that does not follow the buffered ones, or does not fit, is dropped and becomes
+ * another gap later.
  */
 final class EventStream {
     private static final int HEADER_LENGTH = MessageHeaderDecoder.ENCODED_LENGTH;
@@ -59,14 +59,14 @@ final class EventStream {
         return 0 != next;
     }
 
-    /** Begins, or begins anew where events were lost of which nobody was told. */
+    /** Starts the stream, or restarts it after the loss of events that were never delivered. */
     void start(final long firstEvent) {
         next = firstEvent;
         known = 0;
         heldLength = 0;
     }
 
-    /** A new generation has kept so much: what lay beyond is void, and its numbers come anew. */
+    /** Rewinds to what a new generation has kept. Later events are void, and their numbers are reused. */
     void keep(final long lastEvent, final long lastSequence) {
         start(Math.min(next, lastEvent + 1));
         deliveredSequence = Math.min(deliveredSequence, lastSequence);
@@ -80,7 +80,7 @@ final class EventStream {
         return deliveredSequence;
     }
 
-    /** The session's last event is this one, in the record of this sequence. */
+    /** Records the session's last known event and the sequence of its record. */
     void reached(final long event, final long sequence) {
         if (event > known) {
             known = event;

@@ -12,27 +12,30 @@ import org.agrona.concurrent.NanoClock;
 import java.util.function.Supplier;
 
 /**
- * A trading session over three or five sites, whichever leads.
+ * A trading session on a replicated exchange, with automatic failover between its sites.
  *
- * <p>What it promises while it is polled: every command that {@link #submit(Command)} gave a number is decided exactly
- * once, whatever fails in between, and every numbered event reaches the listener exactly once and in the order of the
- * numbers. The loss of a leader is a pause: {@link #submit(Command)} answers {@link #NOT_CONNECTED} until the session
- * is logged on with the next one. The signals LogonAccepted, TestResponse, CommandRefused and AlreadyDecided come
- * outside the numbers, as they arrive.
+ * <p><b>Guarantees.</b> As long as the client is polled, every command for which {@link #submit(Command)} returned a
+ * number is decided exactly once, and every numbered event is delivered to the listener exactly once and in order.
+ * During a failover, {@code submit} returns {@link #NOT_CONNECTED} until the session has logged on to the new leader.
+ * LogonAccepted, TestResponse, CommandRefused and AlreadyDecided are not numbered, and are delivered as they arrive.
+ * For data that is lost with a majority of the sites, see {@link LossListener}.
  *
- * <p>How it keeps that: after each connect and each change of leader it sends a Logon through the log; the answer says
- * which commands and events the session has there. Commands above are sent again in order with the same bytes; events
- * above those delivered are asked from a site's journal. While nothing arrives, test requests ask the same.
+ * <p><b>Recovery.</b> After each connect and each change of leader, the client sends a Logon through the log. The
+ * response contains the session's last command and event numbers. The client resends later commands in order and with
+ * the same bytes, and requests missed events from a site's journal. When no messages arrive, it obtains the same
+ * numbers with test requests.
  *
- * <p>Nothing waits for ever, and nothing here blocks: {@link #submit(Command)} and {@link #poll()} return at once; what
- * is unanswered is bounded by the window, beyond which {@link #submit(Command)} says {@link #WINDOW_FULL}; and a
- * command without an outcome after {@link ClientTimeouts#outcomeTimeoutNs(long)} is told to the observer as in doubt.
- * It is resolved as soon as a leader is reached again, as {@link #fate(long)} tells.
+ * <p><b>Limits.</b> Neither {@code submit} nor {@link #poll()} blocks. When the window of commands in flight is full,
+ * {@code submit} returns {@link #WINDOW_FULL}. A command that has no response after
+ * {@link ClientTimeouts#outcomeTimeoutNs(long)} is reported to the observer as in doubt, and is resolved when the
+ * client reaches a leader again; see {@link #fate(long)}.
  *
- * <p>It ends by itself in two cases only, see {@link ClientState#FENCED} and {@link ClientState#DIVERGED}. What a
- * listener throws is thrown by {@link #poll()} once the poll's work is done; the event counts as delivered.
+ * <p><b>Errors.</b> The client stops by itself only in the states {@link ClientState#FENCED} and
+ * {@link ClientState#DIVERGED}. If a listener throws an exception, {@code poll} finishes its work and then rethrows it.
+ * The event counts as delivered.
  *
- * <p>One thread uses it; {@link #state()} and {@link #counter(ClientCounter)} may be read by others.
+ * <p><b>Threads.</b> A client must be used by a single thread. Only {@link #state()} and
+ * {@link #counter(ClientCounter)} may be called from other threads.
  */
 public final class ExchangeClient implements TradingSession {
     private final ClientConfig config;
@@ -51,9 +54,9 @@ public final class ExchangeClient implements TradingSession {
     private boolean closeAsked;
 
     /**
-     * Creates the client; it begins to connect with the first poll.
+     * Creates a client, which starts to connect on the first poll.
      *
-     * @param config its settings, concluded here unless they are already.
+     * @param config the configuration; it is concluded here if the caller has not done so.
      */
     public ExchangeClient(final ClientConfig config) {
         this(config, RecoveryPolicy.FULL);
@@ -62,9 +65,10 @@ public final class ExchangeClient implements TradingSession {
     /**
      * Creates a client on a simulated transport.
      *
-     * @param config    a concluded configuration.
-     * @param link      the connection to the leader.
+     * @param config a concluded configuration.
+     * @param link the connection to the leader.
      * @param inquiries the connection to the sites' inquiry ports.
+     * @hidden
      */
     @Internal
     public ExchangeClient(final ClientConfig config, final ClusterLink link, final InquiryLink inquiries) {
@@ -107,83 +111,78 @@ public final class ExchangeClient implements TradingSession {
     }
 
     /**
-     * What the client is doing.
+     * Returns the connection state. Any thread may call this method.
      *
-     * @return the state; any thread may ask.
+     * @return the current state.
      */
     public ClientState state() {
         return agent.state();
     }
 
     /**
-     * Reads a count.
+     * Reads a counter. Any thread may call this method.
      *
-     * @param counter which.
-     * @return the count since the client was made; any thread may ask.
+     * @param counter the counter to read.
+     * @return the count since the client was created.
      */
     public long counter(final ClientCounter counter) {
         return counters.get(counter);
     }
 
-    /**
-     * The number the next submitted command will get.
-     *
-     * @return the number, 0 before the first logon.
-     */
+    /** {@return the number that the next submitted command will have, or 0 before the first logon} */
     public long nextCommandNumber() {
         return pending.next();
     }
 
     /**
-     * The number of the next event to be delivered; an embedder keeps it to resume from in another process.
+     * Returns the number of the next event to be delivered. Store it in order to resume in another process with
+     * {@link ClientConfig#resumeFromEvent(long)}.
      *
-     * @return the number, 0 before the first logon.
+     * @return the event number, or 0 before the first logon.
      */
     public long nextEventNumber() {
         return agent.events().next();
     }
 
     /**
-     * The newest epoch seen; an embedder keeps it for {@link ClientConfig#epoch(long)}.
+     * Returns the newest epoch that the client has seen. Store it with the event number, for
+     * {@link ClientConfig#epoch(long)}.
      *
-     * @return generation in the upper 16 bits, leadership term below.
+     * @return the epoch, with the generation in the upper 16 bits and the leadership term in the rest.
      */
     public long epoch() {
         return agent.logon().epoch();
     }
 
-    /**
-     * The leader's member id, as last heard.
-     *
-     * @return the id, -1 if never heard.
-     */
+    /** {@return the member id of the last known leader, or -1 if the client has never connected} */
     public int leader() {
         return agent.leader();
     }
 
     /**
-     * What this client knows of a command of the session, whatever its state; also after its end. What the exchange
-     * knows, {@link #askOutcome(long)} tells.
+     * Returns the status of a command from this client's local state. The method works in every state, including the
+     * final ones. To query the exchange, use {@link #askOutcome(long)}.
      *
-     * @param commandNumber its number.
-     * @return what is known.
+     * @param commandNumber the command number.
+     * @return the status.
      */
     public CommandFate fate(final long commandNumber) {
         return overdue.fate(commandNumber);
     }
 
     /**
-     * Asks the sites what became of a command of the session: of one in doubt, of one that was refused DECIDED_QUERY
-     * since its repeat is older than the session's window, of one that another process sent. The answer stands for
-     * what this client has seen of the log, and goes to {@link ClientConfig#outcomeListener(OutcomeListener)}.
+     * Queries the sites for the outcome of one of the session's commands. Use this for a command that is in doubt, that
+     * another process sent, or whose resend was refused with DECIDED_QUERY because it is older than the session's
+     * window. The response reflects at least as much of the log as this client has seen, and is delivered to the
+     * {@link OutcomeListener}. Only sites that run an outcome store respond.
      *
-     * <p>NEVER_SEQUENCED is answered only to a client that has ended, {@link ClientState#FENCED} say: one that runs
-     * sends again what is in doubt, which is PENDING until it is decided. The digest tells whether a number that
-     * another process used too was decided with this client's command. Sites beside which no store of outcomes runs
-     * don't answer.
      *
-     * @param commandNumber its number.
-     * @return the question's correlation id, or {@link #WINDOW_FULL}: too many are under way.
+     * <p>The result NEVER_SEQUENCED is given only to a client in a final state, such as {@link ClientState#FENCED}. A
+     * running client resends commands that are in doubt, so they are PENDING until they are decided. If another process
+     * used the same command number, the digest in the response shows which command was decided.
+     *
+     * @param commandNumber the command number.
+     * @return the query's correlation id, or {@link #WINDOW_FULL} if 64 queries are already in flight.
      */
     public long askOutcome(final long commandNumber) {
         final long logonSequence = agent.state().isFinal() ? agent.logon().answer().sequence() : 0;
@@ -192,10 +191,11 @@ public final class ExchangeClient implements TradingSession {
     }
 
     /**
-     * Asks the sites for the status of an order of the participant.
+     * Queries the sites for the status of one of the participant's orders. The response is delivered to
+     * {@link OutcomeListener#onOrder}.
      *
      * @param orderId the exchange order id.
-     * @return the question's correlation id, or {@link #WINDOW_FULL}: too many are under way.
+     * @return the query's correlation id, or {@link #WINDOW_FULL} if 64 queries are already in flight.
      */
     public long askOrder(final long orderId) {
         return outcomes.isFull() ? WINDOW_FULL
@@ -203,11 +203,12 @@ public final class ExchangeClient implements TradingSession {
     }
 
     /**
-     * Asks the sites for the status of the session's newest order of a client order id.
+     * Queries the sites for the status of the session's newest order with a given client order id. The response is
+     * delivered to {@link OutcomeListener#onOrder}.
      *
      * @param clientOrderIdHigh the first eight bytes.
-     * @param clientOrderIdLow  the last eight bytes.
-     * @return the question's correlation id, or {@link #WINDOW_FULL}: too many are under way.
+     * @param clientOrderIdLow the last eight bytes.
+     * @return the query's correlation id, or {@link #WINDOW_FULL} if 64 queries are already in flight.
      */
     public long askOrder(final long clientOrderIdHigh, final long clientOrderIdLow) {
         return outcomes.isFull() ? WINDOW_FULL
@@ -215,11 +216,12 @@ public final class ExchangeClient implements TradingSession {
     }
 
     /**
-     * Asks the sites for a trade of the participant.
+     * Queries the sites for one of the participant's trades. The response is delivered to
+     * {@link OutcomeListener#onTrade}.
      *
-     * @param instrument of the trade.
-     * @param tradeId    the instrument's count.
-     * @return the question's correlation id, or {@link #WINDOW_FULL}: too many are under way.
+     * @param instrument the instrument id.
+     * @param tradeId the trade id, which is counted per instrument.
+     * @return the query's correlation id, or {@link #WINDOW_FULL} if 64 queries are already in flight.
      */
     public long askTrade(final int instrument, final long tradeId) {
         return outcomes.isFull() ? WINDOW_FULL

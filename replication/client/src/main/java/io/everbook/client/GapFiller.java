@@ -11,7 +11,8 @@ import org.agrona.ExpandableArrayBuffer;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Asks one site after another for missed events until there is no hole any more.
+ * Fills gaps in a session's event numbers by requesting replays from the sites in turn. It is used only by the client's
+ * thread.
  */
 final class GapFiller implements EgressAdapter.Handler {
     private static final int COMPLETE = 0;
@@ -69,7 +70,7 @@ final class GapFiller implements EgressAdapter.Handler {
         correlationId = config.epochClock().nanoTime();
     }
 
-    /** Answers to a logon name the participant that may have the events; the leader is the first asked. */
+    /** Records a logon, whose record shows which participant may read the events. Replays start at the leader. */
     void onLogon(final long sequence, final int leader, final int newest) {
         generation = newest;
         awaitsLogon = false;
@@ -80,7 +81,7 @@ final class GapFiller implements EgressAdapter.Handler {
         }
     }
 
-    /** What the generation before may still send would have the numbers of other events. */
+    /** Discards replays from the previous generation, whose event numbers may now belong to other events. */
     void forget() {
         logonSequence = 0;
         if (open) {
@@ -105,9 +106,7 @@ final class GapFiller implements EgressAdapter.Handler {
         deletedBy |= 1L << site;
     }
 
-    /**
-     * Whether another logon may help, as it does once for a hole.
-     */
+    /** Returns whether to try a new logon, which is done once per gap. */
     boolean renews() {
         final boolean first = !isRenewed;
         isRenewed = true;
@@ -172,7 +171,7 @@ final class GapFiller implements EgressAdapter.Handler {
         }
     }
 
-    /** Where sites don't answer in time, the way is long or the machines are busy: they get longer, round by round. */
+    /** Returns the replay timeout. It doubles after each round of timeouts, to allow for distant or busy sites. */
     private long patienceNs() {
         return timeouts.replayTimeoutNs() << Math.min(silences / link.sites(), MOST_DOUBLINGS);
     }

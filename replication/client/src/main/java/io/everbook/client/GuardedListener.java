@@ -7,8 +7,8 @@ import org.agrona.DirectBuffer;
 import org.agrona.LangUtil;
 
 /**
- * Calls the embedder's listener and keeps what it throws until the client's own work is done, so that one event's
- * failure costs no other event.
+ * Calls the application's listener, and defers any exception until the client has finished its duty cycle. A failure on
+ * one event therefore does not cause other events to be lost. It is used only by the client's thread.
  */
 final class GuardedListener {
     private final EventDispatcher dispatcher = new EventDispatcher();

@@ -1,18 +1,19 @@
 package io.everbook.client;
 
 /**
- * How a client asks, after a logon, for commands that the log holds and whose answer it has not seen. Commands that the
- * log does not hold are sent again either way.
+ * Selects how a client recovers, after a logon, the responses to commands that were decided but not acknowledged.
+ * Commands that are not in the log are resent in both modes.
  */
 public enum InDoubt {
     /**
-     * The events that were missed are replayed from a site's journal; among them is each command's terminal response.
-     * The command itself is not sent again. Assumes that no other process used the session in between.
+     * The client replays the missed events, including each command's terminal response, from a site's journal. It does
+     * not resend the command. This mode assumes that no other process has used the session in the meantime.
      */
     ASK_BY_REPLAY,
     /**
-     * As {@link #ASK_BY_REPLAY}, and the command is sent again with the same bytes too: the engine answers
-     * AlreadyDecided with the first result, or refuses it SEQUENCE_REUSED if the number was decided with other content.
+     * The client replays the missed events, and also resends the command with the same bytes. The engine responds with
+     * AlreadyDecided and the original result, or refuses the command with SEQUENCE_REUSED if a different command was
+     * decided under its number.
      */
     ASK_BY_RESEND
 }

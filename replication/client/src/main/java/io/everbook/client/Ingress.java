@@ -15,10 +15,11 @@ import org.agrona.concurrent.UnsafeBuffer;
 import java.util.concurrent.TimeUnit;
 
 /**
- * What one connection says to its leader, in Aeron Cluster's protocol. It never waits for the media driver.
+ * Sends one connection's messages to its leader in Aeron Cluster's protocol, without ever blocking on the media driver.
+ * It is used only by the client's thread.
  */
 final class Ingress implements AutoCloseable {
-    /** A site keeps listening for longer than this after it has invited. */
+    /** How long an invitation is valid. The inviting site listens for longer than this. */
     private static final long INVITED_NS = TimeUnit.SECONDS.toNanos(2);
 
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
@@ -51,7 +52,7 @@ final class Ingress implements AutoCloseable {
         return new UnsafeBuffer(new byte[MessageHeaderEncoder.ENCODED_LENGTH + blockLength]);
     }
 
-    /** Lays the stream to a site ahead of a planned move, see {@code Reception} of the sites. */
+    /** Opens the stream to a site before a switchover makes that site the leader. */
     void onInvited(final String endpoint) {
         forgetInvitation();
         invitation = new Invitation(endpoint, new IngressStream(aeron, endpoint, stream), nowNs());
@@ -102,7 +103,7 @@ final class Ingress implements AutoCloseable {
         return aeron.context().nanoClock().nanoTime();
     }
 
-    /** Whether there is a way to a leader, or one is being made. */
+    /** Returns whether a publication to a leader exists or is being created. */
     boolean isOpen() {
         return null != current;
     }
@@ -124,7 +125,7 @@ final class Ingress implements AutoCloseable {
         offer(keepAlive, keepAlive, 0, 0);
     }
 
-    /** Has the leader close the connection, which else times out. */
+    /** Asks the leader to close the connection, which would otherwise time out. */
     void sayGoodbye() {
         offer(goodbye, goodbye, 0, 0);
     }
@@ -142,7 +143,7 @@ final class Ingress implements AutoCloseable {
         return result;
     }
 
-    /** The leader is gone. */
+    /** Closes the publication to a leader that has been lost. */
     void drop() {
         CloseHelper.close(current);
         current = null;

@@ -4,7 +4,8 @@ import io.aeron.Aeron;
 import io.aeron.Publication;
 
 /**
- * A publication to one site's ingress, which the media driver may still be making.
+ * A publication to one site's ingress, which the media driver creates asynchronously. It is used only by the client's
+ * thread.
  */
 final class IngressStream implements AutoCloseable {
     static final String CHANNEL = "aeron:udp?term-length=256k|alias=everbook-ingress";
@@ -24,14 +25,14 @@ final class IngressStream implements AutoCloseable {
         registration = aeron.asyncAddExclusivePublication(CHANNEL + "|endpoint=" + endpoint, stream);
     }
 
-    /** Takes the publication once it is made; throws if the driver refuses it. */
+    /** Obtains the publication once it exists. Throws an exception if the driver has refused it. */
     void poll() {
         if (null == publication) {
             publication = aeron.getExclusivePublication(registration);
         }
     }
 
-    /** The publication if the site listens to it, else null. */
+    /** Returns the publication if it is connected, otherwise null. */
     Publication connected() {
         return null != publication && publication.isConnected() ? publication : null;
     }

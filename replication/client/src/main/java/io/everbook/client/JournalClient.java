@@ -14,11 +14,11 @@ import org.agrona.LangUtil;
 import java.nio.file.Path;
 
 /**
- * A gateway's one connection to the sites, whichever leads: it takes the commands of any number of sessions, and gives
- * every record of the journal once and in order. Live records come from the leader, missed ones from any site.
+ * A gateway's connection to a replicated exchange. It sends the commands of any number of sessions, and delivers every
+ * journal record once and in order. Live records come from the leader, and missed records from any site.
  *
- * <p>It needs an Ed25519 key with the right JOURNAL. It knows no sessions: its owner logs them on, and reads in the
- * records what was decided. One thread uses it; nothing blocks.
+ * <p>The client requires an Ed25519 key with the right JOURNAL. It keeps no session state: the caller logs sessions on
+ * and reads the outcomes of commands from the records. It must be used by a single thread, and no method blocks.
  */
 public final class JournalClient implements AutoCloseable {
     private static final int LIVE_HEADER = MessageHeaderDecoder.ENCODED_LENGTH + LiveRecordsDecoder.BLOCK_LENGTH;
@@ -46,12 +46,12 @@ public final class JournalClient implements AutoCloseable {
     private boolean hasMoved;
 
     /**
-     * Creates the client; it begins to connect with the first poll.
+     * Creates a client, which starts to connect on the first poll.
      *
-     * @param config   not concluded; its session and listener aren't used.
-     * @param snapshot where to put the snapshot that it begins with.
-     * @param listener told everything.
-     * @throws EverbookException if a setting is wrong.
+     * @param config a configuration that has not been concluded; its session and listener are ignored.
+     * @param snapshot the file in which to store the initial snapshot.
+     * @param listener receives the snapshot, the records and changes of the connection.
+     * @throws EverbookException if a setting is invalid.
      */
     public JournalClient(final ClientConfig config, final Path snapshot, final JournalListener listener) {
         this.config = config.concludeForJournal();
@@ -70,10 +70,11 @@ public final class JournalClient implements AutoCloseable {
     }
 
     /**
-     * Does what is due: receives, tells, reconnects, asks for what is missing.
+     * Performs one duty cycle: receives and delivers records, reconnects and requests missing records.
      *
      * @return the amount of work done, 0 when idle.
-     * @throws EverbookException if the sites have deleted records that it hasn't told yet.
+     * @throws EverbookException if the sites have deleted records that have not been delivered yet, or a promotion has
+     *     lost records that were delivered.
      */
     public int poll() {
         nowNs = config.nanoClock().nanoTime();
@@ -90,7 +91,10 @@ public final class JournalClient implements AutoCloseable {
         return work + copier.poll(nowNs);
     }
 
-    /** A probe is refused for want of a session, and its record shows that the leader lives and nothing is missing. */
+    /**
+     * Probes an idle leader. The probe is refused because it has no session, but its record shows that the leader is
+     * alive and that no record is missing.
+     */
     private void watch() {
         final ClientTimeouts timeouts = config.timeouts();
         if (hasMoved || nowNs - heardNs >= timeouts.testIntervalNs() + timeouts.silenceTimeoutNs()) {
@@ -109,18 +113,26 @@ public final class JournalClient implements AutoCloseable {
         }
     }
 
-    /** {@return whether there is a leader, and every record that it has sent was told} */
+    /** {@return whether the client has caught up: it has a leader and has delivered every record that it knows of} */
     public boolean isLevel() {
         return link.hasLeader() && records.isHeard() && !records.hasHole();
     }
 
-    /** {@return whether there is a leader that takes commands, even if records are missing} */
+    /**
+     * {@return whether there is a leader that takes commands, even if records are missing}
+     *
+     * @hidden
+     */
     @Internal
     public boolean hasLeader() {
         return link.hasLeader();
     }
 
-    /** {@return new settings for a client that replaces this one, including the sites that it has learned of} */
+    /**
+     * {@return new settings for a client that replaces this one, including the sites that it has learned of}
+     *
+     * @hidden
+     */
     @Internal
     public ClientConfig successorConfig() {
         final ClientConfig next = new ClientConfig().participant(config.participant()).secret(config.secret())
@@ -132,12 +144,12 @@ public final class JournalClient implements AutoCloseable {
     }
 
     /**
-     * Sends a command, or a batch of them.
+     * Sends a command or a batch of commands. A message that was sent can still be lost if the leader fails.
      *
-     * @param buffer holding the message.
-     * @param offset of its first byte.
-     * @param length in bytes.
-     * @return false if it can't be sent now. What was sent may still be lost with the leader.
+     * @param buffer the buffer that contains the message.
+     * @param offset the offset of the message.
+     * @param length the length of the message in bytes.
+     * @return true if the message was sent, or false if the caller should try again later.
      */
     public boolean offer(final DirectBuffer buffer, final int offset, final int length) {
         return nowNs - holdNs >= 0 && link.offer(buffer, offset, length) > 0;
@@ -175,7 +187,7 @@ public final class JournalClient implements AutoCloseable {
             listener.onTrouble(reason);
         }
 
-        /** Aeron would swallow what the listener throws, and go on. */
+        /** Saves an exception from the listener for the poll to throw, because Aeron would swallow it. */
         @Override
         public void onMessage(final DirectBuffer buffer, final int offset, final int length) {
             try {

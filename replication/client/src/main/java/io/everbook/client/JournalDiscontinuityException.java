@@ -4,8 +4,10 @@ import io.everbook.api.EverbookException;
 import io.everbook.api.internal.Internal;
 
 /**
- * The sites' journal does not continue the records that were read: a promotion lost some of them, or the next records
- * were deleted. The reader must start again from a state that fits the journal.
+ * Thrown when the sites' journal does not continue the records that were read, because a promotion lost some of them or
+ * the next records were deleted. The reader must restart from a state that matches the journal.
+ *
+ * @hidden
  */
 @Internal
 public final class JournalDiscontinuityException extends EverbookException {

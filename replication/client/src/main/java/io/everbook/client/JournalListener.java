@@ -5,33 +5,38 @@ import org.agrona.DirectBuffer;
 import java.nio.file.Path;
 
 /**
- * What a {@link JournalClient} tells, from within its poll. What a method throws is thrown by that poll, and the client
- * is of no use afterwards.
+ * Receives the journal from a {@link JournalClient}, on the thread that polls. If a method throws an exception, the
+ * poll rethrows it and the client can no longer be used.
  */
 public interface JournalListener {
     /**
-     * Comes once, before any record.
+     * Called once, before the first record.
      *
-     * @param snapshot a site's newest snapshot of the engine, not verified yet; null if it has none.
+     * @param snapshot a site's newest engine snapshot, or null if the site has none. The listener must check that it
+     *     matches the journal.
      */
     void onBeginning(Path snapshot);
 
     /**
-     * The next record. The first is the oldest that a site has, and may be older than the snapshot.
+     * Called with each record in sequence. The first record is the oldest that a site retains, and may be older than
+     * the snapshot.
      *
-     * @param buffer holding it during the call.
-     * @param offset of its header.
-     * @param length with its checksum, which isn't verified yet.
+     * @param buffer the buffer that contains the record, valid only during the call.
+     * @param offset the offset of the record's header.
+     * @param length the length in bytes, including the checksum, which the client has not verified.
      */
     void onRecord(DirectBuffer buffer, int offset, int length);
 
-    /** There is a new connection or a new leader: what was offered before may be lost, and sessions log on again. */
+    /**
+     * Called after a new connection or a change of leader. Messages offered earlier may have been lost, and sessions
+     * must log on again.
+     */
     void onLeader();
 
     /**
-     * A connection ended or couldn't be made, or a site didn't answer; the client goes on trying.
+     * Called when a connection has ended or failed, or a site has not responded. The client keeps retrying.
      *
-     * @param reason in words.
+     * @param reason a human-readable reason.
      */
     void onTrouble(String reason);
 }

@@ -13,8 +13,8 @@ import java.util.stream.Stream;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 /**
- * The sites that a client knows: those of its configuration, and those that the exchange has said it moves to. A site
- * keeps its place among them for good. One thread.
+ * The sites that a client knows, from its configuration and from announcements of planned migrations. A site's index in
+ * the list never changes. It is used only by the client's thread.
  */
 final class KnownAddresses {
     private static final int FIXED_LENGTH = MessageHeaderDecoder.ENCODED_LENGTH + ExchangeMovedDecoder.BLOCK_LENGTH;
@@ -27,19 +27,19 @@ final class KnownAddresses {
         all = List.copyOf(configured);
     }
 
-    /** The same instance until it changes. */
+    /** Returns the sites. The list is the same instance until its content changes. */
     List<SiteAddress> all() {
         return all;
     }
 
-    /** The members that the exchange has just moved to, once; else none. */
+    /** Returns and clears the members to which the exchange has just migrated. The list is otherwise empty. */
     List<SiteAddress> takeMovedTo() {
         final List<SiteAddress> members = movedTo;
         movedTo = List.of();
         return members;
     }
 
-    /** Looks at a message of the leader; gives its length without the members that an ExchangeMoved names. */
+    /** Learns the members from an ExchangeMoved message. Returns the length of any message without such a list. */
     int hear(final DirectBuffer buffer, final int offset, final int length) {
         if (length < FIXED_LENGTH + ExchangeMovedDecoder.membersHeaderLength()
             || header.wrap(buffer, offset).templateId() != ExchangeMovedDecoder.TEMPLATE_ID) {
@@ -56,7 +56,7 @@ final class KnownAddresses {
         return Math.min(end, length);
     }
 
-    /** What it can't read leaves the client with the sites that it knows, which send it on. */
+    /** Ignores a list that cannot be parsed, because the known sites will redirect the client. */
     private void learn(final String members) {
         try {
             movedTo = SiteAddress.parseAll("ExchangeMoved", members);

@@ -11,11 +11,11 @@ import java.util.List;
 import java.util.function.Function;
 
 /**
- * Finds the leader through whichever site tells of it first.
+ * Finds the leader through the first site that identifies it. It is used only by the client's thread.
  *
- * <p>One attempt of Aeron Cluster's client is given all members and speaks to the first that it reaches. That may be
- * one that is cut off from the others, or ill, and never answers. So if that attempt takes longer than a healthy one,
- * each member is asked by an attempt of its own, all at once; the first connection wins, the others are dropped.
+ * <p>Aeron Cluster's client is given all members, but uses only the first that it reaches. That member may be
+ * partitioned or unhealthy and never respond. If the first attempt is slow, this class therefore starts a separate
+ * attempt for every member in parallel. It uses the first connection and closes the other attempts.
  */
 final class LeaderSearch implements AutoCloseable {
     static final int NOBODY = -1;
@@ -38,12 +38,12 @@ final class LeaderSearch implements AutoCloseable {
     private int shunned = NOBODY;
 
     /**
-     * Begins.
+     * Starts the search.
      *
-     * @param members of the cluster.
-     * @param attempt begins an attempt at some of them, given as ingress endpoints.
-     * @param clock   of the client.
-     * @param first   those of the members that the first attempt is given.
+     * @param members the members of the cluster.
+     * @param attempt starts an attempt to connect to the given ingress endpoints.
+     * @param clock the client's clock.
+     * @param first the members for the first attempt.
      */
     LeaderSearch(
         final List<SiteAddress> members,
@@ -58,10 +58,10 @@ final class LeaderSearch implements AutoCloseable {
     }
 
     /**
-     * Goes on.
+     * Advances the search.
      *
-     * @return the connection to the leader, null as long as there is none.
-     * @throws RuntimeException of the last attempt when every one has failed.
+     * @return the connection to the leader, or null if there is none yet.
+     * @throws RuntimeException the failure of the last attempt, if all have failed.
      */
     AeronCluster poll() {
         if (!spread && clock.nanoTime() - startNs >= aloneNs) {
@@ -93,7 +93,7 @@ final class LeaderSearch implements AutoCloseable {
         return null;
     }
 
-    /** Drops every attempt but the one that has won. */
+    /** Closes every attempt except the successful one. */
     @Override
     public void close() {
         CloseHelper.quietCloseAll(attempts);
@@ -101,8 +101,9 @@ final class LeaderSearch implements AutoCloseable {
     }
 
     /**
-     * Ends after so long, but not right after a site has begun to listen: a standby that is promoted does so at any
-     * moment, and is far away. The attempts must have twice the time. 0: they end by themselves.
+     * Sets a timeout for the search; with 0, only the attempts' own timeouts apply. The timeout is extended when a site
+     * starts to listen, because a distant standby can be promoted at any moment. The attempts' own timeout must be
+     * twice as long.
      */
     void limit(final long nanoseconds) {
         patienceNs = nanoseconds;
@@ -110,11 +111,11 @@ final class LeaderSearch implements AutoCloseable {
     }
 
     /**
-     * Waits longer before every site is asked, and asks again meanwhile: a member that is handing over may have taken
-     * the request along. For half of that time it keeps to those that were asked first.
+     * Delays the parallel attempts and repeats the request in the meantime, because a member that is handing over may
+     * have dropped it. For the first half of the delay, only the initial members are contacted.
      *
-     * @param nanoseconds before every site is asked.
-     * @param firstNs     for which a site that listens may be silent; twice that for the next.
+     * @param nanoseconds the delay before all sites are contacted in parallel.
+     * @param firstNs how long to wait for a connected site to respond; doubles with each repetition.
      */
     void alone(final long nanoseconds, final long firstNs) {
         aloneNs = nanoseconds;
@@ -155,7 +156,7 @@ final class LeaderSearch implements AutoCloseable {
         return attempt.state().compareTo(AeronCluster.AsyncConnect.State.SEND_MESSAGE) >= 0;
     }
 
-    /** Asks every site at once, and passes over one leader. */
+    /** Contacts all sites in parallel, and refuses the given leader. */
     void shun(final int leader) {
         shunned = leader;
         if (leader != NOBODY) {

@@ -1,11 +1,13 @@
 package io.everbook.client;
 
 /**
- * Tells when the exchange is to be asked for the session's numbers, and when it has been silent for too long.
+ * Determines when to send a test request, and when to abandon a connection that does not respond. It is used only by
+ * the client's thread.
  *
- * <p>It is asked when the oldest unanswered command has waited for the answer timeout, and when nothing arrived for the
- * test interval. Time in which the client itself stood still, and nobody listened, is no silence of the exchange; but
- * the connection may be closed by then, and events may be lost, so that it is asked at once.
+ * <p>A test request is due when the oldest command has had no response for {@code answerTimeoutNs}, or when nothing has
+ * arrived for {@code testIntervalNs}. Time during which the client itself was paused does not count against the
+ * exchange. After such a pause a test request is sent immediately, because the connection may have been closed and
+ * events may have been lost.
  */
 final class LivenessMonitor {
     private final ClientTimeouts timeouts;
@@ -25,7 +27,7 @@ final class LivenessMonitor {
         this.pending = pending;
     }
 
-    /** Everything is fresh: a connection, a leader or a logon. */
+    /** Restarts all timers after a new connection, leader or logon. */
     void start(final long nowNs) {
         heardNs = nowNs;
         askedNs = nowNs;
@@ -35,7 +37,7 @@ final class LivenessMonitor {
         stoodStill = false;
     }
 
-    /** The client runs; it stood still if it last did so long ago. */
+    /** Records a poll. A long interval since the previous poll means that the client was paused. */
     void polled(final long nowNs) {
         final long gapNs = nowNs - polledNs;
         openedNs += Math.max(0, gapNs - timeouts.answerTimeoutNs());
@@ -57,7 +59,7 @@ final class LivenessMonitor {
         }
     }
 
-    /** The answer is here; true if a command sent before the question is above the last that was decided. */
+    /** Records a test response. Returns true if a command sent before the request has not been decided. */
     boolean answered(final long lastCommandNumber) {
         final boolean missing = open && lastCommandNumber < Math.min(openedUpTo, pending.last());
         open = false;

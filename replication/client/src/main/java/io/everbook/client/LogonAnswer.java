@@ -3,7 +3,8 @@ package io.everbook.client;
 import io.everbook.protocol.LogonAcceptedDecoder;
 
 /**
- * The numbers a logon was answered with, computed at its place in the log.
+ * The response to a logon, which describes the session's state at the logon's position in the log. The client reuses
+ * this object, so it is valid only during the call that receives it.
  */
 public final class LogonAnswer {
     private long sequence;
@@ -17,65 +18,37 @@ public final class LogonAnswer {
     LogonAnswer() {
     }
 
-    /**
-     * Sequence of the logon.
-     *
-     * @return the sequence.
-     */
+    /** {@return the sequence of the logon} */
     public long sequence() {
         return sequence;
     }
 
-    /**
-     * The transport session the logon bound the session to.
-     *
-     * @return the connection's id.
-     */
+    /** {@return the id of the connection to which the logon bound the session} */
     public long connection() {
         return connection;
     }
 
-    /**
-     * The epoch: generation in the upper 16 bits, leadership term below.
-     *
-     * @return the epoch.
-     */
+    /** {@return the epoch, with the generation in the upper 16 bits and the leadership term in the rest} */
     public long epoch() {
         return epoch;
     }
 
-    /**
-     * The session's last decided command.
-     *
-     * @return its number, 0 if none.
-     */
+    /** {@return the number of the session's last decided command, or 0 if there is none} */
     public long lastCommandNumber() {
         return lastCommandNumber;
     }
 
-    /**
-     * The session's last event.
-     *
-     * @return its number, 0 if none.
-     */
+    /** {@return the number of the session's last event, or 0 if there is none} */
     public long lastEventNumber() {
         return lastEventNumber;
     }
 
-    /**
-     * Sequence of the session's last event.
-     *
-     * @return the sequence, 0 if none.
-     */
+    /** {@return the sequence of the record that contains the session's last event, or 0 if there is none} */
     public long lastEventSequence() {
         return lastEventSequence;
     }
 
-    /**
-     * The session's window as the exchange has it.
-     *
-     * @return the most commands that may be unanswered.
-     */
+    /** {@return the maximum number of commands in flight that the exchange allows for the session} */
     public int window() {
         return window;
     }

@@ -1,10 +1,10 @@
 package io.everbook.client;
 
 /**
- * When a logon is to be sent, and how many were sent without an answer.
+ * Schedules logon retries and counts the logons that received no response. It is used only by the client's thread.
  *
- * <p>A logon left unanswered on a connection that was given up may still be in some leader's buffer: sequenced late, it
- * fences the connection that came after. Such strays are counted, so that they are not taken for another owner.
+ * <p>A logon from an abandoned connection may still be in a leader's buffer. If it is sequenced late, it fences the
+ * client's current connection. Such stray logons are counted, so that they are not mistaken for another client.
  */
 final class LogonTimer {
     private static final int GROWTH = 8;
@@ -34,7 +34,7 @@ final class LogonTimer {
         return nowNs - dueNs >= 0;
     }
 
-    /** Notes that it was sent; true if not for the first time since the start. */
+    /** Records that a logon was sent. Returns true if it was a retry. */
     boolean sent(final long nowNs) {
         final boolean again = repeated;
         repeated = true;
@@ -53,7 +53,7 @@ final class LogonTimer {
         unanswered = 0;
     }
 
-    /** Takes one stray off the count; false if there is none. */
+    /** Decrements the count of stray logons. Returns false if there were none. */
     boolean takeStray() {
         strays = Math.max(-1, strays - 1);
         final boolean taken = strays >= 0;

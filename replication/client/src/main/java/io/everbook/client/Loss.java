@@ -1,16 +1,16 @@
 package io.everbook.client;
 
 /**
- * What a session was told by a quorum that is gone, and the promoted standby never got. A range whose last number is
- * below its first is empty.
+ * The acknowledged commands and delivered events of one session that had not reached a standby when it was promoted.
+ * Ranges are inclusive, and a range is empty if its last number is below its first.
  *
- * @param session      whose it is.
- * @param lastSequence the last record that was kept: whatever named a higher one until now is void.
- * @param firstCommand the first command that was acknowledged and has no effect.
- * @param lastCommand  the last of them.
- * @param firstEvent   the first event that is void: an order that isn't there, a fill or a cancel that didn't happen.
- *                     The session's next event has this number.
- * @param lastEvent    the last of them.
+ * @param session the session id.
+ * @param lastSequence the last record that was kept; anything received so far with a higher sequence is void.
+ * @param firstCommand the first acknowledged command that was lost and has no effect.
+ * @param lastCommand the last such command.
+ * @param firstEvent the first void event; the order, fill or cancellation that it reported did not happen. Event
+ *     numbers are reused, so the session's next event has this number.
+ * @param lastEvent the last void event.
  */
 public record Loss(
     int session, long lastSequence, long firstCommand, long lastCommand, long firstEvent, long lastEvent) {

@@ -1,16 +1,16 @@
 package io.everbook.client;
 
 /**
- * Is told what was acknowledged and lost with a quorum, so that the embedder can tell its customer. Nothing else is
- * ever lost, and nothing in a planned move.
+ * Is notified when the promotion of a standby has lost acknowledged commands or delivered events, so that the
+ * application can roll back their effects and inform its customers. A planned migration loses nothing.
  */
 @FunctionalInterface
 public interface LossListener {
     /**
-     * Called once, before any event of the new generation. The lost commands are not sent again: each is answered anew
-     * by a CommandRejected LOST. Must not call the client.
+     * Called once per loss, on the thread that polls, before any event of the new generation. The lost commands are not
+     * resent; each receives a new response, CommandRejected with the reason LOST. This method must not call the client.
      *
-     * @param loss of at least one command or event.
+     * @param loss the lost ranges, which contain at least one command or event.
      */
     void onLoss(Loss loss);
 }

@@ -4,8 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The numbers of a session's commands that were lost with a quorum. A stand-in is sent for each, so that the commands
- * behind them keep their numbers, and no number ever means two commands.
+ * Tracks the numbers of a session's commands that were lost in a promotion. A placeholder is sent for each, so that
+ * later commands keep their numbers and no number ever identifies two commands. It is used only by the client's thread.
  */
 final class LostCommands {
     private final List<Loss> losses = new ArrayList<>();
@@ -29,7 +29,7 @@ final class LostCommands {
         return false;
     }
 
-    /** How far the exchange must have got, where commands up to a number were answered. */
+    /** Returns the last command that the exchange must still have, given the last acknowledged command. */
     long keptOf(final long answered) {
         return answered == last ? Math.min(answered, first - 1) : answered;
     }

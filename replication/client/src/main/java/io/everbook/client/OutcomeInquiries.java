@@ -19,11 +19,12 @@ import org.agrona.MutableDirectBuffer;
 import java.util.function.Supplier;
 
 /**
- * Asks one site after another what became of commands, orders and trades, until one answers that has reached the
- * sequence asked for, or time is over. The way to the sites is made with the first question.
+ * Sends queries about commands, orders and trades to the sites in turn, until a site that has reached the required
+ * sequence responds or the query times out. The link to the sites is opened by the first query. It is used only by the
+ * client's thread.
  */
 final class OutcomeInquiries implements AutoCloseable {
-    /** How many questions can be under way. */
+    /** The maximum number of queries in flight. */
     static final int QUESTIONS_MAX = 64;
 
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
@@ -148,7 +149,7 @@ final class OutcomeInquiries implements AutoCloseable {
         return 1;
     }
 
-    /** The site of the question, or the next one if that can't be sent to. */
+    /** Sends the query to its current site, or to the next site that can be reached. */
     private boolean send(final PendingQuery question, final byte[] channel) {
         final byte[] proof = credentials.forRequest(channel);
         address.wrapAndApplyHeader(buffer, 0, messageHeader)
@@ -202,7 +203,7 @@ final class OutcomeInquiries implements AutoCloseable {
         }
     }
 
-    /** Whether an answer ends its question; one that lags doesn't while there is time to ask another site. */
+    /** Returns whether a response completes its query. LAGGING does not while there is time to try another site. */
     private boolean isLast(final long id, final QueryResult result) {
         for (int i = 0; i < count; i++) {
             if (questions[i].correlationId == id) {

@@ -5,43 +5,45 @@ import io.everbook.protocol.OutcomeAnswerDecoder;
 import io.everbook.protocol.TradeAnswerDecoder;
 
 /**
- * Told what became of commands, orders and trades that an {@link ExchangeClient} asked for, on its thread; each method
- * does nothing unless overridden. Decoders are valid during the call. An answer is never a guess, and names the
- * sequence it stands for; its result is LAGGING where no site had reached what the client has seen.
+ * Receives the responses to an {@link ExchangeClient}'s queries about commands, orders and trades. The methods are
+ * called on the thread that polls, and do nothing by default. Decoders are valid only during the call.
+ *
+ * <p>Each response is definitive as of the sequence that it states. Its result is LAGGING if no site had reached the
+ * last sequence that the client has seen.
  */
 public interface OutcomeListener {
-    /** Hears nothing. */
+    /** A listener that ignores all responses. */
     OutcomeListener NONE = new OutcomeListener() {
     };
 
     /**
-     * What became of a command.
+     * Called with the outcome of a command.
      *
-     * @param answer with the correlation id that {@link ExchangeClient#askOutcome(long)} gave.
+     * @param answer the response, with the correlation id that {@link ExchangeClient#askOutcome(long)} returned.
      */
     default void onOutcome(final OutcomeAnswerDecoder answer) {
     }
 
     /**
-     * The status of an order.
+     * Called with the status of an order.
      *
-     * @param answer with the correlation id that {@link ExchangeClient#askOrder(long)} gave.
+     * @param answer the response, with the correlation id that {@link ExchangeClient#askOrder(long)} returned.
      */
     default void onOrder(final OrderAnswerDecoder answer) {
     }
 
     /**
-     * A trade.
+     * Called with the details of a trade.
      *
-     * @param answer with the correlation id that {@link ExchangeClient#askTrade(int, long)} gave.
+     * @param answer the response, with the correlation id that {@link ExchangeClient#askTrade(int, long)} returned.
      */
     default void onTrade(final TradeAnswerDecoder answer) {
     }
 
     /**
-     * No site answered within {@link ClientTimeouts#outcomeTimeoutNs(long)}.
+     * Called when no site has responded within {@link ClientTimeouts#outcomeTimeoutNs(long)}.
      *
-     * @param correlationId of the question.
+     * @param correlationId the query's correlation id.
      */
     default void onUnanswered(final long correlationId) {
     }

@@ -1,8 +1,8 @@
 package io.everbook.client;
 
 /**
- * Tells of commands that have no outcome in time, each once. Commands are answered in order, so that the oldest of
- * those not yet told is the only one to look at.
+ * Reports each command that exceeds the outcome timeout, once. Responses arrive in order, so only the oldest unreported
+ * command needs to be checked. It is used only by the client's thread.
  */
 final class OverdueWatch {
     private final PendingCommands pending;

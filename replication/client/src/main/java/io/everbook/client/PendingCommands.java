@@ -4,15 +4,15 @@ import io.everbook.api.Command;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * The session's unanswered commands, encoded, in a ring of slots by command number.
- *
+ * Stores the session's commands in flight, for resending, in a ring that is indexed by command number. It is used only
+ * by the client's thread.
  * <pre>
  *   answered | first ............ cursor ............ next | free
  *            |  unanswered, sent  |  to be sent       |
  * </pre>
  *
- * <p>Commands are answered in the order of their numbers, as the engine decides them. Numbers of the session that this
- * client did not submit, another process having used the session in between, have no bytes here and are passed over.
+ * <p>Responses arrive in the order of the command numbers. A number that another process used for the same session has
+ * no bytes here and is skipped.
  */
 final class PendingCommands {
     private final LostCommands lost = new LostCommands();
@@ -36,7 +36,7 @@ final class PendingCommands {
         window = capacity;
     }
 
-    /** Those that lie before {@link #first()}, and are sent before it. */
+    /** Returns the lost commands, whose placeholders are sent before {@link #first()}. */
     LostCommands lost() {
         return lost;
     }
@@ -68,7 +68,7 @@ final class PendingCommands {
         return next - first;
     }
 
-    /** At most so many may be unanswered, as the session was defined; the ring's capacity bounds it too. */
+    /** Limits the commands in flight to the session's window or the ring's capacity, whichever is smaller. */
     void window(final int sessionWindow) {
         window = Math.min(capacity(), sessionWindow);
     }
@@ -93,7 +93,7 @@ final class PendingCommands {
         return lengths[slot(number)];
     }
 
-    /** When a command that is held was submitted, by the client's clock. */
+    /** Returns the time at which a stored command was submitted, on the client's clock. */
     long submittedNs(final long number) {
         return submittedNs[slot(number)];
     }
@@ -102,14 +102,14 @@ final class PendingCommands {
         return numbers[slot(number)] == number;
     }
 
-    /** Takes what was encoded at {@link #next()}'s offset, and sent, as the next command. */
+    /** Adds the command that was encoded at the offset of {@link #next()} and has already been sent. */
     long submitted(final int length, final long nowNs) {
         queued(length, nowNs);
         sent();
         return last();
     }
 
-    /** Takes what was encoded at {@link #next()}'s offset as the next command, to be sent. */
+    /** Adds the command that was encoded at the offset of {@link #next()} and still has to be sent. */
     long queued(final int length, final long nowNs) {
         final int slot = slot(next);
         numbers[slot] = next;
@@ -118,19 +118,19 @@ final class PendingCommands {
         return next++;
     }
 
-    /** All up to a number are answered; numbers outside the ring's range change nothing, or end it all. */
+    /** Marks all commands up to a number as acknowledged. The number is clamped to the ring's range. */
     void answeredUpTo(final long number) {
         first = Math.max(first, Math.min(number + 1, next));
         cursor = Math.max(cursor, first);
     }
 
-    /** All from a number on are to be sent again. */
+    /** Schedules all commands from a number on for resending. */
     void sendAgainFrom(final long number) {
         cursor = Math.min(next, Math.max(first, number));
         lost.sendAgainFrom(number);
     }
 
-    /** The session has got to a number; if that is past every command submitted here, another process did it. */
+    /** Advances past the session's last decided command, which another process may have submitted. */
     void reached(final long number) {
         if (number >= next) {
             cursor = cursor == next ? number + 1 : cursor;
@@ -138,14 +138,14 @@ final class PendingCommands {
         }
     }
 
-    /** Forgets all above a number, so that their numbers are used anew. */
+    /** Discards all commands above a number, so that their numbers are reused. */
     void forgetAbove(final long number) {
         next = Math.min(next, Math.max(first, number + 1));
         cursor = next;
         unsent = next;
     }
 
-    /** How many are to be sent. */
+    /** Returns the number of commands that wait to be sent. */
     long waiting() {
         return next - cursor;
     }
@@ -158,18 +158,18 @@ final class PendingCommands {
         return cursor;
     }
 
-    /** The command at the cursor was sent. */
+    /** Records that the command at the cursor was sent. */
     void sent() {
         cursor++;
         unsent = Math.max(unsent, cursor);
     }
 
-    /** The number at the cursor is not of this client. */
+    /** Skips the number at the cursor, which another process used. */
     void passOver() {
         cursor++;
     }
 
-    /** Whether a command was sent before, over whatever connection. */
+    /** Returns whether a command has been sent before, on any connection. */
     boolean wasSent(final long number) {
         return number < unsent;
     }

@@ -12,7 +12,8 @@ import org.agrona.ExpandableArrayBuffer;
 import java.nio.file.Path;
 
 /**
- * Asks one site after another for a snapshot to begin with, and then for records as long as some are missing.
+ * Downloads the initial snapshot, and then any missing records, from the sites in turn. It is used only by the client's
+ * thread.
  */
 final class RecordCopier implements AutoCloseable {
     private static final int PART_HEADER = MessageHeaderDecoder.ENCODED_LENGTH + SiteCopyPartDecoder.BLOCK_LENGTH
@@ -57,7 +58,7 @@ final class RecordCopier implements AutoCloseable {
         correlationId = config.epochClock().nanoTime();
     }
 
-    /** The leader is known to live, and has every record. */
+    /** Sends the next request to the leader, which is known to be alive and to have every record. */
     void prefer(final int leader) {
         for (int i = 0; i < link.sites(); i++) {
             site = link.member(i) == leader ? i : site;
@@ -75,7 +76,7 @@ final class RecordCopier implements AutoCloseable {
         } else if (isAsked && now - progressNs >= patienceNs()) {
             isAsked = false;
             progressNs = now;
-            link.renew(); // an answer that comes late would take its share of the time of the next
+            link.renew(); // a late response would compete with the next one
             if (++silences % link.sites() == 0) {
                 listener.onTrouble("no site responds to the request for records");
             }
@@ -84,7 +85,7 @@ final class RecordCopier implements AutoCloseable {
         return work;
     }
 
-    /** Where sites don't answer in time, the way is long or the machines are busy: they get longer, round by round. */
+    /** Returns the request timeout. It doubles after each timeout, to allow for distant or busy sites. */
     private long patienceNs() {
         return 2 * config.timeouts().replayTimeoutNs() << Math.min(silences, MOST_DOUBLINGS);
     }
@@ -125,7 +126,7 @@ final class RecordCopier implements AutoCloseable {
         records.beginCopy();
     }
 
-    /** Aeron would swallow what the listener throws, and go on. */
+    /** Saves an exception from the listener for the poll to throw, because Aeron would swallow it. */
     private void onAnswer(final DirectBuffer buffer, final int offset, final int length) {
         if (thrown == null && isAsked && length >= PART_HEADER
             && header.wrap(buffer, offset).templateId() == SiteCopyPartDecoder.TEMPLATE_ID
@@ -155,7 +156,7 @@ final class RecordCopier implements AutoCloseable {
                 listener.onBeginning(snapshot.file());
             }
         } else if (isLast && received == 0) {
-            return; // that site is behind: the next is asked when this one's time is over
+            return; // this site is lagging, so the next is tried after the timeout
         }
         isAsked = !isLast;
         silences = 0;

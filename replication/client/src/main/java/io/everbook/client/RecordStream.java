@@ -6,7 +6,8 @@ import org.agrona.DirectBuffer;
 import org.agrona.ExpandableDirectByteBuffer;
 
 /**
- * Makes one order of the records that come live and those that are copied. Live ones behind a hole are held.
+ * Merges live and copied records into one ordered stream. Live records that follow a sequence gap are buffered until
+ * the gap is filled. It is used only by the client's thread.
  */
 final class RecordStream {
     private static final int HELD_MAX = 16 << 20;
@@ -84,12 +85,12 @@ final class RecordStream {
         }
     }
 
-    /** What was left of an earlier copy is no part of the next. */
+    /** Discards any incomplete record from the previous copy. */
     void beginCopy() {
         copiedLength = 0;
     }
 
-    /** Takes the next bytes of a copy, however they lie in records. */
+    /** Processes the next bytes of a copy, which need not end at a record boundary. */
     void onCopied(final DirectBuffer buffer, final int offset, final int length) {
         copied.putBytes(copiedLength, buffer, offset, length);
         copiedLength += length;
@@ -122,7 +123,7 @@ final class RecordStream {
         listener.onRecord(buffer, offset, length);
     }
 
-    /** Of the record whose header is read then; 0 unless all of it is there. */
+    /** Wraps the header of the record at an offset. Returns the record's length, or 0 if it is incomplete. */
     private int lengthAt(final DirectBuffer buffer, final int offset, final int end) {
         if (end - offset < RecordHeaderDecoder.ENCODED_LENGTH) {
             return 0;

@@ -1,22 +1,18 @@
 package io.everbook.client;
 
 /**
- * What a client does after a fault. Every client does all of it; a test overrides a method to show what is lost
- * without it.
+ * Selects the recovery steps that a client performs after a fault. Production clients perform all of them; a test
+ * overrides a method to show what is lost without that step.
  */
 class RecoveryPolicy {
     static final RecoveryPolicy FULL = new RecoveryPolicy();
 
-    /**
-     * Are commands that the log does not hold sent again? Without, they are forgotten and their numbers used anew.
-     */
+    /** Returns whether commands missing from the log are resent. If not, their numbers are reused. */
     boolean resends() {
         return true;
     }
 
-    /**
-     * Are missed events asked for? Without, they are passed over.
-     */
+    /** Returns whether missed events are replayed. If not, they are skipped. */
     boolean fills() {
         return true;
     }

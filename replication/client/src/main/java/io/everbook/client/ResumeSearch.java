@@ -5,10 +5,13 @@ import org.agrona.ExpandableArrayBuffer;
 
 /**
  * The requests that precede the copy of records for a {@link ResumingJournalListener}: the engine settings, and then
- * the record after each saved state until one fits. Used by the client's thread.
+ * the record after each saved state until one fits. It is used by the client's thread.
  */
 final class ResumeSearch {
-    /** As both ends of a range. A released site reads this as a request for a snapshot, and finds none. */
+    /**
+     * Requests the settings when used as both ends of a range. An older site treats this as a request for a snapshot,
+     * and finds none.
+     */
     private static final long SETTINGS = -1;
 
     private final ExpandableArrayBuffer response = new ExpandableArrayBuffer();

@@ -6,6 +6,8 @@ import org.agrona.DirectBuffer;
 /**
  * A {@link JournalListener} that has saved states of its own. If one of them fits the sites' journal, the client
  * continues after it, and neither downloads a snapshot nor calls {@link #onBeginning}.
+ *
+ * @hidden
  */
 @Internal
 public interface ResumingJournalListener extends JournalListener {

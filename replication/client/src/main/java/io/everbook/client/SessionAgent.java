@@ -12,12 +12,13 @@ import io.everbook.protocol.TestResponseDecoder;
 import org.agrona.DirectBuffer;
 
 /**
- * Keeps the session bound to whichever site leads: connects, logs on, sends what waits and again what the log lacks,
- * asks when nothing is heard. Everything happens in {@link #doWork(long)}.
+ * The state machine that keeps a session logged on to the current leader. It connects, logs on, sends queued commands,
+ * resends those missing from the log, and sends test requests when nothing arrives. The client's thread drives it
+ * through {@link #doWork(long)}.
  */
 final class SessionAgent implements ClusterLink.Listener, EgressAdapter.Handler {
     private static final long HOLD_NS = 1_000_000_000L;
-    /** By then the sites that handed over listen no more. */
+    /** The delay before reconnecting after a planned migration, by which the old members have stopped listening. */
     private static final long MOVED_NS = 100_000_000L;
     private static final int PACKET = 13;
 
@@ -95,12 +96,12 @@ final class SessionAgent implements ClusterLink.Listener, EgressAdapter.Handler 
         return events;
     }
 
-    /** Up to which sequence the client has seen something of the log. */
+    /** Returns the highest sequence that the client has seen. */
     long seenSequence() {
         return Math.max(refusedSequence, Math.max(logon.answer().sequence(), events.deliveredSequence()));
     }
 
-    /** Whether nothing is to be sent, since the leadership is about to move. */
+    /** Returns whether sending is suspended because a switchover is imminent. */
     boolean isHolding() {
         return holding;
     }
@@ -128,7 +129,7 @@ final class SessionAgent implements ClusterLink.Listener, EgressAdapter.Handler 
         state(ClientState.CLOSED, now, "closed by the application");
     }
 
-    /** A logon's record may be deleted while the session is still logged on by it. */
+    /** Handles deleted records. Retention can also delete the record of the session's current logon. */
     private void lookForDeleted() {
         if (holes.isDeleted() && isListening()) {
             if (holes.renews()) {
@@ -197,7 +198,7 @@ final class SessionAgent implements ClusterLink.Listener, EgressAdapter.Handler 
         }
     }
 
-    /** Sends what waits, once that is about a packet of orders. */
+    /** Sends the queued commands once they fill about one packet. */
     void queued() {
         if (pending.waiting() >= PACKET) {
             send();
@@ -300,7 +301,7 @@ final class SessionAgent implements ClusterLink.Listener, EgressAdapter.Handler 
     public void onConnectFailed(final String reason) {
         counters.increment(ClientCounter.CONNECT_FAILURES);
         if (config.hasStandbys() && nowNs - retryNs >= timeouts.connectTimeoutNs()) {
-            // Nobody was burdened, and a standby may be promoted at any moment.
+            // The attempt timed out without loading any site, and a standby may be promoted at any moment.
             backoff.reset();
         }
         backOff(reason);

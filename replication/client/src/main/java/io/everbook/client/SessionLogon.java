@@ -5,7 +5,8 @@ import io.everbook.protocol.LogonAcceptedDecoder;
 import io.everbook.protocol.SessionRestatedDecoder;
 
 /**
- * What a logon's answer means for the session's commands and events.
+ * Reconciles a logon response with the client's commands and events, to determine what must be resent, replayed or
+ * reported as lost. It is used only by the client's thread.
  */
 final class SessionLogon {
     private final LogonAnswer answer = new LogonAnswer();
@@ -64,7 +65,7 @@ final class SessionLogon {
         return Epoch.generation(event.epoch()) != sharedGeneration();
     }
 
-    /** Comes before the answer of a later generation. */
+    /** Handles SessionRestated, which precedes the logon response of a later generation. */
     void onRestated(final SessionRestatedDecoder event) {
         if (event.generation() == sharedGeneration()) {
             restatedAt = event.header().sequence();
@@ -82,9 +83,12 @@ final class SessionLogon {
         return pending.isStarted() || config.epoch() >= 0 && resumeFromEvent > ClientConfig.ALL_EVENTS;
     }
 
-    /** Gives up what the new generation hasn't kept; false if that isn't known, or there is nobody to tell. */
+    /**
+     * Discards what the new generation has not kept. Returns false if that is unknown, or if there is a loss but no
+     * loss listener.
+     */
     private boolean crossOver() {
-        // Commands that an earlier Loss has named need their stand-ins again, but are not reported twice.
+        // Commands in an earlier Loss need their placeholders again, but are not reported twice.
         final Loss loss = new Loss(restated.session(), restated.lastSequence(), restated.firstCommand(),
             pending.lost().keptOf(restated.lastCommand()), restated.firstEvent(), restated.lastEvent());
         final boolean isLoss = loss.commands() + loss.events() > 0;
@@ -132,7 +136,7 @@ final class SessionLogon {
         return answer.lastEventNumber() < resumeFromEvent - 1;
     }
 
-    /** Why the last answer was {@link Verdict#BEHIND}. */
+    /** Returns why the last response was {@link Verdict#BEHIND}. */
     String whyBehind() {
         if (null != ancestry.conflict()) {
             return ancestry.conflict();
@@ -176,13 +180,13 @@ final class SessionLogon {
         }
     }
 
-    /** What an answer is good for. */
+    /** The result of evaluating a logon response. */
     enum Verdict {
-        /** It was computed before events that have come already, or has come without its SessionRestated. */
+        /** The response is older than events already delivered, or has arrived without its SessionRestated. */
         OUTDATED,
-        /** The exchange has less than was answered before. */
+        /** The exchange lacks commands or events that the client has already seen. */
         BEHIND,
-        /** The session goes on from it. */
+        /** The session can continue from this response. */
         USABLE
     }
 }

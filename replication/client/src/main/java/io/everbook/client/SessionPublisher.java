@@ -12,7 +12,8 @@ import org.agrona.concurrent.EpochNanoClock;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Encodes what the session itself says and sends it over the link. Results are those of the link.
+ * Encodes a session's commands, logons and test requests, and sends them over the link. It is used only by the client's
+ * thread.
  */
 final class SessionPublisher {
     private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[Command.MAX_ENCODED_LENGTH]);
@@ -40,7 +41,7 @@ final class SessionPublisher {
         return offer(logon.header().reserved2(generation), LogonEncoder.BLOCK_LENGTH);
     }
 
-    /** Sends a stand-in for each; false if some have to wait. */
+    /** Sends a placeholder for each lost command. Returns false if some could not be sent yet. */
     boolean lost(final LostCommands commands) {
         while (commands.hasToSend()) {
             buffer.setMemory(0, buffer.capacity(), (byte) 0);
@@ -69,7 +70,7 @@ final class SessionPublisher {
         return link.offer(pending.buffer(), pending.offset(number), length);
     }
 
-    /** Sends the command at the cursor, and as many of those behind it as fit into the same message; tells how many. */
+    /** Sends as many commands from the cursor on as fit into one message, and returns their number. */
     int commands(final PendingCommands pending) {
         batch.clear();
         long number = pending.cursor();

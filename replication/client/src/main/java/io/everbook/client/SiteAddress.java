@@ -7,13 +7,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Where a client reaches one site.
+ * The member id of a site and the two endpoints that a client uses. Instances are immutable.
  */
 record SiteAddress(int id, String ingress, String inquiry) {
     private static final Pattern IP_AND_PORT =
         Pattern.compile("(\\d{1,3}(\\.\\d{1,3}){3}|\\[[0-9a-fA-F:.]+\\]):\\d{1,5}");
     private static final Pattern BRIEF = Pattern.compile("[^=,]+=\\s*([0-9]+)\\s*@\\s*(\\S+:)([0-9]{1,5})");
-    /** Behind a site's first port, that of its ingress. */
+    /** The offset of the inquiry port from the ingress port, which is a site's first port. */
     private static final int INQUIRY_PORT = 5;
 
     SiteAddress {
@@ -26,12 +26,12 @@ record SiteAddress(int id, String ingress, String inquiry) {
         return Stream.of(text.trim().split(";")).map(entry -> parse(key, entry)).toList();
     }
 
-    /** As Aeron's cluster client takes them. */
+    /** Formats the ingress endpoints for Aeron's cluster client. */
     static String ingressEndpoints(final List<SiteAddress> sites) {
         return sites.stream().map(site -> site.id + "=" + site.ingress).collect(Collectors.joining(","));
     }
 
-    /** Finds a member in what {@link #ingressEndpoints} gives. */
+    /** Finds a member's endpoint in a string in the format of {@link #ingressEndpoints}. */
     static String ingressOf(final int member, final String endpoints) {
         for (final String entry : endpoints.split(",")) {
             final int mark = entry.indexOf('=');

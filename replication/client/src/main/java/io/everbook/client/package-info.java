@@ -1,4 +1,5 @@
 /**
- * A session's connection to the sites: failover, resend, gap fill.
+ * The clients of a replicated exchange. {@link io.everbook.client.ExchangeClient} provides a trading session with
+ * failover, resending and gap filling. {@link io.everbook.client.JournalClient} provides a gateway with the journal.
  */
 package io.everbook.client;

@@ -17,8 +17,12 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 
 /**
- * Doors for FIX and JSON in front of an exchange. It holds nothing that isn't in the log, so any gateway serves any
- * session, and another takes over in the middle. It runs on a thread of its own; any thread may call its methods.
+ * A gateway that gives customers access to an exchange over FIX 4.4, and over JSON on HTTP and WebSocket.
+ *
+ * <p>A gateway derives its state from the journal, so any gateway can serve any session, and a session can continue at
+ * another gateway. It saves checkpoints of that state in its directory and resumes from them after a restart.
+ *
+ * <p>The gateway runs on its own thread. Any thread may call the methods of this class.
  */
 public final class Gateway implements AutoCloseable {
     private final CompletableFuture<Void> started = new CompletableFuture<>();
@@ -35,11 +39,12 @@ public final class Gateway implements AutoCloseable {
     }
 
     /**
-     * Starts a gateway of sites. It serves once it has read the journal.
+     * Starts a gateway for a replicated exchange. The gateway obtains the engine settings from the sites, and serves
+     * customers once it has caught up with the journal; see {@link #awaitReady()}.
      *
-     * @param config with {@link GatewayConfig#sites}.
-     * @return the gateway, to be closed.
-     * @throws EverbookException if a setting is wrong, or a port or the directory is taken.
+     * @param config a configuration in which {@link GatewayConfig#sites} is set.
+     * @return the running gateway, which the caller must close.
+     * @throws EverbookException if a setting is invalid, or a port or the directory is in use.
      */
     public static Gateway launch(final GatewayConfig config) {
         GatewayConfig.require(config.sites != null, "no sites are configured");
@@ -53,13 +58,14 @@ public final class Gateway implements AutoCloseable {
     }
 
     /**
-     * Starts a gateway of an embedded exchange, and runs its {@link EmbeddedExchange#agent}: from now on others use it
-     * through its submitters and calls.
+     * Starts a gateway for an embedded exchange. The gateway's thread runs the exchange's
+     * {@link EmbeddedExchange#agent}, so other threads must then use the exchange only through its submitters and
+     * calls.
      *
-     * @param config   its sites and engine aren't used.
-     * @param exchange to be closed after the gateway.
-     * @return the gateway, to be closed.
-     * @throws EverbookException if a setting is wrong, or a port or the directory is taken.
+     * @param config the configuration; its sites and engine are ignored.
+     * @param exchange the exchange, which must be closed after the gateway.
+     * @return the running gateway, which the caller must close.
+     * @throws EverbookException if a setting is invalid, or a port or the directory is in use.
      */
     public static Gateway launch(final GatewayConfig config, final EmbeddedExchange exchange) {
         return new Gateway(config, exchange.config().engine().partition(),
@@ -104,34 +110,34 @@ public final class Gateway implements AutoCloseable {
         }
     }
 
-    /** {@return the port of its FIX door; 0 if it has none} */
+    /** {@return the port of the FIX acceptor, or 0 if FIX is not enabled} */
     public int fixPort() {
         return agent.fixPort();
     }
 
-    /** {@return the port of its JSON door; 0 if it has none} */
+    /** {@return the port of the HTTP and WebSocket endpoint, or 0 if JSON is not enabled} */
     public int jsonPort() {
         return agent.jsonPort();
     }
 
-    /** {@return how it is} */
+    /** {@return the gateway's latest status} */
     public GatewayStatus status() {
         return agent.status();
     }
 
     /**
-     * Waits until it serves customers.
+     * Blocks until the gateway first serves customers, or until it is closed.
      *
-     * @throws EverbookException if it has ended before, saying why.
+     * @throws EverbookException if the gateway has failed before it became ready.
      */
     public void awaitReady() {
         join(CompletableFuture.anyOf(ready, ended));
     }
 
     /**
-     * Waits until it is closed.
+     * Blocks until the gateway has stopped and closed its ports.
      *
-     * @throws EverbookException if it couldn't go on, saying why; its doors are closed then.
+     * @throws EverbookException if the gateway stopped because of a failure.
      */
     public void awaitEnd() {
         join(ended);

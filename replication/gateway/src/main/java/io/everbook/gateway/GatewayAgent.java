@@ -34,12 +34,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 /**
- * A gateway's duty cycle: sockets, the link, and time, all on one thread.
+ * Runs a gateway's duty cycle, which polls the sockets, the link to the exchange and the timers on one thread.
  */
 final class GatewayAgent implements AutoCloseable {
     private static final long TICK_NS = TimeUnit.MILLISECONDS.toNanos(100);
     private static final long SLEEP_NS = TimeUnit.MILLISECONDS.toNanos(1);
-    /** A failover is a pause for customers; after this long they are better off at another gateway. */
+    /** The longest outage that customers wait out. After it they are disconnected, so that they try another gateway. */
     private static final long OUTAGE_NS = TimeUnit.SECONDS.toNanos(5);
 
     private final ManualIoEventLoop loop = new ManualIoEventLoop(Thread.currentThread(), NioIoHandler.newFactory());
@@ -54,7 +54,9 @@ final class GatewayAgent implements AutoCloseable {
     private RequestCorrelator desk;
     private Listeners ports;
     private FixAcceptor fix;
-    /** Closed while nobody is served: FIX engines try their next address only where they can't connect. */
+    /**
+     * Closed while the gateway is not ready, because FIX engines try their next address only if they cannot connect.
+     */
     private Channel fixServer;
     private int fixPort;
     private int jsonPort;
@@ -126,7 +128,10 @@ final class GatewayAgent implements AutoCloseable {
         return ((InetSocketAddress) bound.channel().localAddress()).getPort();
     }
 
-    /** A socket wakes it at once; the link doesn't, so it sleeps for long only while it expects nothing there. */
+    /**
+     * Runs one duty cycle. Sockets wake the thread but the link does not, so the thread sleeps for long only while no
+     * command is in flight.
+     */
     void cycle() {
         int work = link.poll();
         for (final ProtocolServer door : doors) {

@@ -22,7 +22,9 @@ import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
 /**
- * The settings of a {@link Gateway}. Not thread safe, and not to be changed once that is launched.
+ * The configuration of a {@link Gateway}. The directory, at least one protocol and at least one symbol are required. A
+ * setter throws an {@link EverbookException} if its value is invalid. This class is not thread safe, and must not be
+ * changed after the gateway has been launched.
  */
 public final class GatewayConfig {
     private static final Pattern COMP_ID = Pattern.compile("[A-Za-z0-9._-]{1,32}");
@@ -50,27 +52,27 @@ public final class GatewayConfig {
     FatalErrorHandler fatalErrorHandler = FatalErrorHandler.KEEP_RUNNING;
     Consumer<String> messages = Log.of(Gateway.class)::warn;
 
-    /**
-     * Creates the defaults: no door, no instrument.
-     */
+    /** Creates a default configuration, with no protocol enabled and no symbols. */
     public GatewayConfig() {
     }
 
     /**
      * Reads a gateway's properties file.
      *
-     * @param file as the manual describes it.
-     * @return its settings.
-     * @throws EverbookException naming what is wrong with it.
+     * @param file the properties file.
+     * @return the configuration.
+     * @throws EverbookException if the file cannot be read or has an invalid setting; the message names the problem.
      */
     public static GatewayConfig load(final Path file) {
         return GatewayProperties.load(file);
     }
 
     /**
-     * Sets where it keeps what it makes of the journal while it runs. Nothing there outlives it.
+     * Sets the directory for the gateway's checkpoints and stored FIX messages. Its contents persist across restarts,
+     * so place it on durable storage. Without a usable checkpoint, the gateway rebuilds its state from a snapshot and
+     * the retained journal.
      *
-     * @param directory of this gateway alone.
+     * @param directory a directory that no other gateway uses.
      * @return this.
      */
     public GatewayConfig directory(final Path directory) {
@@ -79,9 +81,9 @@ public final class GatewayConfig {
     }
 
     /**
-     * Opens the door for FIX 4.4.
+     * Enables the FIX 4.4 acceptor.
      *
-     * @param address to listen at; port 0 is any free one.
+     * @param address the address to listen on; port 0 selects a free port.
      * @return this.
      */
     public GatewayConfig fix(final InetSocketAddress address) {
@@ -90,9 +92,9 @@ public final class GatewayConfig {
     }
 
     /**
-     * Opens the door for JSON over HTTP and WebSocket.
+     * Enables the JSON endpoint for HTTP and WebSocket.
      *
-     * @param address to listen at; port 0 is any free one.
+     * @param address the address to listen on; port 0 selects a free port.
      * @return this.
      */
     public GatewayConfig json(final InetSocketAddress address) {
@@ -101,13 +103,14 @@ public final class GatewayConfig {
     }
 
     /**
-     * Names an instrument. Customers trade those that have names; all gateways of an exchange must have the same.
+     * Assigns a symbol to an instrument. Customers can trade only instruments that have a symbol. All gateways of an
+     * exchange must have the same symbols.
      *
-     * @param instrument its id.
-     * @param name       such as {@code BTC/USDT}, whose decimals its scale tells; or with those of prices and of
-     *                   quantities, such as {@code BTC/USDT,2,8}.
+     * @param instrument the instrument id.
+     * @param name a symbol such as {@code BTC/USDT}, which takes its decimals from the instrument's scale, or a symbol
+     *     followed by the decimals of prices and quantities, such as {@code BTC/USDT,2,8}.
      * @return this.
-     * @throws EverbookException if the name has another form, or another instrument has it.
+     * @throws EverbookException if the symbol is malformed or belongs to another instrument.
      */
     public GatewayConfig symbol(final int instrument, final String name) {
         final SymbolName parsed = SymbolName.parse("symbol." + instrument, name);
@@ -119,11 +122,11 @@ public final class GatewayConfig {
     }
 
     /**
-     * Adds a customer's key, for an embedded exchange, whose log has none.
+     * Adds a customer's key. Use this with an embedded exchange, which does not store keys itself.
      *
-     * @param key its id isn't used.
+     * @param key the key; its id is ignored.
      * @return this.
-     * @throws EverbookException if its proof can't be read.
+     * @throws EverbookException if the key's public key or digest cannot be parsed.
      */
     public GatewayConfig key(final ParticipantKey key) {
         Proofs.parse("the key " + key.name(), key.proof());
@@ -132,10 +135,10 @@ public final class GatewayConfig {
     }
 
     /**
-     * Sets how the sites are reached.
+     * Sets how the gateway connects to the sites of a replicated exchange.
      *
-     * @param client not concluded: members, standbys, local address, participant, and an Ed25519 key with the rights
-     *               TRADER, GATEWAY and JOURNAL.
+     * @param client a configuration that has not been concluded, with the members, standbys, local address,
+     *     participant, and an Ed25519 key that has the rights TRADER, GATEWAY and JOURNAL.
      * @return this.
      */
     public GatewayConfig sites(final ClientConfig client) {
@@ -144,9 +147,11 @@ public final class GatewayConfig {
     }
 
     /**
-     * Sets the limits and policies that the sites have: the gateway runs the same engine.
+     * Sets the partition and the policy implementations for the gateway's own copy of the engine. The other engine
+     * settings come from the sites. The values given here apply only if a site runs an older build that does not send
+     * its settings, and must then match the sites' values.
      *
-     * @param engine the sites'.
+     * @param engine a configuration that registers the custom policies that the sites use.
      * @return this.
      */
     public GatewayConfig engine(final EngineConfig engine) {
@@ -155,9 +160,9 @@ public final class GatewayConfig {
     }
 
     /**
-     * Sets the exchange's CompID; {@code EVERBOOK} unless set.
+     * Sets the exchange's FIX CompID. The default is {@code EVERBOOK}.
      *
-     * @param compId up to 32 letters, digits, points, dashes and underscores.
+     * @param compId 1 to 32 letters, digits, dots, dashes and underscores.
      * @return this.
      */
     public GatewayConfig compId(final String compId) {
@@ -198,7 +203,7 @@ public final class GatewayConfig {
     }
 
     /**
-     * Sets the age above which a resent FIX order is rejected as stale; 60 seconds unless set.
+     * Sets the age above which a resent FIX order is rejected as stale. The default is 60 seconds.
      *
      * @param seconds the longest time from OrigSendingTime to SendingTime, or 0 for no limit.
      * @return this.
@@ -210,7 +215,7 @@ public final class GatewayConfig {
     }
 
     /**
-     * Sets the precision of timestamps in outgoing FIX messages; milliseconds unless set.
+     * Sets the precision of timestamps in outgoing FIX messages. The default is milliseconds.
      *
      * @param isEnabled whether timestamps have microseconds.
      * @return this.
@@ -226,10 +231,10 @@ public final class GatewayConfig {
     }
 
     /**
-     * Has both doors speak TLS alone.
+     * Requires TLS on both the FIX port and the JSON port.
      *
-     * @param certificates PEM, the gateway's own first.
-     * @param key          PEM of PKCS#8, without a password.
+     * @param certificates a PEM file with the certificate chain, starting with the gateway's certificate.
+     * @param key a PEM file with the unencrypted PKCS#8 private key.
      * @return this.
      */
     public GatewayConfig tls(final Path certificates, final Path key) {
@@ -239,10 +244,10 @@ public final class GatewayConfig {
     }
 
     /**
-     * Limits connections, of both doors together; 16,384 and 1,024 unless set.
+     * Limits the concurrent connections, counting FIX and JSON together.
      *
-     * @param all        at once.
-     * @param perAddress from one IP address.
+     * @param all the total limit; the default is 16,384.
+     * @param perAddress the limit for each IP address; the default is 1,024.
      * @return this.
      */
     public GatewayConfig maxConnections(final int all, final int perAddress) {
@@ -254,9 +259,9 @@ public final class GatewayConfig {
     }
 
     /**
-     * Sets how much disk the FIX messages may take that can be sent again; 4,096 unless set. One has about 250 bytes.
+     * Sets the disk space for FIX messages that are stored for resending. A message takes about 250 bytes.
      *
-     * @param megabytes 1 or more.
+     * @param megabytes the size, at least 1; the default is 4,096.
      * @return this.
      */
     public GatewayConfig spoolMb(final int megabytes) {
@@ -266,10 +271,10 @@ public final class GatewayConfig {
     }
 
     /**
-     * Limits requests over JSON; 6,000 and 1,000 unless set. 0 sets no limit.
+     * Sets the rate limits for JSON requests. A value of 0 disables the limit.
      *
-     * @param weight of an address's requests in a minute.
-     * @param orders of a session in ten seconds.
+     * @param weight the request weight per IP address per minute; the default is 6,000.
+     * @param orders the new orders per session per ten seconds; the default is 1,000.
      * @return this.
      */
     public GatewayConfig jsonLimits(final int weight, final int orders) {
@@ -281,9 +286,10 @@ public final class GatewayConfig {
     }
 
     /**
-     * Sets whether it takes a whole core and never sleeps. Otherwise news that it doesn't expect may wait for 1 ms.
+     * Sets whether the gateway busy-spins, which occupies a CPU core. Otherwise an unsolicited event, such as the fill
+     * of a resting order, may be delayed by up to 1 ms.
      *
-     * @param spins false unless set.
+     * @param spins true to busy-spin; the default is false.
      * @return this.
      */
     public GatewayConfig spins(final boolean spins) {
@@ -292,7 +298,7 @@ public final class GatewayConfig {
     }
 
     /**
-     * Sets the receiver of warnings for the operator; a {@link System.Logger} unless set.
+     * Sets the receiver of warnings for the operator. By default they go to a {@link System.Logger}.
      *
      * @param messages called on the gateway's thread.
      * @return this.

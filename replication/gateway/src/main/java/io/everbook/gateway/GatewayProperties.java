@@ -81,7 +81,7 @@ final class GatewayProperties {
         return new InetSocketAddress(endpoint.group(1), Integer.parseInt(endpoint.group(2)));
     }
 
-    /** By what follows the prefix. */
+    /** Returns the properties that have a prefix, keyed by the rest of their names. */
     private Map<String, String> all(final String prefix) {
         final Map<String, String> found = new TreeMap<>();
         List.copyOf(unread.keySet()).stream().filter(key -> key.startsWith(prefix))

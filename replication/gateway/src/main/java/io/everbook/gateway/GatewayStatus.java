@@ -1,20 +1,20 @@
 package io.everbook.gateway;
 
 /**
- * How a gateway is, a tenth of a second ago at most.
+ * An immutable snapshot of a gateway's status. The gateway refreshes it every 100 ms.
  *
- * @param notReady           why it serves nobody; empty while it does.
- * @param sequence           of the last record that it has read.
- * @param connections        that are open, at both doors.
- * @param connectionsRefused since there were too many.
- * @param commandsWaiting    that it has taken and that aren't decided yet.
- * @param commandsDecided    of those that it has taken.
+ * @param notReady the reason why the gateway is not serving customers, or an empty string if it is ready.
+ * @param sequence the sequence of the last record that the gateway has read.
+ * @param connections the number of open FIX and JSON connections.
+ * @param connectionsRefused the number of connections refused because of a connection limit.
+ * @param commandsWaiting the number of submitted commands that have not been decided yet.
+ * @param commandsDecided the number of submitted commands that have been decided.
  */
 public record GatewayStatus(
     String notReady, long sequence, int connections, long connectionsRefused, int commandsWaiting,
     long commandsDecided) {
 
-    /** {@return whether it serves customers} */
+    /** {@return whether the gateway is serving customers} */
     public boolean isReady() {
         return notReady.isEmpty();
     }

@@ -14,7 +14,8 @@ import java.util.HexFormat;
  * A random number by which a new leader recognises the owner of a connection.
  *
  * <p>The client puts the token's digest into the alias of its response channel, which the log carries to every member,
- * and the token itself into the reserved field of each frame. Sites of earlier releases ignore both. Immutable.
+ * and the token itself into the reserved field of each frame. Sites of earlier releases ignore both. This class is
+ * immutable.
  */
 public final class ConnectionToken implements ReservedValueSupplier {
     /** How an alias that holds a digest begins. */

@@ -1,4 +1,4 @@
 /**
- * The part of the connection protocol that clients and sites share. Not part of the promised API.
+ * The part of the connection protocol that clients and sites share. This package is not part of the supported API.
  */
 package io.everbook.client.connection;

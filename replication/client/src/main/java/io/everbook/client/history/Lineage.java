@@ -7,13 +7,13 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * The ancestry of one generation of an exchange. Immutable.
+ * The ancestry of one generation of an exchange. This class is immutable.
  *
- * <p>The last link is the generation itself. The parent of a link is the nearest link before it that is not
- * abandoned. An abandoned link is a generation that this history has replaced without keeping any of its records.
+ * <p>The last link is the generation itself. The parent of a link is the nearest link before it that is not abandoned.
+ * An abandoned link is a generation that this history has replaced without keeping any of its records.
  *
  * @param exchangeId the checksum of the exchange's first record, or 0 if it is not known.
- * @param links      the newest {@value #MAX_LINKS} generations at most, in ascending order of their numbers.
+ * @param links the newest {@value #MAX_LINKS} generations at most, in ascending order of their numbers.
  */
 public record Lineage(long exchangeId, List<Link> links) {
     /** How many generations a lineage remembers. They have to fit into one beacon. */
@@ -24,10 +24,10 @@ public record Lineage(long exchangeId, List<Link> links) {
     /**
      * The start of one generation.
      *
-     * @param sequence   the last record that it kept of its parent.
-     * @param checksum   the chained checksum of that record.
-     * @param promotedNs the time of the promotion; 0 for a planned move, and if an older build relayed the link. It
-     *                   tells two generations apart that one site began from the same backup.
+     * @param sequence the last record that it kept of its parent.
+     * @param checksum the chained checksum of that record.
+     * @param promotedNs the time of the promotion, or 0 for a planned migration or if an older build relayed the link.
+     *     It distinguishes two generations that one site started from the same backup.
      */
     public record Link(
         int generation, long sequence, long checksum, long promotedNs, boolean isPlanned, boolean isAbandoned) {
@@ -85,7 +85,7 @@ public record Lineage(long exchangeId, List<Link> links) {
         return extend(next, List.of());
     }
 
-    /** The same, where the next generation also replaces the generations of other branches. */
+    /** Returns the lineage of a next generation that also replaces the generations of other branches. */
     public Lineage extend(final Link next, final List<Link> replaced) {
         final List<Link> all = new ArrayList<>();
         for (final Link link : links) {

@@ -43,7 +43,7 @@ public final class LineageCodec {
         return new Lineage(from.exchangeId(), links);
     }
 
-    /** The whole message that a leader sends ahead of the answer to a logon. */
+    /** Encodes the message that a leader sends before its response to a logon. */
     public static DirectBuffer announcement(final Lineage lineage) {
         final UnsafeBuffer buffer =
             new UnsafeBuffer(new byte[MessageHeaderEncoder.ENCODED_LENGTH + HistoryAnnouncedEncoder.BLOCK_LENGTH]);

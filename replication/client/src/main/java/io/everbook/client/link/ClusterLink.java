@@ -3,35 +3,36 @@ package io.everbook.client.link;
 import org.agrona.DirectBuffer;
 
 /**
- * The way to whichever site leads, one connection at a time. Nothing here blocks.
+ * A client's transport to the current leader, with one connection at a time. No method blocks. It is used only by the
+ * client's thread.
  */
 public interface ClusterLink extends AutoCloseable {
-    /** Begins an attempt to connect, once whatever there was is dropped; {@link #poll(Listener)} carries it on. */
+    /** Closes any existing connection and starts a new attempt, which {@link #poll(Listener)} advances. */
     void connect();
 
-    /** Receives, and carries an attempt to connect on; the listener is called from here alone. */
+    /** Receives messages and advances an attempt to connect. Only this method calls the listener. */
     int poll(Listener listener);
 
     /** Sends a message; the result is that of {@link io.aeron.Publication#offer(DirectBuffer, int, int)}. */
     long offer(DirectBuffer buffer, int offset, int length);
 
-    /** Tells the leader that the connection is in use. */
+    /** Sends a keep-alive message to the leader. */
     void keepAlive();
 
-    /** Does the connection lead to a leader, as far as is known? */
+    /** Returns whether the connection is believed to have a leader. */
     boolean hasLeader();
 
-    /** The next attempt takes any leader but this one, which may be nearer than the right one. */
+    /** Makes the next attempt refuse a superseded leader, which may respond sooner than the current one. */
     default void shun(final int leader) {
     }
 
-    /** Drops the connection or the attempt; quiet if there is none. */
+    /** Closes the connection or cancels the attempt. Does nothing if there is neither. */
     void disconnect();
 
     @Override
     void close();
 
-    /** What a link tells. */
+    /** Receives a link's messages and connection events. */
     interface Listener {
         /** A connection is open. */
         void onConnected(long connection, int leader, long term);

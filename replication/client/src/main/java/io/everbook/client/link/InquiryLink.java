@@ -3,35 +3,35 @@ package io.everbook.client.link;
 import org.agrona.DirectBuffer;
 
 /**
- * The way to every site's inquiry endpoint. Nothing here blocks.
+ * A client's transport to the inquiry ports of all sites. No method blocks. It is used only by the client's thread.
  */
 public interface InquiryLink extends AutoCloseable {
-    /** How many sites there are; they are named by their place, from 0. */
+    /** Returns the number of sites. The other methods identify a site by its index, from 0. */
     int sites();
 
-    /** The member id of the site at a place. */
+    /** Returns the member id of the site at an index. */
     int member(int site);
 
-    /** Sends an encoded inquiry to a site; false if it can't be sent now. */
+    /** Sends an encoded request to a site. Returns false if it cannot be sent now. */
     boolean send(int site, DirectBuffer buffer, int offset, int length);
 
-    /** Where answers are to be sent; null as long as that is not known. */
+    /** Returns the channel for responses, or null while its port is not known. */
     byte[] responseChannel();
 
-    /** The stream that answers are to be sent on. */
+    /** Returns the stream id for responses. */
     int responseStream();
 
-    /** Receives answers. */
+    /** Receives responses. */
     int poll(Listener listener);
 
-    /** Listens at another port, so that no answer to an earlier question arrives. */
+    /** Switches to another response port, so that responses to earlier requests no longer arrive. */
     default void renew() {
     }
 
     @Override
     void close();
 
-    /** Receives the messages of answers. */
+    /** Receives response messages. */
     @FunctionalInterface
     interface Listener {
         /** One or more messages have arrived. */

@@ -60,7 +60,7 @@ record CheckpointFile(Path path, Header header) {
         }
     }
 
-    /** Reads the parts that the venue has registered, and the engine unless the configuration is null. */
+    /** Reads the parts that the exchange view has registered, and the engine unless the configuration is null. */
     Content read(final ExchangeView venue, final EngineConfig config) throws IOException {
         final Map<String, Object> parts = new HashMap<>();
         MatchingEngine engine = null;

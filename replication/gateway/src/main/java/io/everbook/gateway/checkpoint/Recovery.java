@@ -15,10 +15,11 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Starts a venue from the newest checkpoint that fits the journal. The link compares each candidate with the journal.
+ * Starts an exchange view from the newest checkpoint that fits the journal. The link compares each candidate with the
+ * journal.
  *
  * <p>The newest checkpoint that cannot be resumed is still useful. After a promotion it shows which reports are void,
- * and after retention it has the names of old orders. Its parts are therefore offered for salvage. Used by the
+ * and after retention it has the names of old orders. Its parts are therefore offered for salvage. It is used by the
  * gateway's thread.
  */
 public final class Recovery {
@@ -108,7 +109,7 @@ public final class Recovery {
         warnings.accept("the gateway skips " + file + ": " + reason);
     }
 
-    /** Starts the venue with an engine, when no candidate is left. */
+    /** Starts the exchange view with an engine, when no candidate is left. */
     public void begin(final MatchingEngine engine, final EngineConfig config) {
         settings = config.canonical();
         venue.begin(engine);

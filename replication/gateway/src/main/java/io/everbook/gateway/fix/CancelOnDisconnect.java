@@ -15,7 +15,7 @@ import java.util.function.BooleanSupplier;
 /**
  * Keeps the dead man's switch of one connection's session from firing while the client is connected. The engine does
  * the cancelling, so it also happens if the gateway fails. The switch is tied to the gateway's lease; without a lease
- * it is set again four times per grace period. Runs on the gateway's thread.
+ * it is set again four times per grace period. It runs on the gateway's thread.
  */
 final class CancelOnDisconnect implements RequestCallback {
     private static final long GRACE_MIN_NS = TimeUnit.SECONDS.toNanos(1);

@@ -11,10 +11,11 @@ import java.util.function.Supplier;
 
 /**
  * One connection's copy of the reports of a participant, or of all participants for the operator. It chooses between
- * lasting and temporary sequence numbers, and changes to temporary ones if another connection resets the lasting ones.
+ * persistent and temporary sequence numbers, and changes to temporary ones if another connection resets the persistent
+ * ones.
  */
 final class DropCopy implements Service {
-    /** In a Logon: the connection leaves the participant's lasting numbers alone. */
+    /** In a Logon: the connection leaves the participant's persistent numbers alone. */
     private static final int TEMPORARY_NUMBERS = 9080;
     private static final int CLIENT_ID = 3;
 
@@ -36,7 +37,7 @@ final class DropCopy implements Service {
             : new PersistentDropCopy(connection, lobby, remarks, copies, participant, switchToTemporary);
     }
 
-    /** Returns the body of a row's copy. An ExecutionReport names its session. */
+    /** Returns the drop copy's body for a stored message. An ExecutionReport names its session. */
     static String bodyOf(final StoredMessage row) {
         return row.type() != '8' ? row.body()
             : Parties.withParty(row.body(), row.session(), CLIENT_ID).add(Tags.COPY_MSG_INDICATOR, 'Y').toString();

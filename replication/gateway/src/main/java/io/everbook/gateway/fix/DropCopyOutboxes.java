@@ -12,12 +12,12 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Fills the outboxes of lasting drop copies, at every gateway alike: with reports from a participant's first Logon on,
- * and with the session-level messages that gateways write as remarks.
+ * Fills the outboxes of persistent drop copies, at every gateway alike: with reports from a participant's first Logon
+ * on, and with the session-level messages that gateways write as remarks.
  *
- * <p>Each remark names the record of the drop copy's previous remark, and counts only if that is still the latest.
- * This discards repeated remarks and those of a replaced connection. A remark also states the MsgSeqNum that followed
- * the previous one, so a gateway that starts without the first Logon learns the numbers from two consecutive remarks.
+ * <p>Each remark names the record of the drop copy's previous remark, and counts only if that is still the latest. This
+ * discards repeated remarks and those of a replaced connection. A remark also states the MsgSeqNum that followed the
+ * previous one, so a gateway that starts without the first Logon learns the numbers from two consecutive remarks.
  */
 final class DropCopyOutboxes {
     private static final int PARTICIPANT = 9081;
@@ -31,7 +31,7 @@ final class DropCopyOutboxes {
     private final Outboxes outboxes;
     private long lastExecutionId;
 
-    /** A drop copy's latest remark, and the count of its rows after that remark. */
+    /** A drop copy's latest remark, and the count of its messages after that remark. */
     record Position(long sequence, long count, boolean resets) {
     }
 
@@ -58,7 +58,7 @@ final class DropCopyOutboxes {
         return spool;
     }
 
-    /** Returns the ExecID after which the spool has every report. */
+    /** Returns the ExecID after which the resend store has every report. */
     long keptAfter() {
         while (spool.begin() < spool.end()) {
             if (spool.holds(spool.begin())) {
@@ -93,7 +93,7 @@ final class DropCopyOutboxes {
             .add(Outboxes.NEXT_NUMBER, outbox.isNumbered() ? outbox.numberOf(latest.count()) : 0);
     }
 
-    /** Called with each row of a trading session. */
+    /** Called with each message of a trading session. */
     void onRow(final StoredMessage row) {
         lastExecutionId = row.executionId();
         if (row.isCopied() && !positions.isEmpty()) {

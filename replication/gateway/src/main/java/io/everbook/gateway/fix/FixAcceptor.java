@@ -23,7 +23,8 @@ import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
- * The door for FIX 4.4.
+ * Accepts FIX 4.4 connections, and owns the outboxes and the resend store that they share. It runs on the gateway's
+ * thread.
  */
 public final class FixAcceptor implements ProtocolServer, AutoCloseable {
     private final Set<FixConnection> connections = new LinkedHashSet<>();
@@ -39,7 +40,7 @@ public final class FixAcceptor implements ProtocolServer, AutoCloseable {
     private final Logons logons;
     private long copiedEnd;
 
-    /** Keeps so many megabytes of messages in the directory. */
+    /** Creates an acceptor that stores up to {@code spoolMb} megabytes of messages in the directory. */
     public FixAcceptor(
         final GatewayContext lobby, final GatewayRemarks remarks, final FixSettings settings, final Path directory,
         final int spoolMb) {

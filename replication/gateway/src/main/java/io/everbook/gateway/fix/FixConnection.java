@@ -20,8 +20,8 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The life cycle of one FIX client's socket. It joins the socket, the {@link SessionLayer} and the {@link Service}.
- * Runs on the gateway's thread.
+ * The life cycle of one FIX client's socket. It joins the socket, the {@link SessionLayer} and the {@link Service}. It
+ * runs on the gateway's thread.
  */
 final class FixConnection extends SimpleChannelInboundHandler<FixFrameDecoder.Frame> {
     private static final int HELD_MAX = 256;
@@ -47,7 +47,7 @@ final class FixConnection extends SimpleChannelInboundHandler<FixFrameDecoder.Fr
         CONNECTED(10),
         /** The check of the credentials always completes, but may wait for many others. */
         AUTHENTICATING(Long.MAX_VALUE),
-        /** The Logon is on its way through the log. */
+        /** The Logon has been submitted to the log, and its record has not arrived yet. */
         LOGGING_ON(60),
         ACTIVE(Long.MAX_VALUE),
         /** The gateway waits for the client to confirm a Logout. */

@@ -107,7 +107,7 @@ final class FixFrameDecoder extends ByteToMessageDecoder {
             isResynchronising = false;
             out.add(new Frame(Kind.MESSAGE, text));
         } else {
-            // The trailer may belong to a later message, if this one was cut short.
+            // The trailer may belong to a later message, if this one was truncated.
             final int trailer = hasEarlyBoundary(in) ? (int) (searched - position) : length;
             final int inner = text.lastIndexOf(START, trailer);
             skipGarbled(in, inner > 0 ? inner : trailer, out, "CheckSum (10) is wrong");

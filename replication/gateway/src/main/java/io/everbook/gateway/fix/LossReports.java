@@ -42,7 +42,7 @@ final class LossReports {
         this.spool = spool;
     }
 
-    /** Reads the messages that may turn out to be void, before the spool is overwritten. */
+    /** Reads the messages that may turn out to be void, before the resend store is overwritten. */
     void salvage(final Outboxes.State state) {
         spool.restore(state.spool());
         state.outboxes().forEach((key, outbox) -> {
@@ -77,7 +77,7 @@ final class LossReports {
                 outbox.forgetNumbers();
             }
         });
-        // Drop copies without lasting numbers read the spool directly.
+        // Drop copies without persistent numbers read the resend store directly.
         spool.append(new StoredMessage(-1, loss.lastVoidId() + 1, timeMs, 0, 0, NEWS, true, news));
         long id = loss.lastVoidId() + CORRECTION_IDS;
         for (final int session : venue.sessions()) {

@@ -23,7 +23,7 @@ import java.util.Set;
 
 /**
  * The market data service of one connection: books by price, trades, states and the security list. Messages are sent at
- * the pace at which the subscriber reads them. Used by the gateway's thread.
+ * the pace at which the subscriber reads them. It is used by the gateway's thread.
  */
 final class MarketData extends TransientService implements ExchangeViewListener {
     private static final int SUBSCRIPTIONS_PER_SYMBOL = 16;

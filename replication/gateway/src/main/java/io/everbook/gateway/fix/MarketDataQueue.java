@@ -13,7 +13,7 @@ import java.util.function.Supplier;
 /**
  * What one subscriber has yet to be sent. Snapshots and lists are encoded only when their turn comes, so they take no
  * memory while they wait. When the queue is full, its book increments are replaced by fresh snapshots. Trades and other
- * messages are never omitted. Used by the gateway's thread.
+ * messages are never omitted. It is used by the gateway's thread.
  */
 final class MarketDataQueue {
     /** In increments, of about 80 bytes each. */

@@ -16,8 +16,9 @@ import java.util.function.BooleanSupplier;
 import java.util.function.IntConsumer;
 
 /**
- * A trading session on one connection. A greeting through the log takes the session from whoever had it; from its
- * record on, the log says what the customer still owes, and nothing of an earlier connection can be decided.
+ * The order entry service of one FIX connection. It takes over the trading session by writing a greeting, a Remark that
+ * identifies the connection, to the log. From that record on, the log determines the client's next MsgSeqNum, and no
+ * command of an earlier connection can be decided. It runs on the gateway's thread.
  */
 final class OrderEntry extends PersistentService implements RequestCallback {
     private static final int UNDECIDED_MAX = 512;
@@ -166,7 +167,7 @@ final class OrderEntry extends PersistentService implements RequestCallback {
         connection.wake();
     }
 
-    /** The customer sends it again after its next Logon, and what came behind it. */
+    /** The client resends the failed message and all later ones after its next Logon. */
     @Override
     public void onFailed(final String reason, final boolean isInDoubt) {
         greeting = 0;

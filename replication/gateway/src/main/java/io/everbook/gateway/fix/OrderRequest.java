@@ -157,7 +157,7 @@ final class OrderRequest implements BooleanSupplier {
         return fields.letter(tag) == '1' ? fields.symbol().id() : 0;
     }
 
-    /** Repeats each command until it leaves no order behind. Returns true when all are done. */
+    /** Repeats each command until no matching order remains. Returns true when all are done. */
     private boolean cancelAll(final Supplier<List<Command<?>>> commands) {
         if (cancels == null) {
             cancels = new ArrayDeque<>(commands.get());

@@ -10,8 +10,9 @@ import java.util.Objects;
 import java.util.TreeMap;
 
 /**
- * One session's rows, and its two FIX numbers. A row's index counts those that this gateway has made; its number, the
- * same at every gateway, is counted from the Logon that began anew.
+ * One session's outgoing messages and its two FIX sequence numbers. A message's index counts the messages that this
+ * gateway has generated. Its MsgSeqNum is the same at every gateway, and counts from the last Logon that reset the
+ * numbers. Messages are read back in consecutive ranges called pieces. It is used only by the gateway's thread.
  */
 final class Outbox {
     /** The numbers that are skipped for each lost generation. Void messages and their corrections each get half. */
@@ -19,7 +20,7 @@ final class Outbox {
 
     private static final int PIECE = 128;
 
-    /** The position of the last row of each finished piece, by the index after that row. */
+    /** The position of the last message of each finished piece, by the index after that message. */
     private final NavigableMap<Long, Long> pieces = new TreeMap<>();
     private final List<Gap> gaps = new ArrayList<>();
     private final ResendStore spool;
@@ -34,7 +35,7 @@ final class Outbox {
     private long replayedMs;
     private Reader reader;
 
-    /** Indexes that were skipped at a promotion. The rows from {@code corrections} on take back void messages. */
+    /** Indexes that were skipped at a promotion. The messages from {@code corrections} on take back void messages. */
     record Gap(long from, long corrections, long end) {
     }
 
@@ -47,7 +48,7 @@ final class Outbox {
     interface Reader {
         void onRow(long index, StoredMessage row);
 
-        /** The customer has come by another connection, here or elsewhere. */
+        /** Called when the client has logged on through another connection, at this gateway or another. */
         void onSuperseded();
     }
 
@@ -83,7 +84,7 @@ final class Outbox {
         replayedMs = timeMs;
     }
 
-    /** Returns null if the row is no longer kept. */
+    /** Returns null if the message is no longer kept. */
     StoredMessage rowAt(final long position) {
         return spool.holds(position) ? spool.read(position) : null;
     }
@@ -125,7 +126,7 @@ final class Outbox {
         return last;
     }
 
-    /** False before the session's first Logon, and while the gateway has read nothing that tells its numbers. */
+    /** Returns false before the session's first Logon, and until the gateway has learned its sequence numbers. */
     boolean isNumbered() {
         return isNumbered;
     }
@@ -138,7 +139,7 @@ final class Outbox {
         return number + first - 1;
     }
 
-    /** The next row has this number. */
+    /** Sets the MsgSeqNum of the next message. */
     void number(final long next) {
         isNumbered = true;
         first = count - next + 1;
@@ -194,7 +195,7 @@ final class Outbox {
         }
     }
 
-    /** Pieces that the spool no longer keeps are merged into one. */
+    /** Pieces that the resend store no longer keeps are merged into one. */
     private void finishPiece() {
         pieces.put(count, last);
         while (pieces.size() > 1 && pieces.higherEntry(pieces.firstKey()).getValue() < spool.begin()) {
@@ -202,12 +203,14 @@ final class Outbox {
         }
     }
 
-    /** Returns the index after the piece that holds a row. */
+    /** Returns the index after the piece that holds a message. */
     long endOfPiece(final long index) {
         return Objects.requireNonNullElse(pieces.higherKey(index), count);
     }
 
-    /** The rows from an index to the end of its piece; the first of them are left out if they are no longer kept. */
+    /**
+     * The messages from an index to the end of its piece; the first of them are left out if they are no longer kept.
+     */
     Deque<StoredMessage> piece(final long index) {
         final Deque<StoredMessage> rows = new ArrayDeque<>();
         long position = pieces.getOrDefault(endOfPiece(index), last);

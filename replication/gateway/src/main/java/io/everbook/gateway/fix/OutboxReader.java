@@ -3,8 +3,9 @@ package io.everbook.gateway.fix;
 import java.util.Deque;
 
 /**
- * Sends a session's rows to one connection: as they are made while the customer keeps up, else and again from the
- * spool, a piece at a time. So a slow reader and a long resend take no memory.
+ * Sends a session's outbox to one connection. While the client keeps up, messages are sent as they are generated.
+ * Otherwise, and for resends, they are read from the resend store one piece at a time, so a slow reader or a long
+ * resend uses bounded memory. It is used only by the gateway's thread.
  */
 final class OutboxReader {
     private static final long NOT_BEGUN = -1;
@@ -22,17 +23,17 @@ final class OutboxReader {
         this.wire = wire;
     }
 
-    /** With the newest row, unless it has begun. */
+    /** Starts at the newest message, unless the reader has already started. */
     void begin() {
         next = next == NOT_BEGUN ? outbox.count() - 1 : next;
     }
 
-    /** Returns the index of the next row to send, which is negative before the Logon response. */
+    /** Returns the index of the next message to send, which is negative before the Logon response. */
     long next() {
         return next;
     }
 
-    /** Begins with number 1, unless it has begun. */
+    /** Starts at MsgSeqNum 1, unless the reader has already started. */
     void beginAtReset() {
         next = next == NOT_BEGUN ? outbox.indexOf(1) : next;
     }
@@ -41,7 +42,7 @@ final class OutboxReader {
         return next != NOT_BEGUN && next < outbox.count();
     }
 
-    /** Whether it has sent a row that was just made. */
+    /** Offers a newly generated message, and returns whether it was sent. */
     boolean takes(final long index, final StoredMessage row) {
         if (index != next || nextAgain < endAgain || !wire.hasRoom()) {
             return false;
@@ -60,7 +61,7 @@ final class OutboxReader {
         }
     }
 
-    /** Sends a piece; true if there is another and room for it. */
+    /** Sends one piece. Returns true if another is waiting and the connection has room for it. */
     boolean pump() {
         nextAgain = Math.max(nextAgain, outbox.indexOf(1));
         if (wire.hasRoom() && nextAgain < endAgain) {
@@ -71,7 +72,7 @@ final class OutboxReader {
         return !wire.isSlow() && (nextAgain < endAgain || isBehind());
     }
 
-    /** Gives the index behind what it has sent. */
+    /** Returns the index after the last message sent. */
     private long send(final long from, final long limit, final boolean isAgain) {
         if (outbox.afterGap(from) > from) {
             fill(from, outbox.afterGap(from));
@@ -111,7 +112,7 @@ final class OutboxReader {
         }
     }
 
-    /** Tells once, when it has caught up, of rows that it had to pass over; else null. */
+    /** Returns a notice about skipped messages, once, when the reader has caught up. Otherwise returns null. */
     String forgotten() {
         if (firstForgotten == 0 || nextAgain < endAgain || isBehind()) {
             return null;

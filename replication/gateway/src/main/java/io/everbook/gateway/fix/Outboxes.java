@@ -16,22 +16,23 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.IntFunction;
 
 /**
- * Makes the rows of every record, whoever serves their sessions. How many there are depends on the record alone.
+ * Generates the FIX messages for every record, regardless of which gateway serves the session. Their count depends only
+ * on the record, so all gateways assign the same sequence numbers. It is used only by the gateway's thread.
  */
 final class Outboxes {
-    /** In a memo: a connection takes the session. */
+    /** In a memo: marks a greeting, by which a connection takes over the session. */
     static final int GREETING = 9001;
     /** In a memo: the session's last event when it was written. */
     static final int LAST_EVENT = 9002;
-    /** In a memo: the number of the row that followed that event. */
+    /** In a memo: the number of the message that followed that event. */
     static final int NEXT_NUMBER = 9003;
-    /** In a memo: its message has the number 1. */
+    /** In a memo: the sequence numbers are reset, so its message has MsgSeqNum 1. */
     static final int ANEW = 9004;
-    /** In a memo: the number of the next message that the customer owes. */
+    /** In a memo: the next MsgSeqNum expected from the client. */
     static final int NEXT_INCOMING = 9005;
     /** In a greeting: the MsgSeqNum of its Logon. If that is too low by now, the session is not taken over. */
     static final int LOGON_NUMBER = 9030;
-    /** The fields of the messages that gateways say by themselves, in their order. */
+    /** The fields of the messages that a gateway originates itself, in the order in which they are sent. */
     static final int[] SAID = {50, 57, 142, 143, 115, 116, 144, 128, 129, 145,
         98, 108, 141, 789, 112, 7, 16, 45, 371, 372, 373, 379, 380, 324, 55, 326, 335, 336, 340, 567, 325, Tags.TEXT};
 
@@ -114,7 +115,7 @@ final class Outboxes {
         }
     }
 
-    /** A gateway that has begun behind a session's first Logon learns its numbers from the others' memos. */
+    /** A gateway that started after a session's first Logon learns its sequence numbers from other gateways' memos. */
     private static void count(final Outbox outbox, final CommandResult answer) {
         final Memo memo = answer.memo();
         final long nextIncoming = memo.number(NEXT_INCOMING);

@@ -14,7 +14,7 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Measures how a subscriber takes what is written to its socket. Large messages are written in slices, so that a slow
- * reader can be distinguished from a stalled one. Used by the gateway's thread.
+ * reader can be distinguished from a stalled one. It is used by the gateway's thread.
  */
 final class OutputMeter extends ChannelOutboundHandlerAdapter {
     static final long STALL_S = 10;

@@ -14,7 +14,7 @@ import java.util.function.Supplier;
 
 /**
  * A drop copy whose sequence numbers continue at every gateway. Its session-level messages go through the log one at a
- * time, because each names the record of the one before. Runs on the gateway's thread.
+ * time, because each names the record of the one before. It runs on the gateway's thread.
  */
 final class PersistentDropCopy extends PersistentService {
     private static final int QUEUED_MAX = 64;

@@ -7,8 +7,8 @@ import quickfix.Message;
 import java.util.Map;
 
 /**
- * A service whose sequence numbers outlast its connection. It sends and resends the rows of an {@link Outbox}, and its
- * session-level messages become rows by going through the log. Runs on the gateway's thread.
+ * A service whose sequence numbers persist across connections. It sends and resends the messages of an {@link Outbox}.
+ * Its session-level messages reach the outbox through the log. It runs on the gateway's thread.
  */
 abstract class PersistentService implements Service, Outbox.Reader {
     final FixConnection connection;

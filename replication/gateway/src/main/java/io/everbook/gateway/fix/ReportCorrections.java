@@ -26,7 +26,9 @@ final class ReportCorrections {
         this.loss = loss;
     }
 
-    /** Takes the void rows, the oldest first. Returns the body of the correction, or null if the row needs none. */
+    /**
+     * Takes the void messages, the oldest first. Returns the body of the correction, or null if the message needs none.
+     */
     String of(final StoredMessage row) {
         final String body = row.body();
         final String execType = row.type() == '8' ? field(body, Tags.EXEC_TYPE) : "";

@@ -32,7 +32,7 @@ final class ResendStore implements AutoCloseable {
     private long tailPage;
     private long cachedPage;
 
-    /** The id tells this spool's pages from those that an earlier spool left in the file. */
+    /** The id distinguishes this store's pages from those that an earlier store left in the file. */
     record State(long id, long pages, long firstPage, long tailPage) {
     }
 
@@ -82,7 +82,7 @@ final class ResendStore implements AutoCloseable {
         }
     }
 
-    /** Returns the position of the oldest row that is kept. */
+    /** Returns the position of the oldest message that is kept. */
     long begin() {
         return firstPage * PAGE;
     }
@@ -117,7 +117,7 @@ final class ResendStore implements AutoCloseable {
         return Xxh64.hash(new UnsafeBuffer(content.array()), 0, CONTENT, id + page);
     }
 
-    /** Returns the position itself, or the start of the next page if no row is left in this one. */
+    /** Returns the position itself, or the start of the next page if no message is left in this one. */
     long rowAt(final long position) {
         return position < end() && at(position).getShort() == END_OF_PAGE ? (position / PAGE + 1) * PAGE : position;
     }
@@ -126,7 +126,7 @@ final class ResendStore implements AutoCloseable {
         return StoredMessage.read(at(position));
     }
 
-    /** Returns a position before which no row has a later execution id. */
+    /** Returns a position before which no message has a later execution id. */
     long seek(final long executionId) {
         long low = firstPage;
         for (long high = (end() - 1) / PAGE; low < high;) {
@@ -140,7 +140,9 @@ final class ResendStore implements AutoCloseable {
         return low * PAGE;
     }
 
-    /** Whether a position can be read. If its page does not verify, the spool begins after that page from now on. */
+    /**
+     * Whether a position can be read. If its page does not verify, the resend store begins after that page from now on.
+     */
     boolean holds(final long position) {
         final long page = position / PAGE;
         if (position >= begin() && page < tailPage && page != cachedPage) {

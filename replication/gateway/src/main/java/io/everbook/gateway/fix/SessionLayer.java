@@ -22,7 +22,7 @@ import java.util.concurrent.TimeUnit;
 /**
  * The FIX 4.4 session protocol of one logged-on connection. It checks headers, puts incoming messages in sequence and
  * responds to session-level messages. The {@link Service} numbers, stores and resends outgoing messages, because their
- * numbers come from the log. Runs on the gateway's thread.
+ * numbers come from the log. It runs on the gateway's thread.
  */
 final class SessionLayer {
     private static final int QUEUED_MAX = 256;

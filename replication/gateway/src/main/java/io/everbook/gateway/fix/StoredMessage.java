@@ -5,11 +5,11 @@ import java.nio.ByteBuffer;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 /**
- * A message to a trading session, without its header.
+ * An outgoing FIX message in the resend store, without its header.
  *
- * @param previous    where the session's row before it lies in the spool.
- * @param executionId of the event that it was made of.
- * @param isCopied    whether drop copies show it.
+ * @param previous the position of the session's previous message in the store.
+ * @param executionId the execution id of the event from which the message was generated.
+ * @param isCopied whether drop copies include the message.
  */
 record StoredMessage(
     long previous, long executionId, long timeMs, int participant, int session, char type, boolean isCopied,
@@ -21,7 +21,7 @@ record StoredMessage(
         return HEADER_LENGTH + body.length();
     }
 
-    /** Whether it is passed over when messages are sent again. */
+    /** Returns whether this is a session-level message, which is skipped in a resend. */
     boolean isAdmin() {
         return "0125A".indexOf(type) >= 0;
     }

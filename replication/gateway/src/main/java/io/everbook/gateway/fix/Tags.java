@@ -1,7 +1,7 @@
 package io.everbook.gateway.fix;
 
 /**
- * The fields that the door reads or writes.
+ * The FIX tags that the gateway reads or writes.
  */
 final class Tags {
     static final int ACCOUNT = 1;
@@ -104,7 +104,7 @@ final class Tags {
 
     /** In a Logon: after how many milliseconds without a connection the session's orders are cancelled. */
     static final int CANCEL_ON_DISCONNECT = 9013;
-    /** In the Logon of a drop copy: the ExecID behind which it begins. */
+    /** In a Logon: the ExecID after which reports are to be sent. */
     static final int AFTER_EXEC_ID = 9017;
 
     private Tags() {

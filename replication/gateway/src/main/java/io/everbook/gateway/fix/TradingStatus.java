@@ -20,8 +20,8 @@ import java.util.stream.Stream;
 
 /**
  * Serves one connection's SecurityStatusRequests and TradingSessionStatusRequests. The engine has a state for each
- * instrument only, so the one trading session has the status of its most active instrument.
- * Used by the gateway's thread.
+ * instrument only, so the one trading session has the status of its most active instrument. It is used by the gateway's
+ * thread.
  */
 final class TradingStatus {
     private static final int SECURITY_STATUS_REQ_ID = 324;

@@ -8,8 +8,8 @@ import java.util.Deque;
 import java.util.function.IntConsumer;
 
 /**
- * A drop copy whose sequence numbers end with its connection. It scans the spool at the client's pace, and writes
- * nothing to the log. Runs on the gateway's thread.
+ * A drop copy whose sequence numbers end with its connection. It scans the resend store at the client's pace, and
+ * writes nothing to the log. It runs on the gateway's thread.
  */
 final class TransientDropCopy extends TransientService {
     private static final int ROWS_PER_CYCLE = 256;
@@ -20,7 +20,7 @@ final class TransientDropCopy extends TransientService {
     private final int participant;
     private long position;
     private long after;
-    /** The indexes of the rows that a lasting drop copy had not yet sent on this connection. */
+    /** The indexes of the messages that a persistent drop copy had not yet sent on this connection. */
     private long nextInherited;
     private long endInherited;
 
@@ -48,7 +48,7 @@ final class TransientDropCopy extends TransientService {
         }
     }
 
-    /** Continues the participant's lasting drop copy from the row with this index. */
+    /** Continues the participant's persistent drop copy from the message with this index. */
     void resume(final long index) {
         final Outbox outbox = copies.of(participant);
         continueAt(outbox.numberOf(index));

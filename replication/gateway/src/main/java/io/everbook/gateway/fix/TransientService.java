@@ -6,7 +6,8 @@ import quickfix.Message;
 import java.util.function.IntConsumer;
 
 /**
- * A service whose sequence numbers last as long as its connection. It answers a ResendRequest with a gap fill.
+ * A service whose sequence numbers last only as long as its connection. It responds to a ResendRequest with a gap fill,
+ * and runs on the gateway's thread.
  */
 abstract class TransientService implements Service {
     private static final int UNREAD_MAX = 10_000;

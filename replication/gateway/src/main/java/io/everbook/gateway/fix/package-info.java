@@ -1,5 +1,6 @@
 /**
- * FIX 4.4. QuickFIX/J checks what comes in. What goes out to a trading session is a function of the log, and so is its
- * number: each report is made of a record, and whatever else a gateway has to say goes through the log first.
+ * The FIX 4.4 acceptor. QuickFIX/J parses and validates incoming messages. The outgoing messages of a trading session
+ * and their sequence numbers are derived from the log, so they are the same at every gateway: each report is generated
+ * from a record, and session-level messages go through the log before they are sent.
  */
 package io.everbook.gateway.fix;

@@ -21,7 +21,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * The queries about a customer's session and account.
+ * Handles the JSON queries about a customer's orders, trades and balances. It is used only by the gateway's thread.
  */
 final class AccountApi {
     private final GatewayContext lobby;
@@ -45,7 +45,7 @@ final class AccountApi {
         lookUp(call, () -> {
             final Order order = Optional.ofNullable(target.in(seat(call), symbol))
                 .orElseThrow(() -> checks.notFound(call.session(), target, symbol));
-            // Of an order that is known from a snapshot alone, only the request has the name behind the digest.
+            // For an order known only from a snapshot, the gateway has a digest, and the request supplies the name.
             return target.name == null || !order.terms().hasName(target.name) ? shapes.status(order)
                 : Json.with(shapes.status(order), "clientOrderId", target.name);
         });
@@ -93,7 +93,7 @@ final class AccountApi {
             .map(shapes::status)));
     }
 
-    /** Ids of orders don't rise with time, so there is no paging by them. */
+    /** Order ids do not increase with time, so they cannot be used for paging. */
     void allOrders(final ApiRequest call) {
         final int only = call.params.symbol(venue).id();
         final Stream<Order> orders = Stream.concat(seat(call).endedOrders().stream(), seat(call).liveOrders().stream())
@@ -121,7 +121,7 @@ final class AccountApi {
                 .map(each -> Json.object("asset", each.asset(), "free", each.free(), "locked", each.locked())))));
     }
 
-    /** What an account has of one asset. */
+    /** An account's balance in one asset. */
     record Balance(int id, String asset, Decimals units, BigDecimal free, BigDecimal locked) {
     }
 

@@ -14,7 +14,8 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * Every method: its name over WebSocket, its route over HTTP, and its weight.
+ * Routes JSON requests to their handlers. It defines each method's WebSocket name, HTTP route and rate limit weight. It
+ * is used only by the gateway's thread.
  */
 final class Api {
     private static final String V3 = " /api/v3/";
@@ -137,7 +138,7 @@ final class Api {
         return orders;
     }
 
-    /** Answers it, now or later. */
+    /** Handles a request. The response may be sent immediately or later. */
     void take(final String name, final ApiRequest call) {
         final Method method = methods.get(name);
         weigh(call.address, method == null ? 1 : method.weight());

@@ -1,7 +1,7 @@
 package io.everbook.gateway.json;
 
 /**
- * Why a request fails: the status of HTTP, and the code that Binance has for it.
+ * The errors of the JSON API, each with its HTTP status and Binance's error code.
  */
 enum ApiError {
     UNAVAILABLE(503, -1001),

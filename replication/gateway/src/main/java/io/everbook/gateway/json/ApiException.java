@@ -4,7 +4,7 @@ import com.google.gson.JsonObject;
 import io.everbook.protocol.Reason;
 
 /**
- * Ends a request with an error.
+ * Thrown to end a JSON request with an error response.
  */
 final class ApiException extends RuntimeException {
     private static final long serialVersionUID = 1;

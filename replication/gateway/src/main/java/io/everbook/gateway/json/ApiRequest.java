@@ -4,7 +4,7 @@ import com.google.gson.JsonElement;
 import io.everbook.api.ParticipantKey;
 
 /**
- * One request, over HTTP or WebSocket, until it is answered.
+ * The state of one HTTP or WebSocket request until its response is sent. It is used only by the gateway's thread.
  */
 abstract class ApiRequest {
     final Params params = new Params();
@@ -16,7 +16,7 @@ abstract class ApiRequest {
     /** Whether a request of several commands has had an effect already. */
     boolean isPartlyDone;
 
-    /** A trading session, and the key that has opened it. */
+    /** A trading session and the key that authenticated it. */
     record Customer(int session, ParticipantKey key) {
         String apiKey() {
             return session + "." + key.name();
@@ -31,13 +31,13 @@ abstract class ApiRequest {
         return customer.session();
     }
 
-    /** The API key that it names; null if none. */
+    /** Returns the request's API key, or null if it has none. */
     abstract String apiKey();
 
     /** The text that was signed. */
     abstract String signed();
 
-    /** The WebSocket that it came by; null over HTTP. */
+    /** Returns the WebSocket on which the request arrived, or null for HTTP. */
     abstract WebSocketConnection socket();
 
     abstract void answer(int status, JsonElement body);
@@ -46,7 +46,7 @@ abstract class ApiRequest {
     void holdLaterRequests(final boolean holds) {
     }
 
-    /** Runs a step of it, which may end it with an error. */
+    /** Runs one step of the request, and turns an {@link ApiException} into an error response. */
     final void attempt(final Runnable step) {
         try {
             step.run();

@@ -38,7 +38,7 @@ import java.util.regex.Pattern;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 /**
- * A connection that speaks HTTP: one request at a time, in their order.
+ * An HTTP connection, which processes its requests one at a time and in order. It runs on the gateway's thread.
  */
 final class HttpConnection extends Peer<FullHttpRequest> {
     private static final long PATIENCE_S = 10;

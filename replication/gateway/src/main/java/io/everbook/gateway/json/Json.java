@@ -12,7 +12,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
- * Makes JSON of names and values. A number that 2^53 doesn't hold is written as text, and so is every decimal.
+ * Builds JSON from names and values. Decimals and integers beyond 2^53 are written as strings, so that clients do not
+ * lose precision. This class is stateless.
  */
 final class Json {
     private static final long EXACT_MAX = (1L << 53) - 1;

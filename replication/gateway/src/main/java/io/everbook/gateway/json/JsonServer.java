@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The JSON endpoint: HTTP and WebSocket on one port.
+ * The JSON endpoint, which serves HTTP and WebSocket on one port. It runs on the gateway's thread.
  */
 public final class JsonServer implements ProtocolServer {
     private final Set<Peer<?>> peers = new LinkedHashSet<>();
@@ -32,7 +32,7 @@ public final class JsonServer implements ProtocolServer {
     private final UserStreams users;
     private final Api api;
 
-    /** With the weight that an address may use in a minute, and the orders of a session in ten seconds; 0: any. */
+    /** The limits are the weight per address per minute and the orders per session per ten seconds; 0 disables one. */
     public JsonServer(final GatewayContext lobby, final int weightLimit, final int orderLimit) {
         this.lobby = lobby;
         final ExchangeView venue = lobby.venue();

@@ -26,7 +26,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The public market data requests.
+ * Handles the public market data requests of the JSON API. It is used only by the gateway's thread.
  */
 final class MarketApi {
     private static final Pattern INTERVAL = Pattern.compile("1s|(1|3|5|15|30)m|(1|2|4|6|8|12)h|[13]d|1w|1M");
@@ -129,7 +129,7 @@ final class MarketApi {
             "l", trade.id(), "T", Json.time(trade.timeNs()), "m", trade.isBuyerMaker(), "M", true)));
     }
 
-    /** The first rows from an id or a time on; without either, the last. */
+    /** Returns the first entries from the requested id or time on, or the latest entries if neither is given. */
     static <T> Stream<T> page(
         final Params params, final String fromId, final Stream<T> rows, final ToLongFunction<T> id,
         final ToLongFunction<T> timeNs) {
@@ -174,7 +174,7 @@ final class MarketApi {
             .toEpochDay() * Candles.DAY;
     }
 
-    /** One object for a symbol, else a list. */
+    /** Returns one object if the request names a single symbol, and otherwise a list. */
     JsonElement each(final Params params, final Function<Symbol, JsonObject> ticker) {
         return params.has("symbol") ? ticker.apply(params.symbol(venue))
             : Json.array(symbols(params).stream().map(ticker));

@@ -33,7 +33,7 @@ final class NameWindow {
     record Entry(long orderId, int instrument, OrderStatus status, long executed) {
     }
 
-    /** What a checkpoint holds. The array is a copy that nothing changes. */
+    /** The state that a checkpoint holds. The array is a copy that nothing changes. */
     record State(int session, long forgottenNs, long[] entries) {
     }
 

@@ -20,7 +20,7 @@ import java.math.BigDecimal;
 import java.util.List;
 
 /**
- * The JSON forms of orders, order lists and trades.
+ * Encodes orders, order lists and trades in Binance's JSON formats. It is used only by the gateway's thread.
  */
 final class OrderJsonEncoder {
     private final ExchangeView venue;

@@ -51,7 +51,7 @@ final class OrderLists {
         }
     }
 
-    /** What a checkpoint holds. */
+    /** The state that a checkpoint holds. */
     record State(List<OrderList> lists) {
     }
 

@@ -26,7 +26,8 @@ import java.util.function.LongPredicate;
 import java.util.stream.Stream;
 
 /**
- * Makes commands of the parameters of new orders, and notes their names in a memo.
+ * Translates the parameters of a new order into a command, and records its client order ids in a memo. It is used only
+ * by the gateway's thread.
  */
 final class OrderRequestParser {
     /** The memo tag of a list's client id. */

@@ -29,7 +29,7 @@ final class OrderStatuses {
     record Stored(int session, long orderId, OrderStatus status) {
     }
 
-    /** What a checkpoint holds. */
+    /** The state that a checkpoint holds. */
     record State(List<Stored> statuses) {
     }
 

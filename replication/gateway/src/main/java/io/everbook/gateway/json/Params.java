@@ -31,7 +31,7 @@ final class Params {
         }
     }
 
-    /** All but the signature, in the order of their names: what a request over WebSocket signs. */
+    /** Returns the text that a WebSocket request signs: all parameters except the signature, sorted by name. */
     String signed() {
         return unread.entrySet().stream().filter(each -> !each.getKey().equals("signature"))
             .map(each -> each.getKey() + '=' + each.getValue()).collect(Collectors.joining("&"));
@@ -58,7 +58,7 @@ final class Params {
         return unread.remove(name);
     }
 
-    /** One of some words; the first of them if the parameter isn't there. */
+    /** Reads a parameter that must have one of the given values. The first value is the default. */
     String word(final String name, final String... words) {
         final String word = text(name, words[0]);
         if (!Arrays.asList(words).contains(word)) {
@@ -121,7 +121,7 @@ final class Params {
         }
     }
 
-    /** A client order id; the other where it isn't there. */
+    /** Reads a client order id, or uses the supplier if the parameter is absent. */
     String name(final String name, final Supplier<String> otherwise) {
         final String id = text(name, null);
         if (id != null && !ClientIds.isName(id)) {

@@ -9,9 +9,9 @@ import io.netty.handler.codec.CodecException;
 import java.io.IOException;
 
 /**
- * A connection to the door, while it speaks HTTP or once it is a WebSocket.
+ * The base class of HTTP and WebSocket connections to the JSON endpoint. It runs on the gateway's thread.
  *
- * @param <T> what it receives.
+ * @param <T> the type of message that the connection receives.
  */
 abstract class Peer<T> extends SimpleChannelInboundHandler<T> {
     static final int LENGTH_MAX = 16 * 1_024;
@@ -28,7 +28,7 @@ abstract class Peer<T> extends SimpleChannelInboundHandler<T> {
 
     abstract void tick(long nowNs);
 
-    /** Ends it, since the gateway serves nobody. */
+    /** Closes the connection because the gateway has stopped serving customers. */
     abstract void dismiss(String reason);
 
     @Override

@@ -41,7 +41,7 @@ final class RecentNames {
     /** The time of the first record after records that this gateway has not read; 0 if it has read all. */
     private long gapNs;
 
-    /** What a checkpoint holds. */
+    /** The state that a checkpoint holds. */
     record State(long sequence, long timeNs, long gapNs, List<NameWindow.State> sessions) {
     }
 

@@ -25,7 +25,7 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /**
- * The market data streams and their subscribers.
+ * Publishes the WebSocket market data streams to their subscribers. It is used only by the gateway's thread.
  */
 final class Streams implements ExchangeViewListener {
     private static final Pattern NAME =
@@ -51,7 +51,7 @@ final class Streams implements ExchangeViewListener {
         this.venue = venue;
     }
 
-    /** All of them, or none. */
+    /** Subscribes to all of the streams, or to none if one is invalid. */
     void subscribe(final WebSocketConnection socket, final List<String> names) {
         final List<Symbol> symbols = names.stream().map(this::symbolOf).toList();
         ApiError.TOO_LARGE.unless(socket.streams().size() + names.size() <= STREAMS_MAX,

@@ -31,7 +31,8 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * The requests that enter, change and end orders. The response is built from the record of the command.
+ * Handles the JSON requests that enter, amend and cancel orders. Each response is built from the command's record. It
+ * is used only by the gateway's thread.
  */
 final class TradingApi {
     private static final int BUSY_RETRIES_MAX = 1_000;

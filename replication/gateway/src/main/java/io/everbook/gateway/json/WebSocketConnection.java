@@ -36,7 +36,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
- * A WebSocket: one of requests and answers, or one of streams. A reader that doesn't keep up is dropped.
+ * A WebSocket connection, either to the request API or to the market data streams. A client that does not keep up is
+ * disconnected. It runs on the gateway's thread.
  */
 final class WebSocketConnection extends Peer<WebSocketFrame> {
     private static final long PING_NS = TimeUnit.SECONDS.toNanos(20);
@@ -66,7 +67,7 @@ final class WebSocketConnection extends Peer<WebSocketFrame> {
         this.path = path;
     }
 
-    /** Takes the place of HTTP. */
+    /** Completes the upgrade and replaces the HTTP connection. */
     void begin(final HttpConnection before, final FullHttpRequest request, final QueryStringDecoder uri) {
         final WebSocketServerHandshaker handshaker = new WebSocketServerHandshakerFactory(path, null,
             WebSocketDecoderConfig.newBuilder().maxFramePayloadLength(LENGTH_MAX).build()).newHandshaker(request);

@@ -1,4 +1,4 @@
 /**
- * JSON over HTTP and WebSocket, in the shapes that Binance publishes for its spot market.
+ * The JSON API over HTTP and WebSocket, which follows the formats of Binance's spot API.
  */
 package io.everbook.gateway.json;

@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 /**
- * Speaks JSON over WebSocket, with frames whose mask is 0.
+ * A minimal client for the JSON API over WebSocket. Its frames use a masking key of 0.
  */
 public final class JsonClient extends SocketClient {
     private static final int TEXT = 0x81;
@@ -47,7 +47,7 @@ public final class JsonClient extends SocketClient {
         return line;
     }
 
-    /** Of parameters that are written as in a URL. */
+    /** Builds a request from parameters in the form of a URL query string. */
     public static String request(final String id, final String method, final String params) {
         return "{\"id\":\"" + id + "\",\"method\":\"" + method + "\",\"params\":{" + Stream.of(params.split("&"))
             .map(each -> '"' + each.substring(0, each.indexOf('=')) + "\":\"" + each.substring(each.indexOf('=') + 1))
@@ -75,7 +75,7 @@ public final class JsonClient extends SocketClient {
         write(frame.putInt(0).put(bytes).array(), flushes);
     }
 
-    /** Throws with the reason where the gateway closes. */
+    /** Waits for the next message. If the gateway closes the connection, throws an exception with the reason. */
     public String receive() {
         while (true) {
             final byte[] head = read(2);

@@ -17,7 +17,7 @@ import java.nio.file.Path;
 import java.util.function.Consumer;
 
 /**
- * An embedded exchange to practise on, with a gateway.
+ * An embedded exchange with a gateway, for experiments and tests.
  */
 public final class SandboxExchange implements AutoCloseable {
     private final EmbeddedExchange exchange;
@@ -29,7 +29,7 @@ public final class SandboxExchange implements AutoCloseable {
         this(directory, SandboxMarket.engine(), doors, warnings);
     }
 
-    /** The same with other engine settings, which must have the rules of sites. */
+    /** Opens the exchange with custom engine settings, which must use the rules of a replicated exchange. */
     public SandboxExchange(
         final Path directory, final EngineConfig engine, final GatewayConfig doors, final Consumer<String> warnings) {
         exchange = EmbeddedExchange.open(EmbeddedConfig.builder().directory(directory).engine(engine)
@@ -71,7 +71,7 @@ public final class SandboxExchange implements AutoCloseable {
         return operator.submit(command).join().reason();
     }
 
-    /** Gives the key by which the new trader signs. */
+    /** Adds a funded trader and returns its signing key. */
     public Signer addTrader(final int id) {
         final NewKey key = NewKey.pair();
         SandboxMarket.trader(id).forEach(this::administer);

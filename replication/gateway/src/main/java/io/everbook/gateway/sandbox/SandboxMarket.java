@@ -27,8 +27,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * An exchange to practise on: two instruments, and traders who own enough of everything. Each trader's number is that
- * of its participant, its session and its account.
+ * Defines the sandbox's market: two instruments, and traders with ample balances. A trader uses the same id for its
+ * participant, session and account. This class is stateless.
  */
 public final class SandboxMarket {
     public static final int OPERATOR = 1;
@@ -66,7 +66,7 @@ public final class SandboxMarket {
         return commands;
     }
 
-    /** With a million of each coin and a hundred billion dollars. */
+    /** Returns the commands that define a trader with a million of each coin and a hundred billion dollars. */
     public static List<Command<?>> trader(final int id) {
         return List.of(new DefineParticipant().participant(id),
             new DefineSession().newSession(id).participant(id), new DefineAccount().account(id).participant(id),

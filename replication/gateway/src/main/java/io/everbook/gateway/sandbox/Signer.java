@@ -12,7 +12,7 @@ import java.util.Base64;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 /**
- * A customer's private key, as its programs use it.
+ * Signs logons and requests with a customer's private key, as a client application would.
  */
 public final class Signer {
     private final byte[] encoded;

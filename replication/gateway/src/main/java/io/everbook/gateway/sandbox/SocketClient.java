@@ -13,7 +13,7 @@ import java.net.InetAddress;
 import java.net.Socket;
 
 /**
- * A customer's socket to a door on this machine. One thread reads, one writes.
+ * A blocking client socket to a gateway on this host. One thread may read while another writes.
  */
 public abstract class SocketClient implements AutoCloseable {
     private static final int PATIENCE_MS = 15_000;

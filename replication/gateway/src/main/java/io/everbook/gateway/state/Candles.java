@@ -8,8 +8,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 
 /**
- * Sums of trades by second, minute, hour and day, from which longer intervals are put together. Times without a trade
- * have no candle. Times are milliseconds since the epoch.
+ * Aggregates trades into candles of a second, a minute, an hour and a day, from which longer intervals are built. An
+ * interval without trades has no candle. Times are milliseconds since the Unix epoch. It is used only by the gateway's
+ * thread.
  */
 public final class Candles {
     public static final long MINUTE = 60_000;
@@ -22,12 +23,12 @@ public final class Candles {
     private final List<Deque<Candle>> series =
         List.of(new ArrayDeque<>(), new ArrayDeque<>(), new ArrayDeque<>(), new ArrayDeque<>());
 
-    /** The trades of some time; volumes as people count them, those of buying takers also apart. */
+    /** The trades of one interval. Volumes are decimal amounts, and the taker buy volumes are also kept separately. */
     public record Candle(
         long openMs, long open, long high, long low, long close, BigDecimal volume, BigDecimal notional, long trades,
         BigDecimal boughtVolume, BigDecimal boughtNotional) {
 
-        /** {@return this and a later one as one, which begins at a time} */
+        /** {@return this candle merged with a later one, with the given open time} */
         public Candle and(final Candle later, final long beginMs) {
             return new Candle(beginMs, open, Math.max(high, later.high), Math.min(low, later.low), later.close,
                 volume.add(later.volume), notional.add(later.notional), trades + later.trades,
@@ -72,7 +73,10 @@ public final class Candles {
         candles.addLast(goesOn ? candles.removeLast().and(more, beginMs) : more.at(beginMs));
     }
 
-    /** {@return those of intervals that are multiples of a length, and begin where a function says; oldest first} */
+    /**
+     * Returns candles, oldest first, for intervals that are multiples of {@code lengthMs}. The function maps a time to
+     * the start of its interval.
+     */
     public Deque<Candle> of(final long lengthMs, final UnaryOperator<Long> begin) {
         int coarsest = LENGTHS.length - 1;
         while (lengthMs % LENGTHS[coarsest] != 0) {

@@ -10,11 +10,12 @@ import java.util.regex.Pattern;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 /**
- * The 128 bits by which the engine knows a customer's name of an order. Short names and UUIDs are those of
- * {@link ClientOrderId}, so that Java clients read them; any other is a digest, and its text stands in the memo.
+ * Maps a customer's client order id, called the order's name in the gateway, to the engine's 128-bit id. Short names
+ * and UUIDs are encoded by {@link ClientOrderId}, so that Java clients can read them. Any other name becomes a digest,
+ * and its text is stored in the memo. This class is stateless.
  */
 public final class ClientIds {
-    /** What a name must be, in words. */
+    /** The description of a valid name, for error messages. */
     public static final String FORM = "1 to 36 printable ASCII characters";
 
     private static final int LENGTH_MAX = 36;

@@ -4,20 +4,20 @@ import io.everbook.protocol.Reason;
 import io.everbook.protocol.Side;
 
 /**
- * How a session's command was decided.
+ * The result of a session's command, as read from its record.
  *
- * @param id            the execution id of the event that answers it.
- * @param template      of the command.
- * @param memo          of the command; empty where it has none.
- * @param eventsBefore  the number of the session's last event before that one.
- * @param reason        NONE if it is accepted.
- * @param name          the client order id that a rejected command had; empty if it had none.
- * @param instrument    that the command names; 0: none.
- * @param entry         what a new order asked for.
- * @param order         that a rejected command named or repeated; null if none is known.
- * @param cancelled     how many orders a mass cancel ended.
- * @param remaining     how many matching orders it left open, or how many entries a mass quote skipped.
- * @param cancelFailure why a cancel-replace went on without its cancel; NONE if it didn't.
+ * @param id the execution id of the terminal response.
+ * @param template the command's template id.
+ * @param memo the command's memo; empty if it has none.
+ * @param eventsBefore the number of the session's last event before the terminal response.
+ * @param reason NONE if the command was accepted.
+ * @param name the client order id that a rejected command had; empty if it had none.
+ * @param instrument the command's instrument, or 0 if it has none.
+ * @param entry the requested terms of a new order.
+ * @param order the order that a rejected command named or duplicated; null if none is known.
+ * @param cancelled how many orders a mass cancel cancelled.
+ * @param remaining how many matching orders it left open, or how many entries a mass quote skipped.
+ * @param cancelFailure why the cancel failed in a cancel-replace that still entered its order; otherwise NONE.
  */
 public record CommandResult(
     long id, int session, int template, Memo memo, long eventsBefore, Reason reason, String name, int instrument,

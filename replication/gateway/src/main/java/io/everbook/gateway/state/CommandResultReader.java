@@ -23,7 +23,7 @@ import io.everbook.protocol.Side;
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
 /**
- * Finds in the events of a record how its command was decided.
+ * Extracts the {@link CommandResult} from the events of a record. It is used only by the gateway's thread.
  */
 final class CommandResultReader implements EventListener {
     private static final int BLOCK = MessageHeaderDecoder.ENCODED_LENGTH;
@@ -55,7 +55,7 @@ final class CommandResultReader implements EventListener {
         remaining = 0;
     }
 
-    /** Of a record that has a terminal event, and so a command whose headers can be read. */
+    /** Builds the result. The record must have a terminal event, which implies that its command's headers are valid. */
     CommandResult end(final long executionId, final long eventsBefore) {
         command.wrap(record.buffer(), record.commandOffset() + BLOCK);
         followRequest(venue.seat(command.session()));
@@ -127,7 +127,7 @@ final class CommandResultReader implements EventListener {
         };
     }
 
-    /** A rejected command may be cut short. The account comes after the quantity. */
+    /** A rejected command may be truncated. The account comes after the quantity. */
     private CommandResult.Entry entry(final int quantityOffset, final int accountOffset) {
         final int body = record.commandOffset() + BLOCK;
         return BLOCK + accountOffset + Integer.BYTES > record.commandLength()

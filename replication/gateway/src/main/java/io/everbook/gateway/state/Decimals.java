@@ -4,24 +4,24 @@ import java.math.BigDecimal;
 import java.util.regex.Pattern;
 
 /**
- * Writes the engine's whole numbers as customers know them, and reads them back, exactly.
+ * Converts exactly between the engine's integer units and the decimal numbers that customers use.
  *
- * @param places behind the point.
+ * @param places the number of decimal places.
  */
 public record Decimals(int places) {
     private static final Pattern NUMBER = Pattern.compile("-?(\\d{1,20}(\\.\\d{0,20})?|\\.\\d{1,20})");
 
-    /** {@return the number that so many units are} */
+    /** {@return the decimal value of a number of units} */
     public BigDecimal of(final long units) {
         return BigDecimal.valueOf(units, places);
     }
 
-    /** {@return the same as text, without an exponent} */
+    /** {@return the decimal value as text, without an exponent} */
     public String format(final long units) {
         return of(units).toPlainString();
     }
 
-    /** {@return the units of a text; throws IllegalArgumentException with what is wrong with it} */
+    /** Parses decimal text into units. Throws an IllegalArgumentException that describes an invalid value. */
     public long parse(final String text) {
         if (!NUMBER.matcher(text).matches()) {
             throw new NumberFormatException("is not a valid decimal number");

@@ -27,8 +27,9 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Takes every record, and tells its listeners what it means. The engine may begin with a snapshot that is newer than
- * the first record: until there, orders and trades are followed by their events alone.
+ * The gateway's view of the exchange's state. It applies each journal record and notifies its listeners of the effects.
+ * The engine may start from a snapshot that is newer than the first record; up to that snapshot, orders and trades are
+ * tracked from events alone. It is used only by the gateway's thread.
  */
 public final class ExchangeView {
     private static final Memo NO_MEMO = new Memo();
@@ -63,7 +64,7 @@ public final class ExchangeView {
         Map<Integer, SessionOrderCache.State> sessions, List<Market.State> markets) {
     }
 
-    /** Knows nothing before {@link #begin}. */
+    /** Creates a view that is empty until {@link #begin} is called. */
     public ExchangeView(final Map<Integer, SymbolName> names, final int partition) {
         this.names = names;
         markets = new Markets(partition, listeners);
@@ -72,12 +73,12 @@ public final class ExchangeView {
             "promotions", Promotions.State.class, promotions::save, promotions::restore, promotions::salvage));
     }
 
-    /** Listeners are told in the order in which they were added. */
+    /** Adds a listener. Listeners are notified in the order in which they were added. */
     public void add(final ExchangeViewListener listener) {
         listeners.add(listener);
     }
 
-    /** Begins with an engine of its own, at any sequence up to which, or from which on, records follow. */
+    /** Starts with an engine that the view then owns. Records must start no later than directly after its sequence. */
     public void begin(final MatchingEngine own) {
         engine = own;
         view = own.venue();
@@ -170,7 +171,7 @@ public final class ExchangeView {
         return promotions.losses();
     }
 
-    /** Takes the next record. */
+    /** Applies the next record. */
     public void onRecord(final JournalRecord record) {
         isApplying = true;
         final LostRecords loss = promotions.onRecord(record, engine.logicVersion(), salvagedSeats.values());
@@ -233,7 +234,7 @@ public final class ExchangeView {
             answeredBy == 0 ? null : answers.end(answeredBy, answerNumber - 1));
     }
 
-    /** Takes over what the engine began with, once the records before it are read. */
+    /** Adopts the engine's initial state, once the records that precede it have been read. */
     public void settle() {
         if (!isSettled) {
             isSettled = true;
@@ -252,7 +253,7 @@ public final class ExchangeView {
         }
     }
 
-    /** {@return the state of a session that the engine has} */
+    /** {@return the cached orders and trades of a session that exists in the engine} */
     public SessionOrderCache seat(final int session) {
         SessionOrderCache seat = seats.get(session);
         if (seat == null) {
@@ -262,7 +263,7 @@ public final class ExchangeView {
         return seat;
     }
 
-    /** {@return book and trades of an instrument} */
+    /** {@return the book and trades of an instrument} */
     public Market market(final Symbol symbol) {
         return markets.of(symbol.id());
     }
@@ -272,22 +273,22 @@ public final class ExchangeView {
         return symbols;
     }
 
-    /** {@return the engine, to be read alone} */
+    /** {@return the engine, which the caller must not modify} */
     public MatchingEngine engine() {
         return engine;
     }
 
-    /** {@return its instruments, sessions and keys} */
+    /** {@return the engine's instruments, sessions and keys} */
     public VenueView view() {
         return view;
     }
 
-    /** {@return that of the last record} */
+    /** {@return the sequence of the last record} */
     public long sequence() {
         return sequence;
     }
 
-    /** {@return that of the first event that it has read} */
+    /** {@return the execution id of the first event that was read} */
     public long firstExecutionId() {
         return firstExecutionId;
     }

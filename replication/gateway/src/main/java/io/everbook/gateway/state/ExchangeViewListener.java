@@ -6,7 +6,8 @@ import io.everbook.protocol.Side;
 import io.everbook.protocol.StateReason;
 
 /**
- * Told what the records bring, the old ones at the start too.
+ * Receives the effects of each record, including the historical records that are read at startup. It is called on the
+ * gateway's thread.
  */
 public interface ExchangeViewListener {
     /** Called with each record after {@link #onDecision}. The record is valid only during the call. */
@@ -25,20 +26,20 @@ public interface ExchangeViewListener {
     default void onDecision(final Decision decision) {
     }
 
-    /** What shows at a price has changed; the level is null where nothing is left, and before where nothing was. */
+    /** Called when the displayed quantity at a price changes. A null {@code level} or {@code before} means empty. */
     default void onLevel(
         final Market market, final Side side, final long price, final Market.Level level, final Market.Level before) {
     }
 
-    /** There was a trade. */
+    /** Called for each trade. */
     default void onTrade(final Market market, final Market.Trade trade) {
     }
 
-    /** An instrument takes other orders from now on. */
+    /** Called when an instrument's trading state changes. */
     default void onState(final Symbol symbol, final InstrumentState state, final StateReason reason) {
     }
 
-    /** An operator has ended a participant's connections. */
+    /** Called when an operator has disconnected a participant. */
     default void onLoggedOut(final int participant) {
     }
 }

@@ -1,16 +1,16 @@
 package io.everbook.gateway.state;
 
 /**
- * Something that happened to an order.
+ * One change to an order, such as its acceptance, a fill or its cancellation.
  *
- * @param id       the event's execution id, the same at every site.
- * @param order    as it is afterwards.
- * @param before   its name until then.
- * @param fill     of a trade, a bust or a correction; else null.
- * @param isAnswer whether it answers the record's command.
+ * @param id the event's execution id, the same at every site.
+ * @param order the order after the change.
+ * @param before the order's name before the change.
+ * @param fill the fill of a trade, bust or correction; otherwise null.
+ * @param isAnswer whether this is the response to the record's command.
  */
 public record Execution(long id, Kind kind, Order order, String before, Fill fill, boolean isAnswer) {
-    /** What happened. */
+    /** The kind of change. */
     public enum Kind {
         ACCEPTED, TRADED, AMENDED, TRIGGERED, DECREMENTED, ENDED, BUSTED, CORRECTED
     }

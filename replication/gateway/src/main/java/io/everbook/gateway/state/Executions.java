@@ -33,8 +33,8 @@ import java.util.List;
 import java.util.UUID;
 
 /**
- * Follows orders through the events of a record. An order that is older than the journal is rebuilt from what the
- * event says.
+ * Derives {@link Execution}s from the events of a record. An order that is older than the journal is reconstructed from
+ * the event's fields. It is used only by the gateway's thread.
  */
 final class Executions implements EventListener {
     private static final long NONE = OrderTerms.NONE;

@@ -10,7 +10,8 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 
 /**
- * What everybody may know of an instrument: the orders that show, its last trades, and candles.
+ * The public market data of one instrument: its displayed book, recent trades and candles. It is used only by the
+ * gateway's thread.
  */
 public final class Market {
     private static final int TRADES = 1_000;
@@ -22,7 +23,7 @@ public final class Market {
     private final int instrument;
     private long changedAt;
 
-    /** What shows at one price. */
+    /** The displayed quantity and the number of orders at one price. */
     public record Level(long quantity, int orders) {
     }
 
@@ -38,7 +39,7 @@ public final class Market {
         this.instrument = instrument;
     }
 
-    /** {@return its id} */
+    /** {@return the instrument id} */
     public int instrument() {
         return instrument;
     }
@@ -53,12 +54,12 @@ public final class Market {
         return changedAt;
     }
 
-    /** {@return a view of the last thousand, the oldest first} */
+    /** {@return a view of the last 1,000 trades, oldest first} */
     public Deque<Trade> trades() {
         return trades;
     }
 
-    /** {@return of all trades that the gateway has read} */
+    /** {@return the candles of all trades that the gateway has read} */
     public Candles candles() {
         return candles;
     }

@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.function.IntFunction;
 
 /**
- * Keeps every instrument's book as market data shows it, and its trades.
+ * Maintains the {@link Market} of every instrument. It is used only by the gateway's thread.
  */
 final class Markets {
     private static final int PACKET_HEADER = MessageHeaderDecoder.ENCODED_LENGTH + FeedPacketDecoder.BLOCK_LENGTH;
@@ -64,7 +64,7 @@ final class Markets {
         builder.onRecord(record);
     }
 
-    /** Of a trade's two sides the taker's counts, in a call the buyer's. */
+    /** Counts each trade once: from the taker's side, or from the buyer's side in an auction. */
     void onExecution(final Execution execution, final long timeNs) {
         final Fill fill = execution.fill();
         final boolean buys = execution.order().terms().side() == Side.BUY;

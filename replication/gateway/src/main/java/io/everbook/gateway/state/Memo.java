@@ -33,7 +33,7 @@ public final class Memo {
     /** An attribute of an order: the QuoteID of the FIX MassQuote that entered it. */
     public static final int QUOTE_ID = 9062;
 
-    /** No value is longer. */
+    /** The maximum length of a value. */
     public static final int VALUE_MAX = 120;
 
     private static final char END = '\u0001';
@@ -43,7 +43,7 @@ public final class Memo {
 
     private final StringBuilder text;
 
-    /** An empty one. */
+    /** Creates an empty memo. */
     public Memo() {
         text = new StringBuilder(VALUE_MAX).append(END);
     }
@@ -64,7 +64,7 @@ public final class Memo {
         return this;
     }
 
-    /** Adds a number that isn't negative. */
+    /** Adds a non-negative number. */
     public Memo add(final int tag, final long value) {
         text.append(tag).append('=').append(value).append(END);
         return this;
@@ -75,14 +75,14 @@ public final class Memo {
         return valueAt(find(tag, 0));
     }
 
-    /** {@return the same as a number; 0 if it is none} */
+    /** {@return the first value of a tag as a number, or 0 if it is absent or not a number} */
     public long number(final int tag) {
         final String value = get(tag);
         return value != null && value.length() <= DIGITS_MAX && value.chars().allMatch(Character::isDigit)
             ? Long.parseLong(value) : 0;
     }
 
-    /** {@return the text that a client order id was made of: the memo's, or else what its bytes say} */
+    /** {@return the original text of a client order id, from the memo or else decoded from the id itself} */
     public String nameOf(final UUID id) {
         for (int at = find(CL_ORD_ID, 0); at >= 0; at = find(CL_ORD_ID, at)) {
             final String name = valueAt(at);
@@ -107,12 +107,15 @@ public final class Memo {
         return merged.text.substring(1);
     }
 
-    /** {@return what the command is to carry} */
+    /** {@return the encoded memo, to be attached to a command} */
     public byte[] bytes() {
         return text.substring(1).getBytes(ISO_8859_1);
     }
 
-    /** {@return as much of a text as a value may have, with a question mark for what isn't printable ASCII} */
+    /**
+     * {@return the text, truncated to the maximum length, with a question mark for each unprintable or non-ASCII
+     * character}
+     */
     public static String printable(final String value) {
         final char[] chars = value.substring(0, Math.min(value.length(), VALUE_MAX)).toCharArray();
         for (int i = 0; i < chars.length; i++) {

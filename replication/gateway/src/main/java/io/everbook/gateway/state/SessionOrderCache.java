@@ -9,10 +9,11 @@ import java.util.Map;
 import java.util.UUID;
 
 /**
- * A session's live orders, and its last ended orders and trades.
+ * Caches a session's live orders, and its most recent closed orders and trades, for reports and queries. It is used
+ * only by the gateway's thread.
  */
 public final class SessionOrderCache {
-    /** How many ended orders, earlier names and trades are kept. The engine keeps as many client order ids. */
+    /** How many closed orders, earlier names and trades are kept. The engine keeps as many client order ids. */
     public static final int KEPT = 1_024;
 
     private final Map<Long, Order> live = new LinkedHashMap<>();
@@ -52,7 +53,7 @@ public final class SessionOrderCache {
         return lastEvent;
     }
 
-    /** {@return null if there is none, or it is forgotten} */
+    /** {@return the order with this id, or null if there is none or it has been evicted} */
     public Order order(final long id) {
         final Order order = live.get(id);
         return order == null ? ended.get(id) : order;
@@ -104,17 +105,17 @@ public final class SessionOrderCache {
         return hasForgotten;
     }
 
-    /** {@return a view, in the order of their entry} */
+    /** {@return a view of the live orders, in the order of entry} */
     public Collection<Order> liveOrders() {
         return live.values();
     }
 
-    /** {@return a view, in the order of their ends} */
+    /** {@return a view of the closed orders, in the order of closing} */
     public Collection<Order> endedOrders() {
         return ended.values();
     }
 
-    /** {@return a view, the oldest first} */
+    /** {@return a view of the trades, oldest first} */
     public Collection<Execution> trades() {
         return trades;
     }
@@ -160,7 +161,7 @@ public final class SessionOrderCache {
         }
     }
 
-    /** An order that is forgotten stays so. */
+    /** Updates an order, unless it has been evicted. */
     void correct(final Order order) {
         (order.isLive() ? live : ended).replace(order.id(), order);
     }

@@ -12,8 +12,9 @@ import io.everbook.protocol.Reason;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * An engine that decides every command again, and is held to the record's events. It knows what events don't tell:
- * balances, reserves, keys.
+ * The gateway's own copy of the engine. It executes every command again and compares the result with the record's
+ * events. It supplies the state that events do not contain: balances, reserves and keys. It is used only by the
+ * gateway's thread.
  */
 final class ShadowEngine {
     private final EventBuffer events = new EventBuffer();

@@ -3,16 +3,16 @@ package io.everbook.gateway.state;
 import java.math.BigDecimal;
 
 /**
- * An instrument as customers know it.
+ * An instrument's name and decimal places, as presented to customers.
  *
- * @param id         the engine's.
- * @param name       such as BTC/USDT; its id where the configuration names none.
- * @param base       what is traded; empty then.
- * @param quote      what is paid.
- * @param price      of its prices.
- * @param quantity   of its quantities.
- * @param baseUnits  of balances of what is traded.
- * @param quoteUnits of balances of what is paid, of fees and of amounts.
+ * @param id the engine's instrument id.
+ * @param name a name such as BTC/USDT, or the id if no symbol is configured.
+ * @param base the base asset's name; empty if no symbol is configured.
+ * @param quote the quote asset's name.
+ * @param price the decimals of prices.
+ * @param quantity the decimals of quantities.
+ * @param baseUnits the decimals of base asset balances.
+ * @param quoteUnits the decimals of quote asset balances, fees and amounts.
  */
 public record Symbol(
     int id, String name, String base, String quote, Decimals price, Decimals quantity, Decimals baseUnits,
@@ -28,7 +28,7 @@ public record Symbol(
         return isNamed() ? base + quote : name;
     }
 
-    /** {@return price times quantity, as people count both} */
+    /** {@return price times quantity as a decimal amount} */
     public BigDecimal notional(final long priceUnits, final long quantityUnits) {
         return price.of(priceUnits).multiply(quantity.of(quantityUnits));
     }

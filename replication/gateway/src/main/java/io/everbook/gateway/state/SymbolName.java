@@ -6,12 +6,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What the configuration calls an instrument.
+ * The configured symbol of an instrument.
  *
- * @param base     what is traded.
- * @param quote    what is paid.
- * @param price    null: as the instrument's scale says.
- * @param quantity the same.
+ * @param base the base asset's name.
+ * @param quote the quote asset's name.
+ * @param price the decimals of prices, or null to derive them from the instrument's scale.
+ * @param quantity the decimals of quantities, or null to derive them from the instrument's scale.
  */
 public record SymbolName(String base, String quote, Decimals price, Decimals quantity) {
     private static final Pattern FORM =

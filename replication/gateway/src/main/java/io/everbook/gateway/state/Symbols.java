@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Puts the configuration's names and the engine's scales together.
+ * Combines the configured names with the engine's scales into {@link Symbol}s. It is used only by the gateway's thread.
  */
 public final class Symbols {
     private static final Decimals WHOLE = new Decimals(0);
@@ -31,18 +31,18 @@ public final class Symbols {
         });
     }
 
-    /** {@return the one of a name, with or without its slash; null unless the engine has it} */
+    /** {@return the symbol with this name, given with or without its slash, or null if the engine does not have it} */
     public Symbol find(final String name) {
         final Integer id = ids.get(name);
         return id == null || engine.instrument(id) == null ? null : of(id);
     }
 
-    /** {@return all that have names and that the engine has} */
+    /** {@return all configured symbols whose instruments exist in the engine} */
     public List<Symbol> all() {
         return names.keySet().stream().filter(id -> engine.instrument(id) != null).map(this::of).toList();
     }
 
-    /** {@return that of any id} */
+    /** {@return the symbol of an instrument, whether or not it has a configured name} */
     public Symbol of(final int id) {
         final Symbol symbol = known.get(id);
         return symbol == null ? make(id, engine.instrument(id)) : symbol;
@@ -80,7 +80,7 @@ public final class Symbols {
         return symbol;
     }
 
-    /** A scale that is no power of ten, as a future's, leaves the engine's numbers as they are. */
+    /** If a scale is not a power of ten, as for a futures contract, the engine's integers are used unchanged. */
     private static Decimals places(final VenueView.Asset asset, final int less) {
         final BigDecimal unit = BigDecimal.valueOf(asset.multiplier(), asset.decimals())
             .divide(BigDecimal.valueOf(asset.divisor()), MathContext.DECIMAL128).stripTrailingZeros();

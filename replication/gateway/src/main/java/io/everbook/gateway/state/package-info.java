@@ -1,5 +1,5 @@
 /**
- * What a gateway knows, all of it made from the journal's records: an engine of its own, sessions' orders under their
- * own names, books and trades. The gateway's thread alone.
+ * The state that a gateway derives from the journal: a copy of the engine, each session's orders with their client
+ * order ids, and the books and trades. Only the gateway's thread uses it.
  */
 package io.everbook.gateway.state;

@@ -14,8 +14,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * Authenticates customers against the keys in the log and those in the gateway's configuration. Used by the gateway's
- * thread; passwords and signatures are checked on other threads.
+ * Authenticates customers against the keys in the log and those in the gateway's configuration. It is used by the
+ * gateway's thread; passwords and signatures are checked on other threads.
  */
 public final class CustomerAuthenticator {
     private final ExchangeView venue;

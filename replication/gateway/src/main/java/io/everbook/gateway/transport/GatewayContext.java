@@ -9,10 +9,10 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * What a door reaches of its gateway.
+ * The parts of a gateway that its protocol servers share.
  *
- * @param obstacle why customers aren't served at the moment; null while they are.
- * @param messages for the operator.
+ * @param obstacle supplies the reason why customers cannot be served, or null while the gateway is ready.
+ * @param messages receives warnings for the operator.
  */
 public record GatewayContext(ExchangeView venue, RequestCorrelator desk, CustomerAuthenticator customers,
     Supplier<String> obstacle, Consumer<String> messages) {

@@ -21,10 +21,11 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Listens for doors, and lets in as many connections as it may.
+ * Opens the listening sockets of the protocol servers, adds TLS and enforces the connection limits. It is used only by
+ * the gateway's thread.
  */
 public final class Listeners implements AutoCloseable {
-    /** Above this many bytes that wait for a reader, it counts as slow. */
+    /** The number of unsent bytes above which a client counts as a slow reader. */
     public static final int UNSENT_MAX = 1 << 20;
 
     private static final int BACKLOG = 4_096;
@@ -38,7 +39,7 @@ public final class Listeners implements AutoCloseable {
     private int connections;
     private long refused;
 
-    /** Without TLS where the context is null. */
+    /** Creates the listeners. A null TLS context means plain TCP. */
     public Listeners(final EventLoopGroup loop, final SslContext tls, final int most, final int mostOfAddress) {
         this.loop = loop;
         this.tls = tls;
@@ -46,7 +47,7 @@ public final class Listeners implements AutoCloseable {
         this.mostOfAddress = mostOfAddress;
     }
 
-    /** {@return what serves the certificates and the key of two PEM files} */
+    /** {@return a TLS server context for the certificate chain and the key in two PEM files} */
     public static SslContext tls(final Path certificate, final Path key) {
         try {
             return SslContextBuilder.forServer(certificate.toFile(), key.toFile()).build();
@@ -56,7 +57,7 @@ public final class Listeners implements AutoCloseable {
         }
     }
 
-    /** Begins to listen; the loop must run for that to end. */
+    /** Starts to listen. The event loop must run for the returned future to complete. */
     public ChannelFuture open(final InetSocketAddress address, final ProtocolServer door) {
         final ChannelFuture bound = new ServerBootstrap().group(loop).channel(NioServerSocketChannel.class)
             .option(ChannelOption.SO_BACKLOG, BACKLOG)
@@ -92,12 +93,12 @@ public final class Listeners implements AutoCloseable {
         door.accept(channel);
     }
 
-    /** {@return how many are open} */
+    /** {@return the number of open connections} */
     public int connections() {
         return connections;
     }
 
-    /** {@return how many were closed at once, since there were too many} */
+    /** {@return the number of connections that were refused because of a limit} */
     public long refused() {
         return refused;
     }

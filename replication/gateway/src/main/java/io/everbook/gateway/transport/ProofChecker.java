@@ -21,8 +21,8 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 /**
  * Checks passwords and signatures, and throttles addresses that send wrong ones. Signatures, cheap password checks and
- * slow password checks have separate queues. Once a key's password has been verified, its checks are cheap.
- * Used by the gateway's thread.
+ * slow password checks have separate queues. Once a key's password has been verified, its checks are cheap. It is used
+ * by the gateway's thread.
  */
 final class ProofChecker {
     private static final int THREADS = Math.max(2, Runtime.getRuntime().availableProcessors() - 1);

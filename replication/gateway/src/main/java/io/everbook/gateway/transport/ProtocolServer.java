@@ -4,18 +4,18 @@ import io.everbook.gateway.state.ExchangeViewListener;
 import io.netty.channel.Channel;
 
 /**
- * One protocol on one port. The gateway's thread alone.
+ * Serves one protocol on one port. It is used only by the gateway's thread.
  */
 public interface ProtocolServer extends ExchangeViewListener {
-    /** Gives a new connection its handlers. */
+    /** Installs the handlers of a new connection. */
     void accept(Channel channel);
 
-    /** Sends what the last duty cycle has brought; tells how much it did. */
+    /** Sends the output of the last duty cycle, and returns the amount of work done. */
     int flush();
 
-    /** Does what goes by time; called ten times a second. */
+    /** Runs the timers. It is called ten times per second. */
     void tick(long nowNs);
 
-    /** Ends every connection, since the gateway can't serve them. */
+    /** Closes every connection because the gateway cannot serve them. */
     void dismiss(String reason);
 }

@@ -1,4 +1,4 @@
 /**
- * What both doors need: ports, limits of connections, TLS, and customers' keys.
+ * The transport layer that FIX and JSON share: listening sockets, connection limits, TLS and authentication.
  */
 package io.everbook.gateway.transport;

@@ -11,7 +11,8 @@ import java.security.SecureRandom;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Commands of any sessions that travel in one message. What can't be sent stays until it can.
+ * Collects commands of any sessions into one cluster message. A message that cannot be sent is kept for the next
+ * attempt. It is used only by the gateway's thread.
  */
 final class Batch {
     private final UnsafeBuffer command = new UnsafeBuffer(new byte[Command.MAX_ENCODED_LENGTH]);
@@ -26,7 +27,7 @@ final class Batch {
         writer = new CommandBatchWriter(partition);
     }
 
-    /** Stands in a logon in place of its time, and tells this gateway's logons from others'. */
+    /** Returns a value that replaces a logon's send time, so that this gateway can recognise its own logons. */
     long nextMark() {
         return ++lastMark;
     }
@@ -52,7 +53,7 @@ final class Batch {
         return writer.add(source, 0, length) || flush() && writer.add(source, 0, length);
     }
 
-    /** Whether nothing is left. */
+    /** Tries to send the batch, and returns whether it is now empty. */
     boolean flush() {
         if (writer.count() > 0 && client.offer(writer.buffer(), writer.offset(), writer.length())) {
             writer.clear();

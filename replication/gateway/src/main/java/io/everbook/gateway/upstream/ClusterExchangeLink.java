@@ -42,8 +42,8 @@ import java.util.function.Consumer;
 import java.util.function.IntFunction;
 
 /**
- * The way to an exchange of several sites: one connection for all sessions. Its media driver runs within its polls, so
- * that no command waits for another thread.
+ * The link to a replicated exchange, with one connection for all sessions. The gateway's thread runs the media driver
+ * during each poll, so that no command waits for another thread.
  */
 public final class ClusterExchangeLink extends ExchangeLink implements ResumingJournalListener {
     private static final int BLOCK = MessageHeaderDecoder.ENCODED_LENGTH;
@@ -76,7 +76,7 @@ public final class ClusterExchangeLink extends ExchangeLink implements ResumingJ
     private long recordNs = polledNs;
     private String trouble = "";
 
-    /** Keeps a snapshot in the directory until it has read it. */
+    /** Creates the link. A downloaded snapshot is kept in the directory until it has been read. */
     public ClusterExchangeLink(
         final ExchangeView venue, final ClientConfig config, final EngineConfig engine, final Path directory,
         final Consumer<String> messages) {
@@ -115,7 +115,7 @@ public final class ClusterExchangeLink extends ExchangeLink implements ResumingJ
         batch = new Batch(client, engine.partition());
     }
 
-    /** As much as the machine gives to a socket. */
+    /** Returns the receive buffer size that the operating system grants to a socket. */
     private static int receiveBuffer() {
         try (DatagramChannel probe = DatagramChannel.open()) {
             return Math.min(WINDOW,
@@ -141,7 +141,7 @@ public final class ClusterExchangeLink extends ExchangeLink implements ResumingJ
         return sent + driver.sharedAgentInvoker().invoke() + aeron.conductorAgentInvoker().invoke() + client.poll();
     }
 
-    /** A lane that had its turn goes to the end, so that none waits for a busy neighbour. */
+    /** Serves the sessions' queues round-robin, so that a busy session cannot starve the others. */
     private int send(final long nowNs) {
         int work = remarks().send(batch::add, nowNs, client.isLevel());
         for (final SessionSendQueue lane : List.copyOf(busy)) {

@@ -30,8 +30,8 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /**
- * The way to an exchange in the same process, whose duty cycle runs within its polls. Records are read only once the
- * exchange has made them as durable as it promises.
+ * The link to an exchange in the same process. The gateway's thread runs the exchange's duty cycle during each poll. A
+ * record is read only after it has reached the exchange's configured durability.
  */
 public final class EmbeddedExchangeLink extends ExchangeLink implements ExchangeViewListener {
     private static final int RECORDS_A_POLL = 2_048;
@@ -51,7 +51,7 @@ public final class EmbeddedExchangeLink extends ExchangeLink implements Exchange
     private record Unsent(Request request, BiConsumer<Request, String> back) {
     }
 
-    /** The calling thread is the exchange's from now on. */
+    /** Creates the link. The calling thread becomes the exchange's thread. */
     public EmbeddedExchangeLink(
         final ExchangeView venue, final EmbeddedExchange exchange, final Consumer<String> messages) {
         super(new GatewayRemarks(venue, exchange.config().engine().partition(), messages));
@@ -93,7 +93,7 @@ public final class EmbeddedExchangeLink extends ExchangeLink implements Exchange
         return journal.chain() == chain;
     }
 
-    /** What others have decided is read first: it may have ended a session's connection. */
+    /** Reads the records of other submitters first, because they may have closed a session's connection. */
     @Override
     public int poll() {
         int work = guarded(agent::doWork) + read();
@@ -146,7 +146,7 @@ public final class EmbeddedExchangeLink extends ExchangeLink implements Exchange
         return journal.nextSequence() > exchange.sequence();
     }
 
-    /** What the embedder's listeners throw is no reason to end; that the exchange has ended is. */
+    /** Logs exceptions from the application's listeners, and fails only if the exchange itself has stopped. */
     private int guarded(final Callable<Integer> step) {
         try {
             return step.call();

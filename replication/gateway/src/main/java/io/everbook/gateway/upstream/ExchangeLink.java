@@ -5,7 +5,8 @@ import io.everbook.gateway.checkpoint.Recovery;
 import java.util.function.BiConsumer;
 
 /**
- * Gives a venue every record, and has the commands of each session decided once and in their order. Nothing blocks.
+ * Connects a gateway to its exchange. A link delivers every record to the exchange view, and ensures that each
+ * session's commands are decided once and in order. No method blocks. It is used only by the gateway's thread.
  */
 public abstract sealed class ExchangeLink implements AutoCloseable permits ClusterExchangeLink, EmbeddedExchangeLink {
     private final GatewayRemarks remarks;
@@ -19,13 +20,13 @@ public abstract sealed class ExchangeLink implements AutoCloseable permits Clust
         return remarks;
     }
 
-    /** Starts the venue from a checkpoint or a snapshot, now or during later polls. */
+    /** Starts the exchange view from a checkpoint or a snapshot, now or during later polls. */
     public abstract void start(Recovery recovery);
 
-    /** Sends what waits, and takes what has come; tells how much that was. */
+    /** Sends queued commands and processes received records. Returns the amount of work done. */
     public abstract int poll();
 
-    /** Whether the venue has all that is known to be decided, and commands can be sent. */
+    /** Returns whether the exchange view has every known record, and commands can be sent. */
     public abstract boolean isLevel();
 
     /** Whether it has fallen behind recently and is still receiving records, as during a large sweep. */
@@ -33,10 +34,10 @@ public abstract sealed class ExchangeLink implements AutoCloseable permits Clust
         return false;
     }
 
-    /** Takes a request; it is handed back, with a reason, if it will never be decided. */
+    /** Queues a request. If it can never be decided, it is passed to the callback with a reason. */
     abstract void send(Request request, BiConsumer<Request, String> back);
 
-    /** Its record has come. */
+    /** Called when the request's record has arrived. */
     abstract void decided(Request request);
 
     @Override

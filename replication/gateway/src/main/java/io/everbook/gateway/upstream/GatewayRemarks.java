@@ -20,8 +20,8 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
- * Sends the gateway's own commands, which belong to no session. Each is repeated until its record arrives, so it may
- * be recorded twice and must be idempotent. Runs on the gateway's thread.
+ * Sends the gateway's own commands, which belong to no session. Each is repeated until its record arrives, so it may be
+ * recorded twice and must be idempotent. It runs on the gateway's thread.
  */
 public final class GatewayRemarks {
     private static final int SINCE_LOGIC_VERSION = 7;
@@ -103,7 +103,7 @@ public final class GatewayRemarks {
         sent.clear();
     }
 
-    /** Called after the venue and its listeners have processed the record. */
+    /** Called after the exchange view and its listeners have processed the record. */
     void onRecord(final JournalRecord record) {
         final RemarkRecord remark = sent.isEmpty() ? null : RemarkRecord.of(record);
         final Pending pending = remark == null ? null : sent.remove(remark.ticket());

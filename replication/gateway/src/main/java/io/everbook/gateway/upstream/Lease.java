@@ -8,7 +8,7 @@ import java.util.function.BooleanSupplier;
 
 /**
  * The gateway's lease (DMS-2), which keeps the dead man's switches of all its connections from firing. A released
- * switch counts down from the last renewal, so releases are sent before renewals. Runs on the gateway's thread.
+ * switch counts down from the last renewal, so releases are sent before renewals. It runs on the gateway's thread.
  */
 public final class Lease {
     /** Renewals are only considered at the gateway's ticks, and must not wait for a tick that comes too late. */

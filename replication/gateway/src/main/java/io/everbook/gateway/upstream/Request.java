@@ -8,11 +8,12 @@ import java.util.Collection;
 import java.util.function.BooleanSupplier;
 
 /**
- * A command that waits for its decision.
+ * A command that has been submitted and not decided yet.
  *
- * @param ticket   in its memo, by which its record is known.
- * @param isWanted asked whenever it is about to be sent. Of one connection's requests, once one isn't, no later one is.
- * @param asker    receives the outcome.
+ * @param ticket the value in the command's memo that identifies its record.
+ * @param isWanted checked before each attempt to send. Once it is false for one request, it must be false for all later
+ *     requests of the same connection.
+ * @param asker receives the outcome.
  */
 record Request(long ticket, int session, Command<?> command, BooleanSupplier isWanted, RequestCallback asker) {
     /** Returns what to send after the session's requests in flight, or null if this one has to wait for them. */

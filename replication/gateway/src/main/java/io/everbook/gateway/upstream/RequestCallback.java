@@ -17,7 +17,7 @@ public interface RequestCallback {
 
     /**
      * Called before each attempt to send the command, with the submitters of the session's commands in flight. If this
-     * attempt is decided, the venue had read all other commands of the session by the time of the call.
+     * attempt is decided, the exchange view had read all other commands of the session by the time of the call.
      */
     default Verdict check(final Iterable<RequestCallback> inFlight) {
         return Verdict.SEND;

@@ -21,8 +21,8 @@ import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 
 /**
- * Takes the doors' commands, and tells each asker its record. The last of the venue's listeners, so that everything
- * else knows of a record by then.
+ * Submits the protocol servers' commands, and passes each command's decision to its callback. It is the exchange view's
+ * last listener, so all other state already reflects the record. It is used only by the gateway's thread.
  */
 public final class RequestCorrelator implements ExchangeViewListener {
     private static final long TICKETS = 100_000_000_000_000_000L;
@@ -46,7 +46,7 @@ public final class RequestCorrelator implements ExchangeViewListener {
     private long nextTicket = 1 + new SecureRandom().nextLong(TICKETS);
     private long decided;
 
-    /** Of a venue that the link feeds. */
+    /** Creates a correlator for the exchange view that the link feeds. */
     public RequestCorrelator(final ExchangeView venue, final ExchangeLink link) {
         this.venue = venue;
         this.link = link;
@@ -61,7 +61,7 @@ public final class RequestCorrelator implements ExchangeViewListener {
             : "gateways need logic version " + MEMOS_SINCE + ": run './everbook upgrade commit'";
     }
 
-    /** Submits a command of a session that the engine has; gives its ticket. */
+    /** Submits a command for an existing session, and returns its ticket. */
     public long submit(
         final int session, final Command<?> command, final Memo memo, final BooleanSupplier isWanted,
         final RequestCallback asker) {
@@ -76,22 +76,22 @@ public final class RequestCorrelator implements ExchangeViewListener {
         return ticket;
     }
 
-    /** Submits one whose answer concerns nobody. */
+    /** Submits a command whose result is ignored. */
     public void submit(final int session, final Command<?> command) {
         submit(session, command, new Memo(), () -> true, NOBODY);
     }
 
-    /** {@return how many aren't decided yet} */
+    /** {@return the number of commands that have not been decided yet} */
     public int waiting() {
         return waiting.size();
     }
 
-    /** {@return how many were} */
+    /** {@return the number of commands decided so far} */
     public long decided() {
         return decided;
     }
 
-    /** Gives up all that wait. */
+    /** Abandons all pending commands and notifies their callbacks. */
     public void abandon(final String reason) {
         final List<Request> all = List.copyOf(waiting.values());
         waiting.clear();

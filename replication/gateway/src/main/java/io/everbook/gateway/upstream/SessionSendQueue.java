@@ -11,8 +11,9 @@ import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 
 /**
- * One session's commands on their way to the sites. Whenever anything is in doubt it logs the session on: the record of
- * that logon comes after the records of all that was decided, and what is left is sent again under new numbers.
+ * Queues one session's commands and sends them to the sites. Whenever a command is in doubt, the queue logs the session
+ * on again. The logon's record follows the records of all decided commands, so the remaining commands can safely be
+ * resent under new numbers. It is used only by the gateway's thread.
  */
 final class SessionSendQueue {
     private static final long TIMEOUT_NS = TimeUnit.MILLISECONDS.toNanos(500);
@@ -86,7 +87,7 @@ final class SessionSendQueue {
     }
 
     /**
-     * Only the newest logon binds the lane. Another gateway may get commands in between two logons, and commands sent
+     * Only the newest logon binds the queue. Another gateway may get commands in between two logons, and commands sent
      * after the first would then be decided without knowledge of those. The timeout doubles, so a slow link binds too.
      */
     private int logOn(final Batch batch, final long nowNs) {

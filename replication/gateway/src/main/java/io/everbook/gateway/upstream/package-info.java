@@ -1,4 +1,4 @@
 /**
- * A gateway's way to the exchange, embedded or at sites: commands go there, records come back.
+ * A gateway's link to an embedded or replicated exchange, which sends commands and receives journal records.
  */
 package io.everbook.gateway.upstream;
