@@ -1,4 +1,4 @@
-# Built where the tarball was unpacked: docker build -t everbook .
+# Build in the directory of the unpacked tarball: docker build -t everbook .
 FROM debian:bookworm-slim
 
 RUN apt-get -q update \
@@ -13,7 +13,7 @@ COPY lib /opt/everbook/lib
 COPY LICENSE /opt/everbook/LICENSE
 RUN everbook classes
 
-# So 'everbook init' writes to the two volumes.
+# These variables make 'everbook init' write to the two volumes.
 ENV XDG_CONFIG_HOME=/etc XDG_DATA_HOME=/var/lib
 VOLUME /etc/everbook /var/lib/everbook
 USER everbook

@@ -5,7 +5,7 @@
   <formats>
     <format>tar.gz</format>
   </formats>
-  <!-- Modes are stated, so that the umask of whoever builds has no say. -->
+  <!-- File modes are explicit, so that they do not depend on the build's umask. -->
   <fileSets>
     <fileSet>
       <directory>${distribution.root}/distribution</directory>
@@ -33,7 +33,6 @@
       <outputDirectory>lib</outputDirectory>
       <includes>
         <include>everbook.jar</include>
-        <include>everbook-journal-tool.jar</include>
       </includes>
       <fileMode>0644</fileMode>
       <directoryMode>0755</directoryMode>
@@ -43,6 +42,9 @@
       <outputDirectory/>
       <includes>
         <include>docs/**</include>
+        <include>examples/README.md</include>
+        <include>examples/src/main/**</include>
+        <include>jmh/results/*.svg</include>
         <include>monitoring/**</include>
         <include>*.md</include>
         <include>LICENSE</include>

@@ -1,8 +1,8 @@
-# promtool test rules monitoring/alerts-test.yml: each case names all alerts that fire after half an hour.
+# Run with 'promtool test rules monitoring/alerts-test.yml'. Each case lists all alerts that fire after 30 minutes.
 rule_files: [alerts.yml]
 evaluation_interval: 1m
 tests:
-  - name: all is well, near each limit
+  - name: a healthy cluster near every threshold
     interval: 1m
     input_series:
       - {series: 'everbook_leader_present', values: '1x40'}
@@ -30,7 +30,7 @@ tests:
         eval_time: 30m
         exp_samples: [{labels: '{alertname="EverbookNoLeader"}', value: 1}]
 
-  - name: an election that goes on with a bare majority
+  - name: an election in progress with a bare majority
     interval: 1m
     input_series:
       - {series: 'everbook_leader_present', values: '0x40'}
@@ -50,17 +50,17 @@ tests:
         eval_time: 30m
         exp_samples: [{labels: '{alertname="EverbookOneLossFromStop"}', value: 1}]
 
-  - name: a console that is cut off, beside one that sees all
+  - name: one isolated console while another sees the leader
     interval: 1m
     input_series:
       - {series: 'everbook_leader_present{instance="cut"}', values: '0x40'}
-      - {series: 'everbook_leader_present{instance="well"}', values: '1x40'}
+      - {series: 'everbook_leader_present{instance="healthy"}', values: '1x40'}
     promql_expr_test:
       - expr: count by (alertname) (ALERTS{alertstate="firing"})
         eval_time: 30m
         exp_samples: []
 
-  - name: an election under a living leader
+  - name: an election while the leader is running
     interval: 1m
     input_series:
       - {series: 'everbook_leader_present', values: '1x40'}
@@ -80,7 +80,7 @@ tests:
         eval_time: 30m
         exp_samples: [{labels: '{alertname="EverbookDiskFillsUp"}', value: 1}]
 
-  - name: a reader that stands
+  - name: a stalled reader
     interval: 1m
     input_series:
       - {series: 'everbook_leader_present', values: '1x40'}
@@ -101,7 +101,7 @@ tests:
         eval_time: 30m
         exp_samples: [{labels: '{alertname="EverbookStandbyBehind"}', value: 1}]
 
-  - name: a standby that is silent
+  - name: an unreachable standby
     interval: 1m
     input_series:
       - {series: 'everbook_leader_present', values: '1x40'}
@@ -121,7 +121,7 @@ tests:
         eval_time: 30m
         exp_samples: [{labels: '{alertname="EverbookClocksApart"}', value: 1}]
 
-  - name: unequal chains
+  - name: diverged journals
     interval: 1m
     input_series:
       - {series: 'everbook_leader_present', values: '1x40'}
@@ -131,7 +131,7 @@ tests:
         eval_time: 30m
         exp_samples: [{labels: '{alertname="EverbookChainsUnequal"}', value: 1}]
 
-  - name: a site that halted before the others knew that it differs
+  - name: a site that halted before the others detected its divergence
     interval: 1m
     input_series:
       - {series: 'everbook_leader_present', values: '1x40'}

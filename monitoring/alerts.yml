@@ -1,4 +1,5 @@
-# Alerts for one exchange, over the consoles of all its sites. docs/operate/troubleshooting.md says more of each.
+# Prometheus alerts for one exchange. Scrape the consoles of all its sites.
+# Each runbook annotation is a path in the installation directory.
 groups:
   - name: everbook
     rules:
@@ -9,10 +10,11 @@ groups:
           severity: critical
         annotations:
           summary: >-
-            No site leads: no order is taken.
+            The cluster has no leader and cannot accept orders.
           action: >-
-            ./everbook status --config FILE. Start the members that are silent. If they stay away, ./everbook
-            promote --config FILE --reason TEXT at the standby that has the right.
+            Run 'everbook status --config FILE' and restart the members that are down. If a majority cannot be
+            restarted, follow the runbook to promote a standby.
+          runbook: docs/operate/troubleshooting.md#the-quorum-is-lost
 
       - alert: EverbookOneLossFromStop
         expr: max(everbook_members_spare) == 0 and on () max(everbook_leader_present) == 1
@@ -21,10 +23,10 @@ groups:
           severity: warning
         annotations:
           summary: >-
-            One more loss stops the exchange.
+            The cluster will lose its quorum if one more member fails.
           action: >-
-            ./everbook status --config FILE names the member that is missing. Start it: ./everbook site --config
-            FILE.
+            Run 'everbook status --config FILE' to find the missing member, and restart it.
+          runbook: docs/operate/troubleshooting.md#symptoms
 
       - alert: EverbookElectionsWithLivingLeader
         expr: max by (site) (increase(everbook_terms_lost_alive_total[10m])) > 0
@@ -32,10 +34,11 @@ groups:
           severity: warning
         annotations:
           summary: >-
-            There was an election that nobody asked for, while {{ $labels.site }} led and lived.
+            An unplanned election began while the leader {{ $labels.site }} was running.
           action: >-
-            ./everbook doctor --config FILE there, and read the WARN lines of its log. Look for pauses and lost
-            packets, or set a wider timers.profile.
+            Run 'everbook doctor --config FILE' on that host, and check the site's log for pauses and packet loss.
+            Remove the cause, or choose a timers.profile with longer timeouts.
+          runbook: docs/operate/troubleshooting.md#unexpected-elections
 
       - alert: EverbookDiskFillsUp
         expr: min by (site) (predict_linear(everbook_disk_free_bytes[1h], 6 * 3600)) < 0
@@ -44,9 +47,10 @@ groups:
           severity: warning
         annotations:
           summary: >-
-            The disk of {{ $labels.site }} is full within six hours.
+            The disk of {{ $labels.site }} will be full within six hours.
           action: >-
-            Enlarge it, or set a retention and run ./everbook journal archive DIR --to DIR --follow.
+            Enlarge the disk, or run 'everbook journal archive DIR --to DIR --follow' and set retention.minutes.
+          runbook: docs/operate/configure.md#journal-retention
 
       - alert: EverbookReaderBehind
         expr: >-
@@ -57,10 +61,12 @@ groups:
           severity: warning
         annotations:
           summary: >-
-            The reader {{ $labels.reader }} at {{ $labels.site }} is more than 15 minutes behind, and keeps the
-            journal from being cut.
+            The reader {{ $labels.reader }} on {{ $labels.site }} is more than 15 minutes behind, which blocks journal
+            retention.
           action: >-
-            Start it: ./everbook readers --config FILE. If it is gone for good, delete its file in journal/readers.
+            Start the reader with 'everbook readers --config FILE'. If it is retired, delete its file in
+            journal/readers.
+          runbook: docs/operate/configure.md#journal-retention
 
       - alert: EverbookStandbyBehind
         expr: >-
@@ -71,9 +77,11 @@ groups:
           severity: warning
         annotations:
           summary: >-
-            The standby {{ $labels.site }} is silent or more than 5 s behind: a promotion would lose that much.
+            The standby {{ $labels.site }} is unreachable or more than 5 s behind. A promotion could lose the commands
+            that it lacks.
           action: >-
-            ./everbook status --config FILE, then ./everbook doctor --config FILE there.
+            Run 'everbook status --config FILE', then 'everbook doctor --config FILE' on the standby's host.
+          runbook: docs/operate/disaster-recovery.md#how-a-standby-replicates
 
       - alert: EverbookClocksApart
         expr: max by (site) (abs(everbook_clock_ahead_seconds)) > 0.05
@@ -82,9 +90,11 @@ groups:
           severity: warning
         annotations:
           summary: >-
-            The clock of {{ $labels.site }} is more than 50 ms from the others.
+            The clock of {{ $labels.site }} is more than 50 ms from the members' median.
           action: >-
-            chronyc tracking there; ./everbook doctor --config FILE shows it against each site.
+            Check time synchronisation on that host, for example with 'chronyc tracking'. To see the offset from each
+            site, run 'everbook doctor --config FILE'.
+          runbook: docs/operate/troubleshooting.md#alerts
 
       - alert: EverbookChainsUnequal
         expr: max(everbook_sites_differing) > 0 or max(everbook_halted_differing) > 0
@@ -92,10 +102,11 @@ groups:
           severity: critical
         annotations:
           summary: >-
-            Sites have unequal records.
+            A site's journal has diverged from the others.
           action: >-
-            Keep the directory of the site that halts. ./everbook journal diff DIR DIR names the record; then
-            ./everbook site --config FILE --seed-from PEER.
+            Move the halted site's directory aside and keep it. Find the first differing record with 'everbook journal
+            diff DIR DIR'. Restore the site with 'everbook site --config FILE --seed-from PEER'.
+          runbook: docs/operate/troubleshooting.md#a-site-has-diverged
 
       - alert: EverbookUnwatched
         expr: absent(everbook_leader_present)
@@ -104,6 +115,7 @@ groups:
           severity: critical
         annotations:
           summary: >-
-            No console is scraped, so no other alert can fire.
+            Prometheus cannot scrape any console, so no other Everbook alert can fire.
           action: >-
-            ./everbook console --config FILE on the machine of each site.
+            Run 'everbook console --config FILE' on each site's host, and check the scrape targets.
+          runbook: docs/operate/monitor.md#prometheus-and-grafana
