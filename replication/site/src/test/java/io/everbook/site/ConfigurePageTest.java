@@ -20,7 +20,7 @@ import java.util.regex.Pattern;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Holds the manual's page on settings against the code.
+ * Compares the configuration reference with the code.
  */
 class ConfigurePageTest {
     private static final Path ROOT = Path.of(System.getProperty("everbook.root"));
@@ -76,7 +76,7 @@ class ConfigurePageTest {
         assertThat(settings().keySet()).containsExactlyInAnyOrderElementsOf(keys);
     }
 
-    /** What the page calls rolling or by the log is what sites compare, and let differ or don't. */
+    /** Sites compare the rolling and the initial settings, and allow only the rolling ones to differ. */
     @ParameterizedTest
     @CsvSource({"site.idleUs, 5", "snapshot.keep, 5", "gray.pauseMs, 5", "durability, DISK_QUORUM",
         "divergence.interval, 5", "log.termLength, 65536", "timers.profile, WAN", "cluster.secretAlso, next",
@@ -90,7 +90,7 @@ class ConfigurePageTest {
         file.put(key, value);
 
         final String kind = SiteRules.differences(SiteProperties.of(file).conclude(), other).stream().findFirst()
-            .map(difference -> difference.isAllowed() ? "rolling" : "log").orElse("own");
+            .map(difference -> difference.isAllowed() ? "rolling" : "initial").orElse("local");
 
         assertThat(ROOT.resolve("docs/reference/configuration.md")).content()
             .containsPattern("`" + key + "` \\|[^|]*\\| " + kind + " \\|");
