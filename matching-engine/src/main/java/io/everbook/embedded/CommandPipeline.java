@@ -81,7 +81,7 @@ public final class CommandPipeline implements AutoCloseable {
         if (engine.sequence() > journal.lastSequence()) {
             throw new EverbookException(Category.FATAL, "the engine is at sequence " + engine.sequence()
                 + ", but the journal in " + journal.directory() + " ends at " + journal.lastSequence()
-                + ": copy what is missing from a peer");
+                + ": copy the missing records from a peer");
         }
         if (engine.sequence() < journal.lastSequence()) {
             reader = JournalReader.open(journal.directory());
@@ -94,8 +94,8 @@ public final class CommandPipeline implements AutoCloseable {
         if (recordedChain != chain) {
             CloseHelper.close(reader);
             throw new EverbookException(Category.FATAL, "the engine's state at sequence " + engine.sequence()
-                + " is not of the journal in " + journal.directory() + ": its chain is 0x" + Long.toHexString(chain)
-                + ", the journal's 0x" + Long.toHexString(recordedChain));
+                + " does not belong to the journal in " + journal.directory() + ": its chain is 0x"
+                + Long.toHexString(chain) + ", but the journal's is 0x" + Long.toHexString(recordedChain));
         }
     }
 
@@ -155,7 +155,7 @@ public final class CommandPipeline implements AutoCloseable {
     private void readRecorded() {
         if (!reader.next(recorded)) {
             throw new EverbookException(Category.FATAL, "the journal in " + journal.directory() + " has no record "
-                + (engine.sequence() + 1) + ", though it goes to " + journal.lastSequence());
+                + (engine.sequence() + 1) + ", although its last sequence is " + journal.lastSequence());
         }
     }
 
@@ -278,8 +278,8 @@ public final class CommandPipeline implements AutoCloseable {
 
     private void requireAlive() {
         if (death != null) {
-            throw new EverbookException(Category.FATAL, "no more commands are taken since the one after sequence "
-                + (engine.sequence() - 1) + " failed: " + death, death);
+            throw new EverbookException(Category.FATAL, "no more commands are accepted, because the command after"
+                + " sequence " + (engine.sequence() - 1) + " failed: " + death, death);
         }
     }
 

@@ -19,18 +19,18 @@ public final class DivergenceException extends EverbookException {
     }
 
     DivergenceException(final String where, final long sequence, final String difference) {
-        super(Category.FATAL, "what was computed differs from what is recorded, first at sequence " + sequence + ": "
-            + difference + " (" + where + "). Keep the directory as evidence; start the version and configuration that"
-            + " wrote it, or rebuild from a peer");
+        super(Category.FATAL, "the replay diverged from the journal, first at sequence " + sequence + ": " + difference
+            + " (" + where + "). Keep the directory as evidence; start the version and configuration that wrote it, or"
+            + " rebuild from a peer");
         this.sequence = sequence;
         this.difference = difference;
     }
 
     static DivergenceException journalAhead(final String where, final long sequence, final String difference) {
         return new DivergenceException(sequence, difference, "the journal is ahead of the log: from sequence "
-            + sequence + " on it holds records of commands that the log doesn't have (" + difference + "; " + where
-            + "). Nothing was changed. See who was told what, and go on without them, by ./everbook journal cut --to "
-            + (sequence - 1) + " JOURNAL --out NEW, then NEW in JOURNAL's place");
+            + sequence + " on it holds records of commands that are not in the log (" + difference + "; " + where
+            + "). Nothing was changed. To list these records and continue without them, run ./everbook journal cut"
+            + " --to " + (sequence - 1) + " JOURNAL --out NEW, then replace JOURNAL with NEW");
     }
 
     /**

@@ -404,8 +404,8 @@ public final class EmbeddedConfig {
          */
         public EmbeddedConfig conclude() {
             if (directory == null) {
-                throw new EverbookException("the exchange needs a directory of its own to keep its journal in: set"
-                    + " EmbeddedConfig.builder().directory(Path.of(\"/var/lib/exchange\")), or any other");
+                throw new EverbookException("the exchange needs a directory of its own for its journal: set one, for"
+                    + " example with EmbeddedConfig.builder().directory(Path.of(\"/var/lib/exchange\"))");
             }
             Objects.requireNonNull(engine, "engine");
             Objects.requireNonNull(durability, "durability");
@@ -414,14 +414,14 @@ public final class EmbeddedConfig {
             Objects.requireNonNull(messages, "messages");
             Objects.requireNonNull(stopPoints, "stopPoints");
             if (groupCommands < 1 || groupDelayNs < 0 || cancelReserve < 0) {
-                throw new EverbookException("a group of " + groupCommands + " commands that wait for " + groupDelayNs
-                    + " ns, a reserve of " + cancelReserve + " bytes: the group holds one command at least, and nothing"
-                    + " is below 0");
+                throw new EverbookException("invalid groupCommit(" + groupCommands + ", " + groupDelayNs
+                    + ") or cancelReserve(" + cancelReserve + "): a group must hold at least one command, and no value"
+                    + " may be negative");
             }
             if (maxWaiting < 2 || maxWaiting > MAX_WAITING_LIMIT || snapshotCommands < 0 || snapshotIntervalNs < 0) {
-                throw new EverbookException(maxWaiting + " commands that may wait, a snapshot every " + snapshotCommands
-                    + " commands or " + snapshotIntervalNs + " ns: from 2 to " + MAX_WAITING_LIMIT
-                    + " may wait, and nothing is below 0");
+                throw new EverbookException("invalid maxWaiting(" + maxWaiting + ") or snapshotEvery("
+                    + snapshotCommands + ", " + snapshotIntervalNs + "): maxWaiting must be from 2 to "
+                    + MAX_WAITING_LIMIT + ", and no value may be negative");
             }
             return new EmbeddedConfig(copy());
         }

@@ -458,8 +458,8 @@ public final class EmbeddedExchange implements AutoCloseable {
 
     private void requireAmpleSpace() {
         if (!space.isAmple()) {
-            throw new EverbookException("no snapshot is written in " + config.snapshots()
-                + ": the disk has no room but for cancels; make room, then try again");
+            throw new EverbookException("cannot write a snapshot in " + config.snapshots() + ": the remaining disk"
+                + " space is reserved for cancels; free disk space, then try again");
         }
     }
 

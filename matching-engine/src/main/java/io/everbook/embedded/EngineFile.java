@@ -151,9 +151,9 @@ public final class EngineFile {
     private static EngineConfig compare(final EmbeddedConfig config, final Path file, final String kept) {
         final EngineConfig engine = begunBy(config.engine(), kept);
         if (!kept.equals(text(engine))) {
-            throw new EverbookException("the engine's settings are not those that the exchange in "
-                + config.directory() + " began with; wanted:\n" + text(engine) + file + " holds:\n" + kept
-                + "Limits grow by the command RaiseLimits, and these settings stay.");
+            throw new EverbookException("the engine's settings differ from those with which the exchange in "
+                + config.directory() + " was created; configured:\n" + text(engine) + file + " holds:\n" + kept
+                + "Restore the original settings. To increase a limit, submit the command RaiseLimits.");
         }
         return engine;
     }

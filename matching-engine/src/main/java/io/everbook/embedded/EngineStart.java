@@ -114,7 +114,7 @@ public final class EngineStart {
         }
         if (reader.firstSequence() > 1) {
             throw new EverbookException("the journal begins with sequence " + reader.firstSequence()
-                + ", and there is no snapshot in " + snapshots + " to begin from " + passedOver);
+                + ", and there is no snapshot in " + snapshots + " to start from; skipped snapshots: " + passedOver);
         }
         if (reader.lastSequence() > 0) {
             reader.seek(1);
@@ -128,7 +128,7 @@ public final class EngineStart {
             final boolean isChainKnown = snapshot.sequence() >= reader.firstSequence();
             reader.seek(snapshot.sequence() + 1);
             if (isChainKnown && reader.chain() != snapshot.chain()) {
-                throw new EverbookException("the snapshot " + file + " is of another journal");
+                throw new EverbookException("the snapshot " + file + " belongs to another journal");
             }
             return snapshot.restore(config);
         } catch (final EverbookException e) {

@@ -39,8 +39,9 @@ final class EntryGuard {
     }
 
     private static EverbookException notYours(final Thread thread) {
-        return new EverbookException("the exchange is used by a thread of its own, " + thread.getName()
-            + ", and by no other: submit with EmbeddedExchange.submitter, ask with EmbeddedExchange.call");
+        return new EverbookException("the exchange runs on its own thread, " + thread.getName()
+            + ", and no other thread may call it: use EmbeddedExchange.submitter for commands and"
+            + " EmbeddedExchange.call for queries");
     }
 
     void requireOutside() {
@@ -56,9 +57,9 @@ final class EntryGuard {
 
     private static EverbookException refusal(final Thread other, final Thread me) {
         return new EverbookException(other == me
-            ? "a listener called back into the exchange: make the call when it has returned"
-            : "another thread is inside the exchange, " + other.getName() + ", and one at a time may use it: submit"
-                + " from several with EmbeddedExchange.submitter");
+            ? "a listener called back into the exchange: make the call after the listener has returned"
+            : "another thread is inside the exchange, " + other.getName() + ", and only one thread may use it at a"
+                + " time: use EmbeddedExchange.submitter to submit from several threads");
     }
 
     /** Gives the exchange to a thread. */

@@ -40,15 +40,15 @@ final class ExchangeAgent implements Agent {
     /** Any thread. */
     void take(final Request request) {
         if (closing && ended == null) {
-            request.refuse(refusal("is closed, or its agent"));
+            request.refuse(refusal("is closed, or its agent has stopped"));
         } else if (!offer(request)) {
-            request.refuse(new NotTakenException(TradingSession.BACK_PRESSURED, "not taken: " + requests.capacity()
-                + " commands wait for the exchange already; try again later"));
+            request.refuse(new NotTakenException(TradingSession.BACK_PRESSURED, "not accepted: the exchange's queue is"
+                + " full with " + requests.capacity() + " commands (maxWaiting); try again later"));
         }
     }
 
     private static NotTakenException refusal(final String reason) {
-        return new NotTakenException(TradingSession.CLOSED, "not taken: the exchange " + reason);
+        return new NotTakenException(TradingSession.CLOSED, "not accepted: the exchange " + reason);
     }
 
     /** Any thread. */
@@ -189,7 +189,8 @@ final class ExchangeAgent implements Agent {
     /** Answers what was decided, and refuses all else, from now on. */
     void end(final Throwable cause) {
         if (ended == null) {
-            ended = refusal(exchange.isAlive() || cause == null ? "is closed, or its agent" : "failed: " + cause);
+            ended = refusal(exchange.isAlive() || cause == null ? "is closed, or its agent has"
+                + " stopped" : "failed: " + cause);
         }
         refuseAll();
         answer();

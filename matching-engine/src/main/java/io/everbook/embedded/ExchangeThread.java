@@ -54,7 +54,7 @@ final class ExchangeThread implements AutoCloseable {
 
     private void onError(final Throwable error) {
         if (!(error instanceof AgentTerminationException)) {
-            messages.accept("a listener threw on the exchange's thread, which goes on: " + error);
+            messages.accept("a listener threw on the exchange's thread, which continues to run: " + error);
         } else if (error.getCause() != null) {
             messages.accept("FATAL the exchange's thread ended, open the exchange again: " + error.getCause());
         }
@@ -62,8 +62,8 @@ final class ExchangeThread implements AutoCloseable {
 
     synchronized Agent runByCaller() {
         if (runner != null) {
-            throw new EverbookException("the exchange runs on a thread of its own already: ask for its agent before the"
-                + " first submitter or call");
+            throw new EverbookException("the exchange already runs on its own thread: call agent() before the first"
+                + " submitter() or call()");
         }
         isCallers = true;
         return agent;
@@ -79,7 +79,7 @@ final class ExchangeThread implements AutoCloseable {
         if (guard.isOwnedElsewhere()) {
             final AgentRunner running = runner();
             if (running == null) {
-                throw new EverbookException("the exchange is run by an agent of the caller's: close its runner first");
+                throw new EverbookException("the application runs the exchange's agent: close its runner first");
             }
             running.close(CLOSE_TIMEOUT_MS, thread -> messages.accept("the exchange's thread has not ended yet"));
         }

@@ -96,11 +96,11 @@ final class FollowedEngine implements AutoCloseable {
             final SnapshotFile snapshot = SnapshotFile.load(file);
             reader.seek(snapshot.sequence() + 1);
             if (reader.chain() != snapshot.chain()) {
-                throw new EverbookException("the snapshot " + file + " is of another journal");
+                throw new EverbookException("the snapshot " + file + " belongs to another journal");
             }
             return snapshot.restore(settings.engines()::restore);
         } catch (final EverbookException ex) {
-            settings.messages().accept("snapshot passed over: " + ex.getMessage());
+            settings.messages().accept("snapshot skipped: " + ex.getMessage());
             return null;
         }
     }

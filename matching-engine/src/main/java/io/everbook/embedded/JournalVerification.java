@@ -152,9 +152,10 @@ public final class JournalVerification implements AutoCloseable {
         } catch (final DivergenceException e) {
             start.requirePolicyOf(record);
             computed = true;
-            return JournalFault.of(readWhereItLies(sequence).fault("computed anew it differs: " + e.difference()));
+            return JournalFault.of(readWhereItLies(sequence).fault("the replay differs from the record: "
+                + e.difference()));
         } catch (final RuntimeException e) {
-            return JournalFault.of(readWhereItLies(sequence).fault("the engine breaks on it: " + e));
+            return JournalFault.of(readWhereItLies(sequence).fault("the engine fails on the record: " + e));
         }
     }
 

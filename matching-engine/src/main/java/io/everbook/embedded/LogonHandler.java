@@ -37,8 +37,8 @@ final class LogonHandler {
         final int offset = findAccepted(events);
         core.delivery().deliver(events.buffer(), events.eventsOffset(), events.eventsLength(), null);
         if (offset < 0) {
-            throw new EverbookException("session " + session + " was refused its logon: no connection is left, the"
-                + " engine's limit of open connections is reached");
+            throw new EverbookException("the logon of session " + session + " was refused: the engine's limit of open"
+                + " connections is reached (maxConnections); increase it with the command RaiseLimits");
         }
         accepted.wrapAndApplyHeader(events.buffer(), offset, header);
         final EmbeddedSession logged = new EmbeddedSession(

@@ -50,7 +50,7 @@ final class Recovery {
             engine = snapshot.restore(config.engine());
             chain = snapshot.chain();
         } catch (final EverbookException e) {
-            config.messages().accept("snapshot passed over, an older one or the journal alone is used: "
+            config.messages().accept("snapshot skipped; recovery uses an older snapshot or the journal alone: "
                 + e.getMessage());
         }
     }
@@ -61,10 +61,10 @@ final class Recovery {
             return false;
         }
         final boolean isWhole = journal.lastSequence() > 0 && firstSequence() <= 1;
-        config.messages().accept("the risk policy " + engine.riskPolicy().getClass().getName()
-            + " has fields that change and doesn't override write: snapshots can't hold them, so " + (isWhole
-            ? "the whole journal is computed again instead"
-            : "it begins with none of what it knew, since the journal's beginning is deleted"));
+        config.messages().accept("the risk policy " + engine.riskPolicy().getClass().getName() + " has mutable fields"
+            + " and does not override write: snapshots cannot hold its state, so " + (isWhole ? "the whole journal is"
+            + " replayed instead" : "it starts without its earlier state, because the start of the journal was"
+            + " deleted"));
         return isWhole;
     }
 

@@ -58,13 +58,13 @@ public final class Retainer {
     public synchronized void apply(final long nowNs) {
         try {
             if (rule != null && isNeeded) {
-                messages.accept("nothing is deleted: snapshots don't hold what the risk policy keeps in mind; have it"
-                    + " override write and read");
+                messages.accept("nothing is deleted, because snapshots do not hold the risk policy's state: override"
+                    + " write and read in the policy");
             } else if (rule != null) {
                 delete(nowNs);
             }
         } catch (final EverbookException e) {
-            messages.accept("what snapshots cover was not deleted: " + e.getMessage());
+            messages.accept("retention could not delete the files that snapshots cover: " + e.getMessage());
         }
     }
 
@@ -102,7 +102,7 @@ public final class Retainer {
             final boolean still = position.equals(positions.put(reader.name(), position));
             if (still && position < below && !position.equals(told.put(reader.name(), position))) {
                 messages.accept("records from sequence " + position + " on are kept for the reader \"" + reader.name()
-                    + "\", which has read nothing since the last snapshot: if it is gone for good, delete its file in "
+                    + "\", which has read nothing since the last snapshot: if it is no longer used, delete its file in "
                     + journal.directory().resolve(RegisteredReaders.DIRECTORY));
             }
         }

@@ -34,7 +34,8 @@ public record Retention(long keepNs, int snapshots, boolean simulatedTime) {
     public Retention {
         if (keepNs < 0 || snapshots < 1) {
             throw new EverbookException(
-                "retention needs a time of 0 or more and one snapshot or more, not " + keepNs + " and " + snapshots);
+                "retention needs keepNs of at least 0 and snapshots of at least 1, not " + keepNs + " and "
+                + snapshots);
         }
     }
 }

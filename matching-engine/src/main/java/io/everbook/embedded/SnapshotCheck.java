@@ -27,15 +27,16 @@ final class SnapshotCheck {
 
     private static void requireHeld(final SnapshotFile snapshot, final JournalReader reader) {
         if (snapshot.sequence() > reader.lastSequence()) {
-            throw new EverbookException("the snapshot " + snapshot.path() + " is of sequence " + snapshot.sequence()
-                + ", but the journal ends at " + reader.lastSequence() + ": the journal has lost its end");
+            throw new EverbookException("the snapshot " + snapshot.path() + " was taken at sequence "
+                + snapshot.sequence() + ", but the journal ends at " + reader.lastSequence() + ": the journal has lost"
+                + " its last records");
         }
     }
 
     private static void requireSameChain(final SnapshotFile snapshot, final long chain) {
         if (snapshot.chain() != chain) {
-            throw new EverbookException("the snapshot " + snapshot.path() + " is of another journal: its chain is 0x"
-                + Long.toHexString(snapshot.chain()) + ", the journal's 0x" + Long.toHexString(chain));
+            throw new EverbookException("the snapshot " + snapshot.path() + " belongs to another journal: its chain is"
+                + " 0x" + Long.toHexString(snapshot.chain()) + ", but the journal's is 0x" + Long.toHexString(chain));
         }
     }
 }

@@ -103,7 +103,7 @@ public final class SnapshotFile {
             force(copy.getParent());
             return new SnapshotFile(named, file.summary);
         } catch (final IOException e) {
-            throw new EverbookException("cannot keep the snapshot " + named + ": " + e, e);
+            throw new EverbookException("cannot store the snapshot as " + named + ": " + e, e);
         }
     }
 

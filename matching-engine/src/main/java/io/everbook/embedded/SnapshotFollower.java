@@ -141,8 +141,8 @@ public final class SnapshotFollower implements AutoCloseable {
             }
         } catch (final Throwable t) {
             failure = t;
-            settings.messages().accept("FATAL the follower that writes snapshots ended, no more are written until the"
-                + " next start: " + t + policyHint(t));
+            settings.messages().accept("FATAL the snapshot writer stopped; no snapshots are written until the next"
+                + " start: " + t + policyHint(t));
             refuseAll();
         }
     }
@@ -174,7 +174,7 @@ public final class SnapshotFollower implements AutoCloseable {
     private void answer(final FollowedEngine followed, final Request request) {
         if (followed.sequence() > request.sequence) {
             request.answer.completeExceptionally(new EverbookException("the snapshot of sequence " + request.sequence
-                + " was asked for too late: the follower is at " + followed.sequence()));
+                + " was requested too late: the snapshot writer is at " + followed.sequence()));
             return;
         }
         try {
@@ -203,14 +203,15 @@ public final class SnapshotFollower implements AutoCloseable {
 
     private String policyHint(final Throwable t) {
         return t instanceof DivergenceException && isPolicyTried
-            ? "; the engine was restored from its own snapshot, so its risk policy keeps something in mind that write"
-            + " doesn't give and read doesn't take, or goes by more than it is given" : "";
+            ? "; the engine was restored from its own snapshot, so its risk policy either has state that write and"
+                + " read do not preserve, or depends on something other than its arguments" : "";
     }
 
     private void refuseAll() {
         for (Request request = requests.poll(); request != null; request = requests.poll()) {
             request.answer.completeExceptionally(new EverbookException("no snapshot of sequence " + request.sequence
-                + " is written: the follower " + (failure == null ? "is closed" : "ended: " + failure), failure));
+                + " is written: the snapshot writer " + (failure == null ? "is closed" : "stopped: " + failure),
+                failure));
         }
     }
 

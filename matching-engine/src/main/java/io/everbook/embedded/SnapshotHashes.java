@@ -70,12 +70,12 @@ final class SnapshotHashes {
         compared++;
         if (snapshot.chain() != chain) {
             return JournalFault.ofSnapshot(snapshot.path(), engine.sequence(),
-                "the snapshot was taken of other records: a checksum up to this sequence was another",
+                "the snapshot was taken of other records: its chain differs from the journal's at this sequence",
                 snapshot.chain(), chain);
         }
         final long hash = engine.fullHash();
         return hash == snapshot.fullHash() ? null : JournalFault.ofSnapshot(snapshot.path(), engine.sequence(),
-            "the snapshot holds another hash of the engine's state than is computed", hash, snapshot.fullHash());
+            "the snapshot's state hash differs from that of the replayed engine", hash, snapshot.fullHash());
     }
 
     long compared() {

@@ -100,15 +100,16 @@ final class SpaceGuard implements Agent, AutoCloseable {
         }
         toldOfShortage = isShort;
         return isShort
-            ? "the disk of " + directory + " has " + free + " bytes free, below " + orderFloor + ": new orders are"
-                + " refused, cancels are taken until " + floor + " are left, then the exchange stops: make room"
-            : "the disk of " + directory + " has " + free + " bytes free again: new orders are taken";
+            ? "the disk of " + directory + " has " + free + " bytes free, below " + orderFloor
+                + ": new orders are refused; cancels are accepted until " + floor + " bytes are left, then the"
+                + " exchange stops: free disk space"
+            : "the disk of " + directory + " has " + free + " bytes free again: new orders are accepted";
     }
 
     EverbookException stop() {
         return new EverbookException("the exchange in " + directory + " has stopped: its disk has " + free
-            + " bytes free, below the floor of " + floor + ". Nothing acknowledged is lost. Make room, then open it"
-            + " again");
+            + " bytes free, below the floor of " + floor + ". Nothing acknowledged is lost. Free disk space, then open"
+            + " it again");
     }
 
     @Override

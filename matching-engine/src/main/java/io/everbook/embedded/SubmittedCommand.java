@@ -48,7 +48,8 @@ final class SubmittedCommand implements Request {
     }
 
     void notTaken(final long code) {
-        refuse(new NotTakenException(code, "the command was not taken: " + (code == TradingSession.NO_SPACE
-            ? "the disk has no room but for cancels" : "session " + submitter.session() + " is logged off")));
+        refuse(new NotTakenException(code, "the command was not accepted: " + (code == TradingSession.NO_SPACE
+            ? "the remaining disk space is reserved for cancels" : "session " + submitter.session()
+            + " is logged off")));
     }
 }

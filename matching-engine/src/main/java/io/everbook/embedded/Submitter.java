@@ -104,8 +104,8 @@ public final class Submitter implements AutoCloseable {
     }
 
     private static EverbookException failed(final Throwable cause) {
-        return new EverbookException("the exchange failed before it could answer: open it again, and see in the journal"
-            + " what became of the command: " + cause, cause);
+        return new EverbookException("the exchange failed before it could respond: open it again, and look up the"
+            + " command's outcome in the journal: " + cause, cause);
     }
 
     /**

@@ -265,7 +265,8 @@ final class BookKeeper implements EventListener {
         if (order != OrderBook.NONE) {
             final long left = feed.orders().quantity(order) - quantity;
             if (left < 0) {
-                throw fault("order " + orderId + " can't lose " + quantity + ", but shows " + (left + quantity));
+                throw fault("order " + orderId + " cannot be reduced by " + quantity + ", because it displays " + (left
+                    + quantity));
             }
             changes.show(feed, order, left, tradeId);
         }
@@ -288,12 +289,12 @@ final class BookKeeper implements EventListener {
 
     private void requireNotShown(final InstrumentFeed feed, final long orderId) {
         if (feed.orders().find(orderId) != OrderBook.NONE) {
-            throw fault("order " + orderId + " stands in the book, and can neither run nor join it");
+            throw fault("order " + orderId + " is already in the book, so it cannot be an incoming order or be added");
         }
     }
 
     private EverbookException fault(final String what) {
-        return new EverbookException("market data ends before sequence " + sequence + ": by the records so far, "
-            + what + ". Begin again from the journal's first record, or from a saved state of this journal");
+        return new EverbookException("market data ends before sequence " + sequence + ": according to the earlier"
+            + " records, " + what + ". Restart from the journal's first record, or from a saved state of this journal");
     }
 }

@@ -259,9 +259,9 @@ public final class DropCopyPublisher {
         final int ofParticipant = owners.participant(ofSession);
         if (participant != 0 && ofParticipant == OwnerDirectory.UNKNOWN) {
             throw new EverbookException("drop copy ends before sequence " + sequence + ": session " + ofSession
-                + " was defined before the journal's first record, and "
-                + (snapshots == null ? "no directory of snapshots was given" : "no snapshot in " + snapshots + " helps")
-                + ", so its firm is not known; subscribe by session");
+                + " was defined before the journal's first record, and " + (snapshots == null
+                ? "no directory of snapshots was given" : "no snapshot in " + snapshots + " contains it")
+                + ", so its participant is unknown; subscribe by session");
         }
         return (participant == 0 || ofParticipant == participant) && (session == 0 || ofSession == session);
     }

@@ -136,7 +136,7 @@ public final class DropCopyReceiver {
 
     private void hear(final long nowNs) {
         if (source.hear(nowNs)) {
-            listener.onReceiverState(ReceiverState.STALE, state, "its source is heard again");
+            listener.onReceiverState(ReceiverState.STALE, state, "its source is sending again");
         }
     }
 

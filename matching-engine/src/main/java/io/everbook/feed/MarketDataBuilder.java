@@ -51,7 +51,7 @@ public final class MarketDataBuilder {
      */
     public void onRecord(final JournalRecord record) {
         if (record.sequence() != sequence + 1) {
-            throw new EverbookException("market data is at sequence " + sequence + ", and can't take "
+            throw new EverbookException("market data is at sequence " + sequence + " and cannot apply sequence "
                 + record.sequence() + ": every record is needed, in order");
         }
         sequence = record.sequence();

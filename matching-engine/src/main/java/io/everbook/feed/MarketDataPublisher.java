@@ -77,8 +77,8 @@ public final class MarketDataPublisher {
         reader.seek(builder.sequence());
         final JournalRecord record = reader.next();
         if (record == null || record.checksum() != builder.chain()) {
-            throw new EverbookException(file + " was not saved of this journal, which has another record "
-                + builder.sequence() + ": remove it, and begin with the journal's first record");
+            throw new EverbookException(file + " was not saved from this journal, which has a different record "
+                + builder.sequence() + ": remove it, and restart from the journal's first record");
         }
     }
 

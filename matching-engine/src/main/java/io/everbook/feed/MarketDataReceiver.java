@@ -152,7 +152,7 @@ public final class MarketDataReceiver {
                 listener.onEndOfEvent(sequence, packet.timeNs());
             }
         } else {
-            join("packet " + next + " does not fit the books", next, nowNs);
+            join("packet " + next + " is inconsistent with the books", next, nowNs);
         }
     }
 
@@ -185,7 +185,7 @@ public final class MarketDataReceiver {
         part.wrapAndApplyHeader(buffer, offset, header);
         final int body = offset + MessageHeaderDecoder.ENCODED_LENGTH + header.blockLength();
         if (!books.applySnapshot(buffer, body, offset + length, part.timeNs())) {
-            join("part " + part.index() + " of snapshot " + part.packetNumber() + " can't be read", 0, nowNs);
+            join("part " + part.index() + " of snapshot " + part.packetNumber() + " cannot be read", 0, nowNs);
         } else if (snapshot.endsWith(part.index(), part.count(), nowNs)) {
             joined(nowNs);
         }
@@ -216,7 +216,7 @@ public final class MarketDataReceiver {
     private boolean onRefused(final long nowNs) {
         hear(nowNs);
         if (state == ReceiverState.RECOVERING && refused.firstHeld() > next) {
-            join("packet " + next + " is held no more", next, nowNs);
+            join("packet " + next + " is no longer available", next, nowNs);
         }
         return true;
     }
@@ -246,7 +246,7 @@ public final class MarketDataReceiver {
         } else if (next > generationPacket) {
             highest = 0;
             told.forget();
-            join("packets from " + generationPacket + " on never happened: a promotion lost them", 0, nowNs);
+            join("packets from " + generationPacket + " on are void: they were lost in a promotion", 0, nowNs);
         }
     }
 
@@ -271,7 +271,7 @@ public final class MarketDataReceiver {
     public int poll(final long nowNs) {
         if (source.isFoundSilent(nowNs)) {
             listener.onReceiverState(
-                state, ReceiverState.STALE, source.inWords(nowNs) + ", told through sequence " + sequence);
+                state, ReceiverState.STALE, source.inWords(nowNs) + ", delivered through sequence " + sequence);
         }
         return ask(nowNs) + (trades.ask(nowNs) ? 1 : 0);
     }
@@ -281,7 +281,7 @@ public final class MarketDataReceiver {
             if (missing.ask(next, highest, nowNs)) {
                 return 1;
             }
-            join("packet " + next + " was asked for in vain", next, nowNs);
+            join("packet " + next + " was requested but not retransmitted", next, nowNs);
         }
         return state == ReceiverState.JOINING && snapshot.ask(nowNs) ? 1 : 0;
     }
@@ -293,7 +293,7 @@ public final class MarketDataReceiver {
 
     private void hear(final long nowNs) {
         if (source.hear(nowNs)) {
-            listener.onReceiverState(ReceiverState.STALE, state, "its source is heard again");
+            listener.onReceiverState(ReceiverState.STALE, state, "its source is sending again");
         }
     }
 
@@ -317,7 +317,7 @@ public final class MarketDataReceiver {
      */
     public void fetchTrades(final long fromSequence, final long toSequence) {
         if (fromSequence < 1 || toSequence < fromSequence || toSequence > sequence) {
-            throw new IllegalArgumentException("trades can be fetched of records from 1 to " + sequence + ", not of "
+            throw new IllegalArgumentException("trades can be fetched for sequences 1 to " + sequence + ", not for "
                 + fromSequence + " to " + toSequence);
         }
         trades.add(fromSequence, told.toldOf(fromSequence), toSequence);

@@ -29,7 +29,7 @@ public record ReceiverTimes(long reorderNs, long retryNs, int retries, long sile
     public ReceiverTimes {
         if (reorderNs < 0 || retryNs < 1 || retries < 1 || silenceNs < 1) {
             throw new IllegalArgumentException("reorderNs " + reorderNs + ", retryNs " + retryNs + ", retries "
-                + retries + ", silenceNs " + silenceNs);
+                + retries + ", silenceNs " + silenceNs + ": reorderNs must be at least 0, and the others at least 1");
         }
     }
 

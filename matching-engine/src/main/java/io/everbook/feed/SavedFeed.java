@@ -78,12 +78,14 @@ final class SavedFeed {
 
     static void read(final Path file, final MarketDataBuilder builder) {
         if (builder.sequence() > 0) {
-            throw new EverbookException("market data has begun already, at sequence " + builder.sequence());
+            throw new EverbookException("cannot restore a saved state: market data is already at sequence "
+                + builder.sequence());
         }
         try (FileChannel channel = FileChannel.open(file, READ)) {
             final long end = channel.size() - HASH_LENGTH;
             if (end <= 0 || !isSound(fromStart(channel), end)) {
-                throw new EverbookException(file + " is damaged: remove it, and begin with the journal's first record");
+                throw new EverbookException(file + " is damaged: remove it, and restart from the journal's first"
+                    + " record");
             }
             new SavedFeed(builder).readParts(fromStart(channel), end);
         } catch (final IOException e) {
@@ -121,8 +123,8 @@ final class SavedFeed {
 
     private void restoreChannels() {
         if (saved.partition() != builder.partition()) {
-            throw new EverbookException("market data of partition " + builder.partition()
-                + " can't go on from a state of partition " + saved.partition());
+            throw new EverbookException("market data of partition " + builder.partition() + " cannot resume from a"
+                + " state of partition " + saved.partition());
         }
         builder.restore(saved.sequence(), saved.chain());
         builder.channel(FeedChannel.TOP).restore(saved, saved.topPacket(), saved.topGeneration());
@@ -153,7 +155,8 @@ final class SavedFeed {
                 new FeedSavedBustWindowDecoder().wrapAndApplyHeader(buffer, offset, header).trades());
             case FeedSavedTradeDecoder.TEMPLATE_ID -> read(trade.wrapAndApplyHeader(buffer, offset, header));
             default -> throw new EverbookException(
-                "a state of market data holds a message that this release doesn't know: " + header.templateId());
+                "the saved market data state holds a message template that this release does not support: "
+                + header.templateId());
         }
     }
 

@@ -56,7 +56,7 @@ final class SourceWatch {
     String inWords(final long nowNs) {
         final long ms = (nowNs - sinceNs) / NS_PER_MS;
         return heardNs == NEVER
-            ? "nothing has ever come from its source, for " + ms + " ms"
-            : "its source is silent: last heard " + ms + " ms ago";
+            ? "nothing has been received from its source since the start, " + ms + " ms ago"
+            : "its source has stopped sending: last message " + ms + " ms ago";
     }
 }

@@ -60,7 +60,7 @@ final class TradeFetch {
             return false;
         }
         if (inVain == times.retries()) {
-            end("nobody who was asked has the trades from sequence " + nextSequence + " on");
+            end("no publisher returned the trades from sequence " + nextSequence + " on");
             return false;
         }
         asked = true;

@@ -31,8 +31,8 @@ final class FilesOfJournal {
             count = QueueFiles.cycleFiles(directory).size();
             if (count >= WARN_AT && !warned) {
                 warnings.accept("the journal in " + directory + " has " + count + " files, and with " + MANY
-                    + " it takes seconds to open: delete what snapshots cover (retention), or begin the next one with"
-                    + " longer files (JournalCycle, journal.cycle)");
+                    + " it takes seconds to open: enable retention to delete the files that snapshots cover, or give"
+                    + " the next journal a longer cycle (JournalCycle, journal.cycle)");
             }
             warned = count >= WARN_AT;
         }

@@ -21,7 +21,7 @@ final class FreeSpace {
         final long free = directory.getUsableSpace();
         if (free < floor) {
             throw new EverbookException("the disk of " + directory + " has " + free + " bytes free, below the floor of "
-                + floor + ": make room, then start again");
+                + floor + ": free disk space, then start again");
         }
     }
 }

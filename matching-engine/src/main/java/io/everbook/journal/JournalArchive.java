@@ -93,8 +93,8 @@ public final class JournalArchive {
         final long first = reader.nextSequence();
         if (archived > 0 && first > archived + 1) {
             throw new EverbookException("the archive in " + directory + " ends at sequence " + archived
-                + ", and the reader \"" + reader.name() + "\" is at " + first
-                + ": it archived into another directory; name another reader");
+                + ", and the reader \"" + reader.name() + "\" is at " + first + ": it archived into another directory;"
+                + " use another reader name");
         }
         final String name = String.format(Locale.ROOT, "%020d.gz", first);
         files.seek(first);
@@ -169,7 +169,7 @@ public final class JournalArchive {
         }
         if (writer.lastSequence() != part.last() || writer.chain() != part.chain()) {
             throw new EverbookException(file + " of the archive ends at sequence " + writer.lastSequence()
-                + ", the manifest says " + part.last() + ", or with another checksum");
+                + ", and the manifest says " + part.last() + ": the sequence or the checksum does not match");
         }
     }
 

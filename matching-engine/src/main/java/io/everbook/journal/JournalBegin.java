@@ -53,8 +53,8 @@ record JournalBegin(long sequence, long chain, boolean isEmpty) {
      */
     void requireNothingLost(final Path directory, final long first) {
         if (first > sequence || first == 0 && sequence > 1 && !isEmpty) {
-            throw new JournalException(directory.toFile(), -1, sequence, "the record is not there, and was not deleted"
-                + " by the journal's writer: it begins with sequence " + first);
+            throw new JournalException(directory.toFile(), -1, sequence, "the record is missing, and was not deleted"
+                + " by the journal's writer: the journal begins with sequence " + first);
         }
     }
 

@@ -82,7 +82,7 @@ public final class JournalCompare {
 
     private static int run(final String[] args) {
         if (args.length < 2) {
-            return refuse("name two journal directories or more");
+            return refuse("specify at least two journal directories");
         }
         if (engineIsLoadable()) {
             return refuse("the engine is on the class path; compare without it");

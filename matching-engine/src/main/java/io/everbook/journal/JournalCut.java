@@ -26,7 +26,7 @@ public final class JournalCut {
         WholeCopy.requireEmpty(out);
         try (JournalReader reader = JournalReader.open(from)) {
             if (toSequence < 0 || toSequence > reader.lastSequence() || reader.firstSequence() > 1) {
-                throw new EverbookException("can't copy sequences 1 to " + toSequence + " of the journal in " + from
+                throw new EverbookException("cannot copy sequences 1 to " + toSequence + " of the journal in " + from
                     + ", which holds " + reader.firstSequence() + " to " + reader.lastSequence());
             }
         }

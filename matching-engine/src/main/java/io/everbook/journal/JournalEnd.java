@@ -40,7 +40,7 @@ record JournalEnd(long lastSequence, JournalException damage) {
             return null;
         }
         final String why = damage != null ? damage.what()
-            : "the file ends here, though the journal went to sequence " + lastSequence + " when it was opened";
+            : "the file ends here, although the journal reached sequence " + lastSequence + " when it was opened";
         return new Finding(why, "sequence " + sequence, "no record");
     }
 }

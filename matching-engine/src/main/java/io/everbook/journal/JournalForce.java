@@ -36,7 +36,7 @@ public final class JournalForce {
         try (FileChannel channel = FileSyncer.open(file, READ)) {
             force(channel);
         } catch (final IOException e) {
-            throw new EverbookException("cannot open " + file + ", to force it to the disk: " + e, e);
+            throw new EverbookException("cannot open " + file + " for fsync: " + e, e);
         }
     }
 
@@ -44,7 +44,7 @@ public final class JournalForce {
         try {
             channel.force(true);
         } catch (final IOException e) {
-            throw new UncheckedIOException("the disk failed", e);
+            throw new UncheckedIOException("fsync of the journal failed", e);
         }
     }
 }

@@ -52,7 +52,8 @@ final class JournalIndex implements AutoCloseable {
         final int place = files.placeOf(sequence);
         final long offset = sequence - files.firstSequence(place);
         if (!reader.moveToIndex(rollCycle.toIndex(files.cycle(place), offset))) {
-            throw new JournalException(currentFile(reader), NONE, sequence, "the file's index does not lead to it");
+            throw new JournalException(currentFile(reader), NONE, sequence, "the file's index does not point to the"
+                + " record");
         }
     }
 
@@ -91,8 +92,8 @@ final class JournalIndex implements AutoCloseable {
             final long end = rollCycle.toIndex(files.cycle(i - 1), next - files.firstSequence(i - 1));
             if (next <= files.firstSequence(i - 1) || !lastRecord.isPresent(end - 1) || lastRecord.isPresent(end)) {
                 throw new JournalException(fileOf(i - 1), NONE, next - 1, "the next file, " + fileOf(i).getName()
-                    + ", begins with sequence " + next + ", and this one doesn't end right before it. If a file between"
-                    + " them is missing, put it back, from a copy or from another site's journal");
+                    + ", begins with sequence " + next + ", but this file does not end directly before it. If a file"
+                    + " between them is missing, restore it from a backup or from another site's journal");
             }
         }
     }

@@ -23,7 +23,7 @@ final class JournalLock implements AutoCloseable {
             final OsLock lock = OsLock.tryAcquire(file);
             if (lock == null) {
                 throw new EverbookException("journal " + directory + " has a writer already, which holds " + file
-                    + ": stop it first, or give this one a directory of its own");
+                    + ": stop that writer first, or use another directory");
             }
             return new JournalLock(lock);
         } catch (final IOException e) {

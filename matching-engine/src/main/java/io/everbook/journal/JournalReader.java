@@ -230,7 +230,7 @@ public final class JournalReader implements io.everbook.api.JournalReader {
         index.move(tailer, sequence);
         try (DocumentContext context = tailer.readingDocument()) {
             if (!context.isPresent()) {
-                throw damage("no record is found where the index says", null);
+                throw damage("there is no record at the indexed position", null);
             }
             final Bytes<?> bytes = context.wire().bytes();
             behind = behind(bytes.readPosition(), (int) bytes.readRemaining());

@@ -99,7 +99,7 @@ public final class JournalWriter implements AutoCloseable {
 
     private void recover() {
         for (final Path stranger : QueueFiles.strangers(directory())) {
-            LOGGER.log(System.Logger.Level.WARNING, "{0} is none of the journal''s files: it is left alone", stranger);
+            LOGGER.log(System.Logger.Level.WARNING, "{0} is not a journal file and is ignored", stranger);
         }
         try (JournalReader reader = JournalReader.open(config.directory(), config.cycle())) {
             lastSequence = reader.lastSequence();
@@ -131,16 +131,16 @@ public final class JournalWriter implements AutoCloseable {
     public void beginAt(final long sequence, final long before) {
         requireAlive();
         if (lastSequence > 0 || sequence < 1) {
-            throw new EverbookException("the journal in " + directory() + " can't begin with sequence " + sequence
-                + ": it goes to " + lastSequence);
+            throw new EverbookException("the journal in " + directory() + " cannot begin with sequence " + sequence
+                + ": its last sequence is " + lastSequence);
         }
         try {
             final JournalBegin begin = new JournalBegin(sequence, before, true);
             begin.write(directory());
             beginBehind(begin);
         } catch (final IOException e) {
-            throw new EverbookException("cannot have the journal in " + directory() + " begin with sequence " + sequence
-                + ": " + e, e);
+            throw new EverbookException("cannot set the first sequence of the journal in " + directory() + " to "
+                + sequence + ": " + e, e);
         }
     }
 
@@ -203,7 +203,7 @@ public final class JournalWriter implements AutoCloseable {
     private void requireNext(final int length) {
         final String fault = RecordLayout.fault(header, length + RecordLayout.CHECKSUM_LENGTH);
         if (fault != null) {
-            throw new EverbookException("record not appended, its caller laid it out wrongly: " + fault);
+            throw new EverbookException("record not appended, its layout is invalid: " + fault);
         }
         if (length > config.blockSize() / 4 - RecordLayout.CHECKSUM_LENGTH) {
             throw new RecordTooLargeException(header.sequence(), length, config.blockSize());
@@ -214,7 +214,7 @@ public final class JournalWriter implements AutoCloseable {
         }
         if (header.timeNs() < lastTimeNs) {
             throw new EverbookException("record " + header.sequence() + " not appended, its time " + header.timeNs()
-                + " is before the last one's, " + lastTimeNs);
+                + " is before the previous record's time, " + lastTimeNs);
         }
     }
 
@@ -265,7 +265,7 @@ public final class JournalWriter implements AutoCloseable {
                 run.persist();
             }
         } catch (final IOException | RuntimeException | Error e) {
-            throw die("forcing " + directory() + " to the disk at sequence " + lastSequence, e);
+            throw die("syncing " + directory() + " to disk at sequence " + lastSequence, e);
         }
     }
 
@@ -282,8 +282,8 @@ public final class JournalWriter implements AutoCloseable {
             run.forced(sequence, chain);
             run.persist();
         } catch (final IOException e) {
-            throw new EverbookException("cannot note that the journal in " + directory() + " is forced to sequence "
-                + sequence + ": " + e, e);
+            throw new EverbookException("cannot record that the journal in " + directory()
+                + " is synced up to sequence " + sequence + ": " + e, e);
         }
     }
 
@@ -313,7 +313,7 @@ public final class JournalWriter implements AutoCloseable {
                 }
             }
         } catch (final IOException e) {
-            throw new EverbookException("cannot force the journal in " + directory() + ": " + e, e);
+            throw new EverbookException("cannot sync the journal in " + directory() + ": " + e, e);
         }
     }
 
@@ -326,8 +326,8 @@ public final class JournalWriter implements AutoCloseable {
     private void requireAlive() {
         if (death != null) {
             throw new EverbookException(Category.FATAL,
-                "the journal in " + directory() + " takes no more records since it"
-                + " failed after sequence " + lastSequence + ": " + death, death);
+                "the journal in " + directory() + " accepts no more records, because it failed after sequence "
+                + lastSequence + ": " + death, death);
         }
     }
 

@@ -81,8 +81,8 @@ final class LastRecord {
     private long counted(final int cycle) {
         final long index = rollCycle.toIndex(cycle, Math.max(1, tailer.excerptsInCycle(cycle)) - 1);
         if (!isPresent(index)) {
-            throw fault("the file's index tells of " + (rollCycle.toSequenceNumber(index) + 1)
-                + " records, and the last of them is not there", null);
+            throw fault("the file's index lists " + (rollCycle.toSequenceNumber(index) + 1) + " records, but the last"
+                + " of them is missing", null);
         }
         return index;
     }
@@ -102,8 +102,8 @@ final class LastRecord {
      */
     private void requireFileReaches(final long headerPosition) {
         if (file.length() < headerPosition) {
-            throw fault("the file's header tells of a record at offset " + headerPosition
-                + ", but the file is only " + file.length() + " bytes long", null);
+            throw fault("the file's header points to a record at offset " + headerPosition + ", but the file is only "
+                + file.length() + " bytes long", null);
         }
     }
 
@@ -112,8 +112,8 @@ final class LastRecord {
      */
     private void requireHeaderAgrees(final long headerPosition) {
         if (headerPosition > position) {
-            throw fault("the file's header tells of a record at offset " + headerPosition
-                + ", but the last that can be read is at " + position, null);
+            throw fault("the file's header points to a record at offset " + headerPosition + ", but the last that can"
+                + " be read is at " + position, null);
         }
     }
 

@@ -41,7 +41,7 @@ final class NamedReader implements RegisteredReader {
         reader.seek(sequence);
         final boolean chainKnown = sequence > reader.firstSequence() || sequence == 1;
         if (chainKnown && reader.chain() != position.chain()) {
-            throw fault("read another record " + (sequence - 1) + " than the one that is there now");
+            throw fault("processed a record " + (sequence - 1) + " that differs from the one now in the journal");
         }
         resumedSequence = sequence;
         resumedEvents = position.events();
@@ -54,13 +54,14 @@ final class NamedReader implements RegisteredReader {
         }
         if (sequence > reader.lastSequence() + 1) {
             throw fault("has processed sequence " + (sequence - 1) + ", but the journal ends at "
-                + reader.lastSequence() + ": it lost its end after that");
+                + reader.lastSequence() + ": the journal has lost its last records");
         }
     }
 
     private EverbookException fault(final String what) {
         return new EverbookException("reader \"" + name + "\" " + what
-            + ". What it made of the journal is to be made again: remove the name, then register it where to begin");
+            + ". Rebuild the data that the reader derived from the journal: remove the name, then register it again at"
+            + " the sequence to start from");
     }
 
     @Override
@@ -89,8 +90,8 @@ final class NamedReader implements RegisteredReader {
     @Override
     public void commit(final int events) {
         if (last == null || events < 0 || events > last.eventCount()) {
-            throw new IllegalArgumentException("reader \"" + name + "\" can't have processed " + events
-                + " events of " + (last == null ? "no record" : "the " + last.eventCount() + " of record "
+            throw new IllegalArgumentException("reader \"" + name + "\" cannot have processed " + events + " events "
+                + (last == null ? "before it has read a record" : "of the " + last.eventCount() + " of record "
                 + last.sequence()));
         }
         if (events == last.eventCount()) {

@@ -65,7 +65,7 @@ final class PositionFile implements AutoCloseable {
             return new PositionFile(lock, mapped, new UnsafeBuffer(mapped));
         } catch (final IOException e) {
             CloseHelper.quietClose(lock);
-            throw new EverbookException("cannot open the position " + file + ": " + e, e);
+            throw new EverbookException("cannot open the position file " + file + ": " + e, e);
         } catch (final EverbookException e) {
             CloseHelper.quietClose(lock);
             throw e;
@@ -89,7 +89,7 @@ final class PositionFile implements AutoCloseable {
             copy.putBytes(0, bytes, 0, Math.min(LENGTH, bytes.length));
             return new PositionFile(null, null, copy);
         } catch (final IOException e) {
-            throw new EverbookException("cannot read the position " + file + ": " + e, e);
+            throw new EverbookException("cannot read the position file " + file + ": " + e, e);
         }
     }
 
@@ -159,7 +159,7 @@ final class PositionFile implements AutoCloseable {
     private static void requireUnwritten(final UnsafeBuffer buffer) {
         if (buffer.getLong(SLOT_LENGTH) != 0) {
             throw new EverbookException("a reader's position is damaged in both its slots: remove the name, then"
-                + " register it where to begin");
+                + " register it again at the sequence to start from");
         }
     }
 

@@ -132,7 +132,8 @@ final class QueueAppender implements RecordAppender {
         try {
             return space.cover(position + length);
         } catch (final IOException e) {
-            throw new UncheckedIOException("cannot prepare more of " + currentFile() + ": " + e.getMessage(), e);
+            throw new UncheckedIOException("cannot preallocate more space for " + currentFile() + ": " + e.getMessage(),
+                e);
         }
     }
 

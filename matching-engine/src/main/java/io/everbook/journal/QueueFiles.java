@@ -140,7 +140,7 @@ final class QueueFiles {
                 FileSyncer.forcePath(parent);
             }
         } catch (final IOException e) {
-            throw new EverbookException("cannot make the journal's directory " + directory + ": " + e, e);
+            throw new EverbookException("cannot create the journal's directory " + directory + ": " + e, e);
         }
     }
 
@@ -185,8 +185,8 @@ final class QueueFiles {
         final String[] names =
             directory.toFile().list((folder, name) -> name.endsWith(SUFFIX) && wanted.test(name));
         if (names == null) {
-            throw new EverbookException("cannot list the journal's directory " + directory
-                + ": it is none, or may not be read");
+            throw new EverbookException("cannot list the journal's directory " + directory + ": it is not a directory,"
+                + " or is not readable");
         }
         Arrays.sort(names);
         return Stream.of(names).map(directory::resolve).collect(Collectors.toCollection(ArrayList::new));

@@ -26,7 +26,7 @@ final class RecordCheck {
      * What is wrong with a record whose file ends before it does.
      */
     static Finding cut(final int length) {
-        return new Finding("the file ends inside the record", "a record of " + length + " bytes", "less of it");
+        return new Finding("the file ends inside the record", "a record of " + length + " bytes", "a truncated record");
     }
 
     /**
@@ -37,11 +37,12 @@ final class RecordCheck {
     static Finding form(final RecordView view, final long sequence) {
         final String wrongLengths = RecordLayout.fault(view.header(), view.length());
         if (wrongLengths != null) {
-            return new Finding(wrongLengths, "lengths that make " + view.length() + " bytes",
+            return new Finding(wrongLengths, "lengths that add up to " + view.length() + " bytes",
                 "commandLength " + view.commandLength() + ", eventsLength " + view.eventsLength());
         }
         return view.sequence() == sequence ? null : new Finding(
-            "the record there says sequence " + view.sequence(), "sequence " + sequence, "sequence " + view.sequence());
+            "the record at this position has sequence " + view.sequence(),
+            "sequence " + sequence, "sequence " + view.sequence());
     }
 
     /**

@@ -60,7 +60,7 @@ final class RecordSearch {
         try (DocumentContext document = tailer.readingDocument()) {
             if (!document.isPresent()) {
                 throw new JournalException(
-                    tailer.currentFile(), -1, sequence, "no record is found where the index says");
+                    tailer.currentFile(), -1, sequence, "there is no record at the indexed position");
             }
             final Bytes<?> bytes = document.wire().bytes();
             return bytes.readLong(bytes.readPosition() + field);

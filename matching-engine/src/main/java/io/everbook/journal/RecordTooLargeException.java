@@ -9,7 +9,7 @@ public final class RecordTooLargeException extends EverbookException {
     private static final long serialVersionUID = 1;
 
     RecordTooLargeException(final long sequence, final int length, final long blockSize) {
-        super("record " + sequence + " not appended, it has " + length + " bytes: with blockSize=" + blockSize
-            + " a record takes at most a quarter of that. Upgrade to logic version 7, which limits records to 4 MiB");
+        super("record " + sequence + " not appended, it has " + length + " bytes: a record is limited to a quarter of"
+            + " blockSize=" + blockSize + ". Upgrade to logic version 7, which limits records to 4 MiB");
     }
 }

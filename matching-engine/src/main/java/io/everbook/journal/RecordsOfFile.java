@@ -41,12 +41,12 @@ final class RecordsOfFile {
 
     private void look() {
         if (count > most) {
-            throw new EverbookException("the journal's file is full: it takes " + most + " records. Begin another"
-                + " directory from a snapshot, with a file an hour (JournalCycle.HOURLY, journal.cycle=HOURLY)");
+            throw new EverbookException("the journal's file is full: its limit is " + most + " records. Start a new"
+                + " directory from a snapshot, with hourly files (JournalCycle.HOURLY, journal.cycle=HOURLY)");
         }
         if (count == warnAt) {
-            warnings.accept("the journal's file holds " + count + " of the " + most + " records that it takes, and the"
-                + " next one begins only with its time: use a file an hour for so many");
+            warnings.accept("the journal's file holds " + count + " of at most " + most + " records, and the next file"
+                + " starts only with the next cycle: use hourly files at this rate");
         }
     }
 }

@@ -15,8 +15,8 @@ public final class RecordsRemovedException extends EverbookException {
 
     RecordsRemovedException(final Path directory, final long sequence, final long firstSequence) {
         super("sequence " + sequence + " of the journal in " + directory + " was deleted, since a snapshot covers it:"
-            + " the journal begins with " + firstSequence + ". Start from a snapshot or another copy of the journal;"
-            + " and register a reader by name, so that what it needs is kept");
+            + " the journal begins with " + firstSequence + ". Start from a snapshot or another copy of the journal,"
+            + " and register a reader by name so that its unread records are kept");
         this.sequence = sequence;
         this.firstSequence = firstSequence;
     }

@@ -132,8 +132,8 @@ public final class RegisteredReaders {
 
     private static Path file(final Path journal, final String name) {
         if (!NAME.matcher(name).matches()) {
-            throw new EverbookException("a reader can't be named \"" + name + "\": letters, digits, dots, dashes and"
-                + " underscores, 64 at most");
+            throw new EverbookException("invalid reader name \"" + name + "\": use at most 64 letters, digits, dots,"
+                + " dashes and underscores");
         }
         return journal.resolve(DIRECTORY).resolve(name + SUFFIX);
     }

@@ -98,7 +98,8 @@ public final class SessionEventReader {
         move(sequence);
         events.wrap(view);
         if (!nextOf(session)) {
-            throw reader.fault("the record holds no event of session " + session + ", though a link leads to it");
+            throw reader.fault("the record holds no event of session " + session + ", although a session link points"
+                + " to it");
         }
     }
 

@@ -70,8 +70,8 @@ public final class StreamedRecords {
         if (length < RecordLayout.LENGTH_MIN
             || Xxh64.hash(pending, position, content, journal.chain()) != checksum) {
             throw new EverbookException("the record at sequence " + (journal.lastSequence() + 1) + " of " + source
-                + " doesn't follow from the one before it in " + journal.directory()
-                + ": compare journals with ./everbook journal diff");
+                + " does not continue the checksum chain in " + journal.directory() + ": compare journals with"
+                + " ./everbook journal diff");
         }
         journal.append(pending, position, content);
     }

@@ -70,7 +70,7 @@ final class TornTail {
             FileSyncer.forcePath(directory);
             return check.sequence();
         } catch (final IOException e) {
-            throw new EverbookException("cannot mend the journal's end in " + directory + ": " + e, e);
+            throw new EverbookException("cannot repair the end of the journal in " + directory + ": " + e, e);
         }
     }
 
@@ -111,9 +111,9 @@ final class TornTail {
     private void requireRoom() {
         final long free = directory.toFile().getUsableSpace();
         if (!files.isEmpty() && free - config.freeSpaceFloor() < longest) {
-            throw new EverbookException("a power cut may have torn the journal in " + directory + ": to mend it takes "
+            throw new EverbookException("a power cut may have torn the journal in " + directory + ": the repair needs "
                 + longest + " bytes above the floor of " + config.freeSpaceFloor() + ", and " + free
-                + " are free. Nothing was changed: make room, then start again");
+                + " are free. Nothing was changed: free disk space, then start again");
         }
     }
 

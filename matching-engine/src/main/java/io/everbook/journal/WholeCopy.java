@@ -83,7 +83,7 @@ public final class WholeCopy implements AutoCloseable {
     static void requireEmpty(final Path out) {
         try (Stream<Path> files = Files.isDirectory(out) ? Files.list(out) : Stream.empty()) {
             if (files.findAny().isPresent() || Files.isRegularFile(out)) {
-                throw new EverbookException(out + " is not empty; name a new directory");
+                throw new EverbookException(out + " is not empty; specify a new directory");
             }
         } catch (final IOException e) {
             throw new EverbookException("cannot read " + out + ": " + e, e);
@@ -97,7 +97,7 @@ public final class WholeCopy implements AutoCloseable {
      */
     public long lastSequence() {
         return readers.stream().filter(reader -> !reader.isEndDamaged()).mapToLong(JournalReader::lastSequence).max()
-            .orElseThrow(() -> new EverbookException("of none of the journals the end can be found: " + sources));
+            .orElseThrow(() -> new EverbookException("cannot find the end of any of the journals: " + sources));
     }
 
     private void begin() {
@@ -154,7 +154,8 @@ public final class WholeCopy implements AutoCloseable {
         copy.putBytes(0, record.buffer(), record.offset(), record.length());
         final int length = record.length() - RecordLayout.CHECKSUM_LENGTH;
         if (Xxh64.hash(copy, 0, length, writer.chain()) != record.checksum()) {
-            throw reader.fault("it doesn't follow on the records before, which came from another journal");
+            throw reader.fault("the record does not continue the checksum chain of the earlier records, which came"
+                + " from another journal");
         }
         return true;
     }

@@ -81,10 +81,10 @@ final class WriterRun implements AutoCloseable {
     void requireForced(final long readable) {
         if (readable < forcedSequence()) {
             throw new EverbookException(Category.FATAL,
-                "the journal in " + directory + " can be read to sequence " + readable
-                + ", but was forced to the disk to sequence " + forcedSequence() + ": the disk lost what it had"
-                + " promised to keep, or was damaged since. Nothing was changed: keep the directory as evidence; start"
-                + " from a copy that verifies, or rebuild the journal from a peer");
+                "the journal in " + directory + " can be read to sequence " + readable + ", but was synced to disk up"
+                + " to sequence " + forcedSequence() + ": the disk lost synced data, or was damaged later. Nothing was"
+                + " changed: keep the directory as evidence; start from a copy that verifies, or rebuild the journal"
+                + " from a peer");
         }
     }
 

@@ -19,7 +19,7 @@ final class FollowerLock {
         try {
             final OsLock lock = OsLock.tryAcquire(file);
             if (lock == null) {
-                throw StoreException.unusable("it has a follower already, which holds " + file, null);
+                throw StoreException.unusable("the store has a writer already, which holds " + file, null);
             }
             return lock;
         } catch (final IOException e) {

@@ -147,7 +147,7 @@ final class Generation implements AutoCloseable {
             }
             forceFile(directory);
         } catch (final IOException e) {
-            throw StoreException.unusable("cannot force " + directory + " to the disk: " + e.getMessage(), e);
+            throw StoreException.unusable("cannot sync " + directory + " to disk: " + e.getMessage(), e);
         }
     }
 
@@ -164,7 +164,8 @@ final class Generation implements AutoCloseable {
                 Files.deleteIfExists(file);
             }
         } catch (final IOException e) {
-            throw StoreException.unusable("cannot delete what is left in " + directory + ": " + e.getMessage(), e);
+            throw StoreException.unusable("cannot delete the remaining files in " + directory + ": " + e.getMessage(),
+                e);
         }
     }
 

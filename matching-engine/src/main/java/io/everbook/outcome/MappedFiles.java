@@ -27,14 +27,14 @@ final class MappedFiles {
             fill(channel, length);
             return channel.map(READ_WRITE, 0, length);
         } catch (final IOException e) {
-            throw StoreException.unusable("cannot make " + file + ": " + e.getMessage(), e);
+            throw StoreException.unusable("cannot create " + file + ": " + e.getMessage(), e);
         }
     }
 
     static MappedByteBuffer mapForReading(final Path file, final long length) {
         try (FileChannel channel = FileChannel.open(file, READ)) {
             if (channel.size() < length) {
-                throw StoreException.unusable(file + " is being made", null);
+                throw StoreException.unusable(file + " is still being created", null);
             }
             return channel.map(READ_ONLY, 0, length);
         } catch (final IOException e) {

@@ -61,7 +61,7 @@ final class OpenStore implements AutoCloseable {
         try {
             PrivateDirectories.create(directory);
         } catch (final IOException e) {
-            throw StoreException.unusable("cannot make " + directory + ": " + e.getMessage(), e);
+            throw StoreException.unusable("cannot create " + directory + ": " + e.getMessage(), e);
         }
     }
 
@@ -111,9 +111,9 @@ final class OpenStore implements AutoCloseable {
     /** From where records are applied again, in words; null if it goes on where it was. */
     String beginsAgain() {
         if (copy.isRestored()) {
-            return "goes on from its copy behind sequence " + copy.sequence();
+            return "resumes from its copy after sequence " + copy.sequence();
         }
-        return goesOn || state.completeFrom() == 0 ? null : "is made again from the journal's first record";
+        return goesOn || state.completeFrom() == 0 ? null : "is rebuilt from the journal's first record";
     }
 
     long applied() {

@@ -178,8 +178,8 @@ final class OrderWriter {
 
     private void requireBeforeFirstRecord(final long orderId, final long sequence) {
         if (fromGenesis) {
-            throw new EverbookException("the record of sequence " + sequence + " tells of order " + orderId
-                + ", which the store doesn't hold, though it took every record from the first");
+            throw new EverbookException("the record of sequence " + sequence + " refers to order " + orderId
+                + ", which the store does not hold, although it has applied every record from the first");
         }
     }
 

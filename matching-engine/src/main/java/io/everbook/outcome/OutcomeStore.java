@@ -124,7 +124,7 @@ public final class OutcomeStore implements Agent, AutoCloseable {
         CloseHelper.quietClose(store);
         store = null;
         nextTryNs = clock.nanoTime() + RETRY_NS;
-        tell("the outcome store in " + config.directory() + " has to open again: " + reason.getMessage());
+        tell("the outcome store in " + config.directory() + " must be reopened: " + reason.getMessage());
     }
 
     private void tell(final String message) {

@@ -20,8 +20,8 @@ final class StoreException extends EverbookException {
     }
 
     static StoreException locked(final MapKind kind, final long timeoutMs) {
-        return new StoreException(null, "a part of the store's " + kind.label() + " was locked for " + timeoutMs
-            + " ms: a process was killed in the middle of an access", null);
+        return new StoreException(null, "a segment of the store's " + kind.label() + " was locked for " + timeoutMs
+            + " ms: a process was killed while it held the lock", null);
     }
 
     static StoreException unusable(final String what, final Throwable cause) {

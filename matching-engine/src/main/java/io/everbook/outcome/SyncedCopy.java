@@ -83,7 +83,7 @@ final class SyncedCopy implements AutoCloseable {
         try {
             return restore(copy, copied, state);
         } catch (final RuntimeException | Error e) {
-            config.messages().accept("the outcome store can't go on from " + copy + ", which is deleted: " + e);
+            config.messages().accept("the outcome store cannot resume from " + copy + " and deletes that copy: " + e);
             IoUtil.delete(copy.toFile(), true);
             return null;
         }
@@ -147,7 +147,8 @@ final class SyncedCopy implements AutoCloseable {
             length += Files.size(file);
         }
         if (config.directory().toFile().getUsableSpace() / ROOM < length) {
-            throw new IOException("the disk has less than " + ROOM + " times the " + length + " bytes that it takes");
+            throw new IOException("the free disk space is less than " + ROOM + " times the " + length
+                + " bytes that the copy needs");
         }
     }
 
@@ -188,8 +189,8 @@ final class SyncedCopy implements AutoCloseable {
     /** The journal can't wait for what may never come, nor the disk's room. */
     private void failed(final Throwable reason) {
         delete();
-        config.messages().accept("the outcome store in " + config.directory() + " has no copy, so that a power cut"
-            + " would have it made again from the journal's first record: " + reason.getMessage());
+        config.messages().accept("the outcome store in " + config.directory() + " has no copy, so after a power cut it"
+            + " would be rebuilt from the journal's first record: " + reason.getMessage());
     }
 
     /**

@@ -153,7 +153,7 @@ class EmbeddedExchangeTest {
     @Test
     void shouldSayWhichDirectoryToSet() {
         assertThatThrownBy(() -> EmbeddedConfig.builder().conclude()).isInstanceOf(EverbookException.class)
-            .hasMessageContaining("set EmbeddedConfig.builder().directory(");
+            .hasMessageContaining("with EmbeddedConfig.builder().directory(");
     }
 
     @Test
@@ -265,7 +265,7 @@ class EmbeddedExchangeTest {
             failing[0] = true;
             assertThatThrownBy(() -> session.submit(buy(100, 8))).hasMessageContaining("full");
             failing[0] = false;
-            assertThatThrownBy(() -> session.submit(buy(100, 9))).hasMessageContaining("no more commands are taken");
+            assertThatThrownBy(() -> session.submit(buy(100, 9))).hasMessageContaining("no more commands are accepted");
             assertThat(story.lines).containsExactly("logon 0/0", "accepted 1 #1");
         }
 

@@ -150,11 +150,11 @@ class GroupCommitTest {
         session.submit(order(Side.BUY));
         Files.delete(directory.resolve("journal").resolve("metadata.cq4t"));
 
-        assertThatThrownBy(() -> session.submit(order(Side.BUY))).hasMessageContaining("forcing");
+        assertThatThrownBy(() -> session.submit(order(Side.BUY))).hasMessageContaining("syncing");
         nowNs += DELAY_NS;
-        assertThatThrownBy(session::poll).hasMessageContaining("takes no more records");
-        assertThatThrownBy(() -> session.submit(order(Side.BUY))).hasMessageContaining("takes no more records");
-        assertThatThrownBy(exchange::close).hasMessageContaining("takes no more records");
+        assertThatThrownBy(session::poll).hasMessageContaining("accepts no more records");
+        assertThatThrownBy(() -> session.submit(order(Side.BUY))).hasMessageContaining("accepts no more records");
+        assertThatThrownBy(exchange::close).hasMessageContaining("accepts no more records");
         assertThat(told).isEmpty();
     }
 
@@ -169,7 +169,7 @@ class GroupCommitTest {
             public void onLogonAccepted(final LogonAcceptedDecoder event) {
                 told.add("logged on");
             }
-        })).hasMessageContaining("forcing");
+        })).hasMessageContaining("syncing");
         assertThat(told).isEmpty();
         exchange.close();
     }

@@ -67,7 +67,7 @@ class PolicyMemoryTest {
             assertThat(refused).containsExactly(Reason.RISK_REFUSED);
         }
         assertThat(messages).hasSize(2).allMatch(what -> what.contains("PolicyMemoryTest$Limit")
-            && what.contains("doesn't override write") && what.contains("the whole journal is computed again"));
+            && what.contains("does not override write") && what.contains("the whole journal is replayed"));
     }
 
     @Test
@@ -81,8 +81,8 @@ class PolicyMemoryTest {
                 LockSupport.parkNanos(1_000_000);
             }
         }
-        assertThat(messages).first().asString().contains("the follower that writes snapshots ended")
-            .contains("its risk policy keeps something in mind that write doesn't give");
+        assertThat(messages).first().asString().contains("the snapshot writer stopped")
+            .contains("its risk policy either has state that write and read do not");
     }
 
     @Test

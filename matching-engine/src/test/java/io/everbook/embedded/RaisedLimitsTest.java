@@ -36,7 +36,7 @@ class RaisedLimitsTest {
             }
         }
 
-        assertThatThrownBy(() -> open(4)).hasMessageContaining("Limits grow by the command RaiseLimits");
+        assertThatThrownBy(() -> open(4)).hasMessageContaining("submit the command RaiseLimits");
         try (EmbeddedExchange exchange = open(1)) {
             assertThat(twoOrders(exchange)).containsExactly(Reason.NONE, Reason.TOO_MANY);
         }

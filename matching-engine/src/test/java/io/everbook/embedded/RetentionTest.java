@@ -81,7 +81,7 @@ class RetentionTest {
             assertThat(newest).exists();
             assertThat(older).as("counts, as the damaged one doesn't").exists();
         }
-        assertThat(messages).isNotEmpty().allMatch(message -> message.contains("passed over"));
+        assertThat(messages).isNotEmpty().allMatch(message -> message.contains("snapshot skipped"));
     }
 
     @Test

@@ -76,8 +76,8 @@ class SnapshotFollowerTest {
             assertThatThrownBy(answer::join).hasMessageContaining("first at sequence " + wrong);
             assertThat(follower.failure()).isInstanceOf(DivergenceException.class);
             assertThat(messages).singleElement().asString()
-                .contains("FATAL the follower that writes snapshots ended").contains("sequence " + wrong);
-            assertThatThrownBy(() -> follower.take(exchange.sequence()).join()).hasMessageContaining("ended");
+                .contains("FATAL the snapshot writer stopped").contains("sequence " + wrong);
+            assertThatThrownBy(() -> follower.take(exchange.sequence()).join()).hasMessageContaining("stopped");
         }
         assertThat(SnapshotFile.list(directory.resolve("snapshots"))).isEmpty();
     }
@@ -145,7 +145,7 @@ class SnapshotFollowerTest {
         try (SnapshotFollower follower = follower(0)) {
             assertThat(follower.take(exchange.sequence()).join().fullHash()).isEqualTo(exchange.fullHash());
         }
-        assertThat(messages).singleElement().asString().contains("passed over").contains("hash does not match");
+        assertThat(messages).singleElement().asString().contains("snapshot skipped").contains("hash does not match");
         assertThat(halfWritten).doesNotExist();
     }
 

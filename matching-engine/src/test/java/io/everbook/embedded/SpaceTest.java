@@ -61,12 +61,12 @@ class SpaceTest {
             assertThat(session.submit(order(4))).isEqualTo(TradingSession.NO_SPACE);
             assertThat(exchange.sequence()).isEqualTo(sequence);
             assertThat(exchange.chain()).isEqualTo(chain);
-            assertThatThrownBy(exchange::snapshot).hasMessageContaining("no snapshot");
+            assertThatThrownBy(exchange::snapshot).hasMessageContaining("cannot write a snapshot");
             assertThat(session.submit(new CancelOrder().instrument(1).clientOrderId(7, 1))).isPositive();
             assertThat(session.submit(new MassCancel())).isPositive();
             assertThat(told).contains("cancelled");
             assertThat(messages).hasSize(1);
-            assertThat(messages.get(0)).contains("new orders are refused").contains("make room");
+            assertThat(messages.get(0)).contains("new orders are refused").contains("free disk space");
             free.set(FLOOR + RESERVE);
             until(() -> session.submit(order(5)) > 0);
             assertThat(messages).hasSize(2);
@@ -84,11 +84,11 @@ class SpaceTest {
 
         final EverbookException stop = untilThrown(session);
 
-        assertThat(stop).hasMessageContaining("has stopped").hasMessageContaining("Make room");
+        assertThat(stop).hasMessageContaining("has stopped").hasMessageContaining("Free disk space");
         assertThat(told).contains("accepted 1");
         assertThat(session.submit(order(2))).isEqualTo(TradingSession.CLOSED);
         assertThatThrownBy(() -> exchange.logon(11, listener)).isSameAs(stop);
-        assertThatThrownBy(() -> open(64)).hasMessageContaining("Make room");
+        assertThatThrownBy(() -> open(64)).hasMessageContaining("Free disk space");
         free.set(FLOOR);
         try (EmbeddedExchange again = open(1)) {
             assertThat(again.businessHash()).isEqualTo(hash);

@@ -303,9 +303,9 @@ class SubmitterTest {
             final Submitter submitter = exchange.submitter(11);
 
             assertThatThrownBy(() -> direct.submit(sell(100, 1))).isInstanceOf(EverbookException.class)
-                .hasMessageContaining("a thread of its own").hasMessageContaining("submitter");
-            assertThatThrownBy(() -> exchange.book(1)).hasMessageContaining("ask with EmbeddedExchange.call");
-            assertThatThrownBy(exchange::fullHash).hasMessageContaining("ask with EmbeddedExchange.call");
+                .hasMessageContaining("its own thread").hasMessageContaining("submitter");
+            assertThatThrownBy(() -> exchange.book(1)).hasMessageContaining("EmbeddedExchange.call for queries");
+            assertThatThrownBy(exchange::fullHash).hasMessageContaining("EmbeddedExchange.call for queries");
             assertThat(exchange.call(open -> direct.submit(sell(100, 1))).join()).isEqualTo(1);
             assertThatThrownBy(() -> exchange.submitter(99)).hasMessage("there is no session 99");
             assertThatThrownBy(exchange::agent).hasMessageContaining("already");

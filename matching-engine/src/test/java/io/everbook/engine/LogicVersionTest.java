@@ -60,7 +60,7 @@ class LogicVersionTest {
 
         assertThat(rig.engine().logicVersion()).isEqualTo(2);
         assertThatThrownBy(() -> restore(1)).isInstanceOf(EverbookException.class)
-            .hasMessageContaining("it is of logic version 2, and this binary knows versions up to 1");
+            .hasMessageContaining("it has logic version 2, but this build supports versions up to 1");
     }
 
     @Test
@@ -72,7 +72,7 @@ class LogicVersionTest {
 
         assertThatThrownBy(() -> change(3)).isInstanceOf(EverbookException.class)
             .hasMessageContaining("the log changes to logic version 3 at sequence")
-            .hasMessageContaining("knows versions up to 2");
+            .hasMessageContaining("supports versions up to 2");
         assertThat(rig.engine().logicVersion()).isEqualTo(2);
     }
 

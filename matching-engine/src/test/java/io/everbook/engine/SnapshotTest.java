@@ -169,7 +169,7 @@ class SnapshotTest {
         final List<byte[]> records = snapshot(rig.engine());
         assertThatThrownBy(() -> MatchingEngine.restore(
             EngineConfig.builder().partition(2).conclude(), new Snapshot(records).source()))
-            .isInstanceOf(EverbookException.class).hasMessageContaining("(SnapshotStart): it is of partition 1");
+            .isInstanceOf(EverbookException.class).hasMessageContaining("(SnapshotStart): it belongs to partition 1");
         assertThatThrownBy(() -> MatchingEngine.restore(
             EngineConfig.builder().maxOrders(1).conclude(), new Snapshot(records).source()))
             .isInstanceOf(EverbookException.class).hasMessageContaining("maxOrders");

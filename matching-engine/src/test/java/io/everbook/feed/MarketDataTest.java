@@ -119,7 +119,7 @@ class MarketDataTest {
             settle();
             assertThat(followers).anySatisfy(follower -> {
                 assertThat(follower.receiver().counts().snapshots()).isGreaterThan(1);
-                assertThat(follower.states()).anyMatch(state -> state.contains("is held no more"));
+                assertThat(follower.states()).anyMatch(state -> state.contains("is no longer available"));
             });
         });
     }
@@ -139,7 +139,7 @@ class MarketDataTest {
             network.cut(false);
             run(200);
             settle();
-            assertThat(followers.get(0).states()).anyMatch(state -> state.contains("was asked for in vain"));
+            assertThat(followers.get(0).states()).anyMatch(state -> state.contains("requested but not retransmitted"));
         });
     }
 

@@ -155,7 +155,7 @@ class MissedTradesTest {
         settle();
 
         assertThat(tape.missed).isEmpty();
-        assertThat(tape.ends).hasSize(1).allMatch(end -> end.contains("nobody who was asked has the trades"));
+        assertThat(tape.ends).hasSize(1).allMatch(end -> end.contains("no publisher returned the trades"));
     }
 
     @Test

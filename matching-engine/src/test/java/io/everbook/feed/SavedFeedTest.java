@@ -99,7 +99,7 @@ class SavedFeedTest {
             other.run(BEFORE + 100);
             try (JournalReader ofOther = other.reader()) {
                 assertThatThrownBy(() -> new MarketDataPublisher(ofOther, 1, this::keep).restore(file))
-                    .isInstanceOf(EverbookException.class).hasMessageContaining("not saved of this journal");
+                    .isInstanceOf(EverbookException.class).hasMessageContaining("not saved from this journal");
             }
         }
     }
@@ -109,7 +109,7 @@ class SavedFeedTest {
         save();
 
         assertThatThrownBy(() -> publisher.restore(file)).isInstanceOf(EverbookException.class)
-            .hasMessageContaining("begun already");
+            .hasMessageContaining("is already at");
     }
 
     private void save() {

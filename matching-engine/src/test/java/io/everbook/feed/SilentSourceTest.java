@@ -106,7 +106,8 @@ class SilentSourceTest {
         pass(3_600 * HEARTBEAT_NS);
         assertThat(receiver.state()).isEqualTo(ReceiverState.STALE);
         assertThat(receiver.lastHeardNs()).isEqualTo(heardNs);
-        assertThat(told).containsExactly("FOLLOWING STALE: its source is silent: last heard 600 ms ago, told through"
+        assertThat(told).containsExactly(
+            "FOLLOWING STALE: its source has stopped sending: last message 600 ms ago, delivered through"
             + " sequence " + market.exchange().sequence());
 
         market.run(50);
@@ -114,7 +115,7 @@ class SilentSourceTest {
         pass(SILENCE_NS);
         assertThat(receiver.state()).isEqualTo(ReceiverState.FOLLOWING);
         assertThat(receiver.sequence()).isEqualTo(market.exchange().sequence());
-        assertThat(told.get(1)).isEqualTo("STALE FOLLOWING: its source is heard again");
+        assertThat(told.get(1)).isEqualTo("STALE FOLLOWING: its source is sending again");
     }
 
     @Test
@@ -132,7 +133,8 @@ class SilentSourceTest {
         pass(3 * SILENCE_NS);
         assertThat(receiver.state()).isEqualTo(ReceiverState.STALE);
         assertThat(told).containsExactly(
-            "JOINING STALE: nothing has ever come from its source, for 600 ms, told through sequence 0");
+            "JOINING STALE: nothing has been received from its source since the start, 600 ms ago,"
+                + " delivered through sequence 0");
 
         dead = false;
         pass(SILENCE_NS);
@@ -175,8 +177,8 @@ class SilentSourceTest {
             assertThat(copy.state()).isEqualTo(ReceiverState.FOLLOWING);
             assertThat(reports).hasSizeGreaterThan(before);
             assertThat(told).containsExactly("JOINING FOLLOWING: nothing is missing",
-                "FOLLOWING STALE: its source is silent: last heard 600 ms ago",
-                "STALE FOLLOWING: its source is heard again");
+                "FOLLOWING STALE: its source has stopped sending: last message 600 ms ago",
+                "STALE FOLLOWING: its source is sending again");
         }
     }
 

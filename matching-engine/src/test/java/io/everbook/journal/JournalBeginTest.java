@@ -88,7 +88,7 @@ class JournalBeginTest {
         records.write(journal, 5);
         try (JournalWriter writer = JournalWriter.open(SampleRecords.config(journal))) {
             assertThatThrownBy(() -> writer.beginAt(FIRST, chain)).isInstanceOf(EverbookException.class)
-                .hasMessageContaining("it goes to 5");
+                .hasMessageContaining("its last sequence is 5");
         }
     }
 
@@ -102,7 +102,7 @@ class JournalBeginTest {
             Files.delete(file);
         }
         assertThatThrownBy(() -> JournalWriter.open(SampleRecords.config(journal)))
-            .isInstanceOf(EverbookException.class).hasMessageContaining("was forced to the disk to sequence 110");
+            .isInstanceOf(EverbookException.class).hasMessageContaining("was synced to disk up to sequence 110");
     }
 
     @Test

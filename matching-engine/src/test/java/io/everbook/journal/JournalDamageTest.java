@@ -90,7 +90,7 @@ class JournalDamageTest {
         final List<byte[]> payloads = payloads();
         payloads.remove(DAMAGED - 1);
 
-        assertThat(faultOf(payloads).what()).contains("says sequence " + (DAMAGED + 1));
+        assertThat(faultOf(payloads).what()).contains("has sequence " + (DAMAGED + 1));
     }
 
     @Test
@@ -98,7 +98,7 @@ class JournalDamageTest {
         final List<byte[]> payloads = payloads();
         Collections.swap(payloads, DAMAGED - 1, DAMAGED);
 
-        assertThat(faultOf(payloads).what()).contains("says sequence " + (DAMAGED + 1));
+        assertThat(faultOf(payloads).what()).contains("has sequence " + (DAMAGED + 1));
     }
 
     @Test
@@ -106,7 +106,7 @@ class JournalDamageTest {
         final List<byte[]> payloads = payloads();
         payloads.add(DAMAGED - 1, payloads.get(DAMAGED - 2));
 
-        assertThat(faultOf(payloads).what()).contains("says sequence " + (DAMAGED - 1));
+        assertThat(faultOf(payloads).what()).contains("has sequence " + (DAMAGED - 1));
     }
 
     @Test

@@ -39,9 +39,9 @@ class JournalFailureTest {
 
             assertThatThrownBy(() -> records.append(writer, 4, 4)).isInstanceOf(EverbookException.class)
                 .hasMessageContaining("appending sequence 4").hasRootCauseInstanceOf(InternalError.class);
-            assertThatThrownBy(() -> records.append(writer, 4, 4)).hasMessageContaining("takes no more records");
-            assertThatThrownBy(() -> records.append(writer, 5, 5)).hasMessageContaining("takes no more records");
-            assertThatThrownBy(writer::force).hasMessageContaining("takes no more records");
+            assertThatThrownBy(() -> records.append(writer, 4, 4)).hasMessageContaining("accepts no more records");
+            assertThatThrownBy(() -> records.append(writer, 5, 5)).hasMessageContaining("accepts no more records");
+            assertThatThrownBy(writer::force).hasMessageContaining("accepts no more records");
             assertThat(writer.lastSequence()).isEqualTo(3);
         }
 
@@ -56,9 +56,9 @@ class JournalFailureTest {
             records.append(writer, 1, 1);
             assertThat(directory.resolve(QueueFiles.METADATA).toFile().delete()).isTrue();
 
-            assertThatThrownBy(writer::force).hasMessageContaining("forcing");
-            assertThatThrownBy(() -> records.append(writer, 2, 2)).hasMessageContaining("takes no more records");
-            assertThatThrownBy(writer::force).hasMessageContaining("takes no more records");
+            assertThatThrownBy(writer::force).hasMessageContaining("syncing");
+            assertThatThrownBy(() -> records.append(writer, 2, 2)).hasMessageContaining("accepts no more records");
+            assertThatThrownBy(writer::force).hasMessageContaining("accepts no more records");
         }
     }
 

@@ -59,7 +59,7 @@ class JournalFolderTest {
             .isInstanceOf(JournalException.class)
             .hasMessageContaining(files.get(4).getFileName().toString())
             .hasMessageContaining(files.get(6).getFileName().toString())
-            .hasMessageContaining("put it back");
+            .hasMessageContaining("restore it");
 
         Files.move(elsewhere, lost);
         records.write(directory, COUNT + 1);

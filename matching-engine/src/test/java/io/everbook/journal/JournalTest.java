@@ -248,7 +248,7 @@ class JournalTest {
 
         try (JournalWriter writer = JournalWriter.open(SampleRecords.config(directory))) {
             records.intervalNs(1);
-            assertThatThrownBy(() -> records.append(writer, 11, 11)).hasMessageContaining("is before the last one's");
+            assertThatThrownBy(() -> records.append(writer, 11, 11)).hasMessageContaining("before the previous record");
         }
     }
 

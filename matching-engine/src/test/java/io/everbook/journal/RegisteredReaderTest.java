@@ -66,7 +66,7 @@ class RegisteredReaderTest {
 
         try (RegisteredReader reader = open(1)) {
             assertThatThrownBy(() -> reader.commit(1)).isInstanceOf(IllegalArgumentException.class)
-                .hasMessageContaining("no record");
+                .hasMessageContaining("before it has read a record");
             reader.next();
             assertThatThrownBy(() -> reader.commit(2)).isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("the 1 of record 1");
@@ -155,7 +155,7 @@ class RegisteredReaderTest {
         copyPosition(other);
 
         assertThatThrownBy(() -> RegisteredReaders.open(other, NAME, 1)).isInstanceOf(EverbookException.class)
-            .hasMessageContaining("another record 5");
+            .hasMessageContaining("record 5 that differs");
     }
 
     @Test

@@ -46,7 +46,7 @@ class SnapshotSyncTest {
 
         assertThatThrownBy(() -> open(cut, 2))
             .hasMessageContaining("can be read to sequence " + (DAMAGED - 1))
-            .hasMessageContaining("forced to the disk to sequence " + forced);
+            .hasMessageContaining("synced to disk up to sequence " + forced);
     }
 
     private static void flipABit(final Path file) throws IOException {

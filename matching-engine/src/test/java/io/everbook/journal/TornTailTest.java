@@ -127,8 +127,8 @@ class TornTailTest {
         final JournalConfig full = JournalConfig.builder().directory(atCut).cycle(JournalCycle.HOURLY)
             .exactBlockSize(SampleRecords.BLOCK_SIZE).bootId(ANOTHER_BOOT)
             .freeSpaceFloor(Long.MAX_VALUE / 2).conclude();
-        assertThatThrownBy(() -> JournalWriter.open(full)).hasMessageContaining("to mend it takes")
-            .hasMessageContaining("make room");
+        assertThatThrownBy(() -> JournalWriter.open(full)).hasMessageContaining("the repair needs")
+            .hasMessageContaining("free disk space");
         recoverAndGoOn(atCut);
     }
 
@@ -163,7 +163,7 @@ class TornTailTest {
 
         assertThatThrownBy(() -> JournalWriter.open(config(atForce, ANOTHER_BOOT)))
             .hasMessageContaining("can be read to sequence " + (FORCED - 11))
-            .hasMessageContaining("forced to the disk to sequence " + FORCED);
+            .hasMessageContaining("synced to disk up to sequence " + FORCED);
     }
 
     @Test
@@ -175,7 +175,7 @@ class TornTailTest {
 
         assertThatThrownBy(() -> JournalWriter.open(SampleRecords.config(directory)))
             .hasMessageContaining("can be read to sequence 0")
-            .hasMessageContaining("forced to the disk to sequence 10");
+            .hasMessageContaining("synced to disk up to sequence 10");
     }
 
     @Test

@@ -79,7 +79,7 @@ class OutcomeCrashTest {
         } finally {
             process.destroyForcibly().waitFor();
         }
-        assertThat(Files.readAllLines(log)).filteredOn(line -> line.contains("is made again")).hasSize(1);
+        assertThat(Files.readAllLines(log)).filteredOn(line -> line.contains("is rebuilt")).hasSize(1);
     }
 
     private void killInMidFlow(final OutcomeConfig config, final EmbeddedExchange exchange) throws Exception {

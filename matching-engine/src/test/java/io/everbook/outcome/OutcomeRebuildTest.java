@@ -32,7 +32,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 @Tag(Suite.SLOW)
 class OutcomeRebuildTest {
-    private static final String MADE_AGAIN = "is made again";
+    private static final String MADE_AGAIN = "is rebuilt";
 
     @TempDir
     Path directory;
@@ -98,7 +98,7 @@ class OutcomeRebuildTest {
                 StoreRig.follow(store, exchange.sequence());
                 StoreCheck.run(config);
             }
-            assertThat(rig.messages).hasSize(2).last().asString().contains("from its copy behind sequence " + copied);
+            assertThat(rig.messages).hasSize(2).last().asString().contains("from its copy after sequence " + copied);
         }
     }
 
@@ -307,7 +307,7 @@ class OutcomeRebuildTest {
              OutcomeStore second = new OutcomeStore(config)) {
             StoreRig.follow(store, exchange.sequence());
             StoreRig.until(() -> second.doWork() == 0 && !rig.messages.isEmpty());
-            assertThat(rig.messages).singleElement().asString().contains("has a follower already");
+            assertThat(rig.messages).singleElement().asString().contains("has a writer already");
         }
     }
 

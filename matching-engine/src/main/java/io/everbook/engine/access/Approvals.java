@@ -103,7 +103,7 @@ public final class Approvals {
 
     void read(final LongSupplier in) {
         for (long left = in.getAsLong(); left > 0; left--) {
-            require(Words.within("a command that takes two", in, 1, TEMPLATES - 1), true);
+            require(Words.within("a command under dual control", in, 1, TEMPLATES - 1), true);
         }
         for (int left = Words.within("the proposals", in, 0, BOUND); left > 0; left--) {
             final Proposal proposal = new Proposal(Words.within("a proposal's key", in, 1, Integer.MAX_VALUE),

@@ -56,8 +56,8 @@ public final class SiteCommands {
     private void requireKnown(final int version) {
         if (version > state.maxLogicVersion()) {
             throw new EverbookException(Category.FATAL, "the log changes to logic version " + version + " at sequence "
-                + state.sequence() + ", and this binary knows versions up to " + state.maxLogicVersion()
-                + ": nothing was applied; start the site with a binary that knows it");
+                + state.sequence() + ", but this build supports versions up to " + state.maxLogicVersion()
+                + ": nothing was applied; start the site with a build that supports it");
         }
     }
 }

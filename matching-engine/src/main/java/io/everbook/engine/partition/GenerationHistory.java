@@ -127,12 +127,12 @@ public final class GenerationHistory {
 
     /** Reads what {@link #write(LongConsumer)} wrote, where there are so many sessions. */
     public void read(final LongSupplier in, final int sessions) {
-        name(Words.within("the heir", in, NOBODY, Epoch.SITES - 1), in.getAsLong());
+        name(Words.within("the designated standby", in, NOBODY, Epoch.SITES - 1), in.getAsLong());
         next = (int) in.getAsLong();
         nextMembers = (int) in.getAsLong();
         for (int left = Words.within("the ends of generations", in, 0, ENDS_KEPT); left > 0; left--) {
             ends.add(new End((int) in.getAsLong(), in.getAsLong(),
-                new long[2 * Words.within("the sessions of an end", in, 0, sessions)]));
+                new long[2 * Words.within("the sessions at the end of a generation", in, 0, sessions)]));
             Arrays.setAll(ends.getLast().numbers, place -> in.getAsLong());
         }
     }

@@ -99,6 +99,6 @@ public final class WithdrawnOrders {
                 return reason;
             }
         }
-        throw new IllegalStateException("no end reason " + value);
+        throw new IllegalStateException("unknown end reason " + value);
     }
 }

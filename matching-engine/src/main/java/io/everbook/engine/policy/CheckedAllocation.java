@@ -40,8 +40,9 @@ final class CheckedAllocation implements AllocationPolicy {
         try {
             policy.allocate(quantity, lotSize, minAllocation, shown, count, shares);
             if (!isSound(quantity, lotSize, count, shares)) {
-                throw new EverbookException("the allocation policy shared " + quantity + " as " + text(shares, count)
-                    + " among orders that show " + text(tips, count) + ", in lots of " + lotSize);
+                throw new EverbookException("the allocation policy returned an invalid allocation of " + quantity
+                    + " as " + text(shares, count) + " among orders that display " + text(tips, count)
+                    + ", with a lot size of " + lotSize);
             }
         } catch (final Exception ex) {
             Arrays.fill(shares, 0, count, 0);

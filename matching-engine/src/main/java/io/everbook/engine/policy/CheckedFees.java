@@ -36,7 +36,7 @@ final class CheckedFees implements FeePolicy {
         try {
             final long fee = policy.due(account, instrument, rate, notional);
             return fee <= MAX && fee >= -MAX ? fee
-                : fail(instrument, new EverbookException("the fee policy takes " + fee));
+                : fail(instrument, new EverbookException("the fee policy returned a fee that is out of range: " + fee));
         } catch (final Exception ex) {
             return fail(instrument, ex);
         }

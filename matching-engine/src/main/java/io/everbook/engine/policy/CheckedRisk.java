@@ -76,7 +76,7 @@ public final class CheckedRisk implements RiskPolicy {
             if (reason != null && reason != Reason.NULL_VAL) {
                 return reason;
             }
-            fail(order, new EverbookException("the risk policy judged " + reason));
+            fail(order, new EverbookException("the risk policy returned an invalid reason: " + reason));
         } catch (final Exception ex) {
             fail(order, ex);
         }
@@ -103,7 +103,7 @@ public final class CheckedRisk implements RiskPolicy {
         try {
             final long amount = policy.reserve(order);
             return amount >= 0 ? amount
-                : fail(order, new EverbookException("the risk policy reserves " + amount));
+                : fail(order, new EverbookException("the risk policy returned a negative reserve: " + amount));
         } catch (final Exception ex) {
             return fail(order, ex);
         }
@@ -193,7 +193,7 @@ public final class CheckedRisk implements RiskPolicy {
         @Override
         public long getAsLong() {
             if (read == written) {
-                throw new EverbookException("the next risk policy reads more words than the one before has written: "
+                throw new EverbookException("the next risk policy reads more words than the previous policy wrote: "
                     + written);
             }
             return words[read++];

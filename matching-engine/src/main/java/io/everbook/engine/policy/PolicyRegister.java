@@ -42,8 +42,9 @@ public record PolicyRegister(
         final RegisteredPolicies<?> registered = of(kind);
         if (!registered.has(name)) {
             throw new MissingPolicyException("the configuration registers no " + kind + " policy '" + name
-                + "': it has '" + registered.name() + "', and for later " + registered.names()
-                + ". Add the name to engine." + laterKey(kind) + ", or register the policy in the program", null);
+                + "': it has the initial policy '" + registered.name() + "' and the later policies "
+                + registered.names() + ". Add the name to engine." + laterKey(kind) + ", or register the policy in the"
+                + " program", null);
         }
     }
 

@@ -46,7 +46,7 @@ public record RegisteredPolicies<T>(String name, T first, List<String> names, Li
             return new RegisteredPolicies<>(name, first, names, supplied);
         }
         if (named(newName).length() > ChangePolicyDecoder.nameLength() || place >= 0) {
-            throw new EverbookException("a policy for later has a name of its own, of up to "
+            throw new EverbookException("a later policy needs a unique name of up to "
                 + ChangePolicyDecoder.nameLength() + " characters: '" + newName + "'");
         }
         return new RegisteredPolicies<>(name, first, with(names, newName), with(later, policy));
@@ -68,7 +68,8 @@ public record RegisteredPolicies<T>(String name, T first, List<String> names, Li
 
     private static String named(final String name) {
         if (!name.matches("\\w+")) {
-            throw new EverbookException("a policy is named by letters, digits and underscores: '" + name + "'");
+            throw new EverbookException("a policy name must consist of letters, digits and underscores: '" + name
+                + "'");
         }
         return name;
     }
@@ -76,8 +77,8 @@ public record RegisteredPolicies<T>(String name, T first, List<String> names, Li
     /** What accounts have and reserve is kept from the first command on, or never. */
     void requireFirst(final String kind) {
         if (first == null && !later.isEmpty()) {
-            throw new EverbookException("the " + kind + " policies " + names + " are for later: the exchange"
-                + " needs one to begin with");
+            throw new EverbookException("the " + kind + " policies " + names + " are registered for later use, but no"
+                + " initial policy is set: set one");
         }
     }
 

@@ -213,13 +213,13 @@ public final class Accounts {
         for (long left = in.getAsLong(); left > 0; left--) {
             final int id = Words.within("an account's id", in, 0, Integer.MAX_VALUE);
             final int participant = Words.within("an account's participant", in, 0, id == 0 ? 0 : Integer.MAX_VALUE);
-            Invariant.that(count < bound && keyOf(id) == NONE, "accounts are too many, or there twice", id);
+            Invariant.that(count < bound && keyOf(id) == NONE, "too many accounts, or a duplicate account", id);
             Invariant.that(id == 0 || participants.contains(participant),
-                "an account's participant is not there", participant);
+                "an account's participant is not defined", participant);
             final int tradeGroup = Words.within("an account's trade group", in, 0, Integer.MAX_VALUE);
             final long status = in.getAsLong();
             final int switched = (int) status & (1 << SWITCH_BITS) - 1;
-            Invariant.that(status >= 0 && switched <= OFF_BY_EXCHANGE, "an account's switch", status);
+            Invariant.that(status >= 0 && switched <= OFF_BY_EXCHANGE, "an account's kill switch", status);
             put(++count, id, participant, tradeGroup, switched);
             if (status != switched) {
                 tradesAtClose.set(count, status >>> SWITCH_BITS);

@@ -163,7 +163,7 @@ public final class BalanceTable implements Balances {
     }
 
     void read(final LongSupplier in) {
-        rows.read(in, "a balance is there twice");
+        rows.read(in, "duplicate balance");
         for (int row = rows.first(); !checked && row != AccountRows.NONE; row = rows.next(row)) {
             assets.add((int) rows.keyOf(row), rows.get(row, BALANCE));
         }

@@ -88,7 +88,7 @@ public final class FeeRates {
     }
 
     void read(final LongSupplier in) {
-        rows.read(in, "fee rates are there twice");
+        rows.read(in, "duplicate fee rates");
         for (int row = rows.first(); row != AccountRows.NONE; row = rows.next(row)) {
             final long rates = rows.get(row, 0);
             Invariant.that(isValid(maker(rates), taker(rates)), "fee rates are out of range", rates);

@@ -81,7 +81,7 @@ public final class Quotes {
         for (long i = 0; i < written; i++) {
             final int session = Words.within("a quote's session", in, 0, sessions - 1);
             final int instrument = Words.within("a quote's instrument", in, 0, instruments - 1);
-            Invariant.that(find(session, instrument) == null, "a quote is there twice", session);
+            Invariant.that(find(session, instrument) == null, "duplicate quote", session);
             add(session, instrument).read(in);
         }
     }

@@ -198,7 +198,7 @@ final class Extras {
     }
 
     private void readFlags(final int order, final LongSupplier in) {
-        Invariant.that(slab.isAnyOf(order, OrderSlab.SPECIAL), "an order with flags isn't special", order);
+        Invariant.that(slab.isAnyOf(order, OrderSlab.SPECIAL), "an order with flags is not a special order", order);
         final Stops stops = state.instrumentOf(order).stops();
         final boolean armed = slab.isAnyOf(order, OrderSlab.PARKED) && slab.isAnyOf(order, OrderSlab.ARMED);
         // The flags decide in which direction a trailing stop waits.

@@ -89,7 +89,7 @@ final class SnapshotBooks {
             instrument.minQuantity(), instrument.maxQuantity());
         cursor.check(!state.instruments().isFull(), "more instruments than maxInstruments");
         cursor.check(instrument.instrument() > 0, "the instrument is out of range");
-        cursor.check(!state.instruments().isTaken(instrument.instrument()), "the instrument is there twice");
+        cursor.check(!state.instruments().isTaken(instrument.instrument()), "the instrument is a duplicate");
         cursor.check(filters.isValid(), "its filters are out of range");
         cursor.check(FieldCheck.isState(instrument.stateRaw()), "its state is unknown");
         final Instrument added = state.instruments().add(instrument.instrument(), filters, instrument.state());
@@ -151,7 +151,7 @@ final class SnapshotBooks {
             cursor.check(side == 0 || slab.side(slot) == side, "it is on the wrong side");
             cursor.check(slab.isAnyOf(slot, place & ~OrderSlab.MARKET)
                 && (place == OrderSlab.PARKED || slab.isMarket(slot) == (place != OrderSlab.RESTING))
-                && !slab.isAnyOf(slot, OrderSlab.WITHDRAWN), "it stands in the wrong place");
+                && !slab.isAnyOf(slot, OrderSlab.WITHDRAWN), "it is in the wrong list");
             if (place == OrderSlab.PARKED) {
                 final boolean mayBeTaker = state.isBounded() && i == count - 1 && !slab.isAnyOf(slot, OrderSlab.ARMED);
                 cursor.check(mayBeTaker || slab.isAnyOf(slot, OrderSlab.SPECIAL), "a plain order is parked");
@@ -177,7 +177,7 @@ final class SnapshotBooks {
             final int slot = readOrder(null);
             cursor.check(state.orderId(slot) == orderId, "it is another order");
             cursor.check(slab.isAnyOf(slot, OrderSlab.WITHDRAWN)
-                && !slab.isAnyOf(slot, OrderSlab.RESTING | OrderSlab.PARKED | OrderSlab.ARMED), "it isn't withdrawn");
+                && !slab.isAnyOf(slot, OrderSlab.RESTING | OrderSlab.PARKED | OrderSlab.ARMED), "it is not withdrawn");
         }
     }
 
@@ -187,13 +187,13 @@ final class SnapshotBooks {
         cursor.check(
             order.leavesQuantity() >= 1 && order.leavesQuantity() <= order.quantity(), "its quantities are wrong");
         cursor.check((order.clientOrderId().high() | order.clientOrderId().low()) != 0, "it has no client order id");
-        cursor.check(order.account() >= 0 && order.account() <= state.accounts().count(), "its account is not there");
+        cursor.check(order.account() >= 0 && order.account() <= state.accounts().count(), "its account is not defined");
         cursor.check(order.traits() >>> Short.SIZE == 0, "its traits are unknown");
         final int slot = checkedSlot();
         final Session session = state.sessions().find(order.session());
         final Instrument traded = owner == null ? state.instruments().ofId(order.instrument()) : owner;
-        cursor.check(session != null, "its session is not there");
-        cursor.check(traded != null && traded.id() == order.instrument(), "its instrument is another");
+        cursor.check(session != null, "its session is not defined");
+        cursor.check(traded != null && traded.id() == order.instrument(), "its instrument does not match");
         slab.restoreLive(slot, OrderId.generation(order.orderId()));
         slab.owner(slot, session.slot(), traded.slot(), order.account());
         slab.clientId(slot, order.clientOrderId().high(), order.clientOrderId().low());
@@ -247,7 +247,7 @@ final class SnapshotBooks {
                 cursor.check(slab.session(slot) == i, "orders of two sessions are linked");
                 cursor.check(
                     state.orders().find(i, slab.clientIdHigh(slot), slab.clientIdLow(slot)) == NONE,
-                    "a client order id is there twice");
+                    "a client order id is a duplicate");
                 state.orders().enter(slot);
                 linked++;
             }

@@ -39,9 +39,9 @@ public final class SnapshotCursor {
         check(source.getAsBoolean(), "the snapshot ends before it");
         check(length.getAsInt() == MessageHeaderDecoder.ENCODED_LENGTH + blockLength, "its length is wrong");
         messageHeader.wrap(buffer.get(), offset.getAsInt());
-        check(messageHeader.schemaId() == MessageHeaderDecoder.SCHEMA_ID, "its schema is another");
-        check(messageHeader.version() == MessageHeaderDecoder.SCHEMA_VERSION, "its version is another");
-        check(messageHeader.templateId() == templateId, "another record stands in its place");
+        check(messageHeader.schemaId() == MessageHeaderDecoder.SCHEMA_ID, "its schema id does not match");
+        check(messageHeader.version() == MessageHeaderDecoder.SCHEMA_VERSION, "its schema version does not match");
+        check(messageHeader.templateId() == templateId, "a record of another type was found");
         check(messageHeader.blockLength() == blockLength, "its block length is wrong");
     }
 

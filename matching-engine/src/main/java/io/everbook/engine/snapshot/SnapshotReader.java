@@ -129,7 +129,7 @@ public final class SnapshotReader {
         cursor.next("SnapshotStart", SnapshotStartDecoder.TEMPLATE_ID, SnapshotStartDecoder.BLOCK_LENGTH);
         cursor.buffer().getBytes(cursor.blockOffset(), startBlock.byteArray());
         start.wrap(startBlock, 0, SnapshotStartDecoder.BLOCK_LENGTH, SCHEMA_VERSION);
-        cursor.check(start.partition() == bounds.partition(), "it is of partition " + start.partition());
+        cursor.check(start.partition() == bounds.partition(), "it belongs to partition " + start.partition());
         cursor.check(start.sequence() >= 0 && start.nextExecutionId() >= 1, "a counter is out of range");
         policiesNamed = (start.logicVersion() & SnapshotWriter.POLICIES_NAMED) != 0;
         policiesTold = (start.logicVersion() & SnapshotWriter.POLICIES_TOLD) != 0;
@@ -141,8 +141,8 @@ public final class SnapshotReader {
             | SnapshotWriter.EXTRAS | SnapshotWriter.LIMITS);
         final int logicVersion = counted - EngineState.FIRST_LOGIC_VERSION + bounds.logicVersion();
         cursor.check(counted >= EngineState.FIRST_LOGIC_VERSION
-            && logicVersion <= state.maxLogicVersion(), "it is of logic version " + logicVersion
-            + ", and this binary knows versions up to " + state.maxLogicVersion());
+            && logicVersion <= state.maxLogicVersion(), "it has logic version " + logicVersion
+                + ", but this build supports versions up to " + state.maxLogicVersion());
         state.logicVersion(logicVersion);
         state.restore(start.sequence(), start.timeNs(), start.epoch(), start.nextExecutionId());
         state.restoreCounters(start.lastEntryNumber(), start.lastDisplayNumber());
@@ -178,7 +178,7 @@ public final class SnapshotReader {
             decoder.wrap(cursor.buffer(), cursor.blockOffset(), ParticipantStateDecoder.BLOCK_LENGTH, SCHEMA_VERSION);
             cursor.check(!state.participants().isFull(), "more participants than maxParticipants");
             cursor.check(decoder.participant() > 0, "the participant is out of range");
-            cursor.check(!state.participants().contains(decoder.participant()), "the participant is there twice");
+            cursor.check(!state.participants().contains(decoder.participant()), "the participant is a duplicate");
             state.participants().add(decoder.participant());
         }
     }
@@ -190,7 +190,7 @@ public final class SnapshotReader {
             decoder.wrap(cursor.buffer(), cursor.blockOffset(), ConnectionStateDecoder.BLOCK_LENGTH, SCHEMA_VERSION);
             cursor.check(!state.connections().isFull(), "more connections than maxConnections");
             cursor.check(decoder.connection() != 0, "the connection is 0");
-            cursor.check(!state.connections().isOpen(decoder.connection()), "the connection is there twice");
+            cursor.check(!state.connections().isOpen(decoder.connection()), "the connection is a duplicate");
             state.connections().open(decoder.connection(), decoder.participant(), 0);
         }
     }
@@ -214,8 +214,8 @@ public final class SnapshotReader {
     private void checkSession() {
         cursor.check(!state.sessions().isFull(), "more sessions than maxSessions");
         cursor.check(session.session() > 0, "the session is out of range");
-        cursor.check(state.sessions().find(session.session()) == null, "the session is there twice");
-        cursor.check(state.participants().contains(session.participant()), "its participant is not there");
+        cursor.check(state.sessions().find(session.session()) == null, "the session is a duplicate");
+        cursor.check(state.participants().contains(session.participant()), "its participant is not defined");
         cursor.check(DecidedWindow.isSize(session.window()), "its window is out of range");
         final int roles = session.roles().getRaw();
         cursor.check(roles > 0 && roles <= Role.ALL, "its roles are out of range");
@@ -248,8 +248,8 @@ public final class SnapshotReader {
         decoder.wrap(cursor.buffer(), cursor.blockOffset(), SnapshotEndDecoder.BLOCK_LENGTH, SCHEMA_VERSION);
         final long recorded = decoder.fullHash();
         final long actual = new StateHash(state).full();
-        cursor.check(recorded == actual, "the full hash is " + Long.toHexString(actual)
-            + ", recorded was " + Long.toHexString(recorded));
+        cursor.check(recorded == actual, "the full hash is " + Long.toHexString(actual) + ", but the recorded hash is "
+            + Long.toHexString(recorded));
         cursor.end();
     }
 }

@@ -31,20 +31,20 @@ class DamagedWordsTest {
         final Accounts accounts = new Accounts(2);
         accounts.read(words(1, 5, 2, 0, 1), participants);
         assertThat(accounts.participant(accounts.keyOf(5))).isEqualTo(2);
-        assertRefused("accounts are too many, or there twice", () -> accounts.read(words(1, 5, 2, 0, 1), participants));
-        assertRefused("participant is not there", () -> accounts.read(words(1, 6, 3, 0, 1), participants));
+        assertRefused("or a duplicate account", () -> accounts.read(words(1, 5, 2, 0, 1), participants));
+        assertRefused("participant is not defined", () -> accounts.read(words(1, 6, 3, 0, 1), participants));
         accounts.read(words(1, 6, 2, 0, 1), participants);
-        assertRefused("accounts are too many, or there twice", () -> accounts.read(words(1, 7, 2, 0, 1), participants));
+        assertRefused("or a duplicate account", () -> accounts.read(words(1, 7, 2, 0, 1), participants));
     }
 
     @Test
     void shouldRefuseBalancesThatAreThereTwice() {
-        assertRefused("a balance is there twice", () -> new BalanceTable().read(words(2, 7, 1, 1, 7, 1, 1)));
+        assertRefused("duplicate balance", () -> new BalanceTable().read(words(2, 7, 1, 1, 7, 1, 1)));
     }
 
     @Test
     void shouldRefuseFeeRatesThatAreThereTwiceOrOutOfRange() {
-        assertRefused("fee rates are there twice", () -> new FeeRates().read(words(2, 7, 1, 7, 1)));
+        assertRefused("duplicate fee rates", () -> new FeeRates().read(words(2, 7, 1, 7, 1)));
         assertRefused("fee rates are out of range", () -> new FeeRates().read(words(1, 7, 1_000_001)));
     }
 
@@ -53,7 +53,7 @@ class DamagedWordsTest {
         final Quotes quotes = new Quotes();
         quotes.read(words(1, SESSIONS - 1, INSTRUMENTS - 1, 8, 9, 0, 0), SESSIONS, INSTRUMENTS);
         assertThat(quotes.find(SESSIONS - 1, INSTRUMENTS - 1).offer()).isEqualTo(9);
-        assertRefused("a quote is there twice", () -> quotes.read(
+        assertRefused("duplicate quote", () -> quotes.read(
             words(1, SESSIONS - 1, INSTRUMENTS - 1, 8, 9, 0, 0), SESSIONS, INSTRUMENTS));
         assertRefused("a quote's session", () -> quotes.read(
             words(1, SESSIONS, 0, 8, 9, 0, 0), SESSIONS, INSTRUMENTS));

@@ -60,7 +60,8 @@ record InjectedBug(String name, String suite, String file, String before, String
             "if (node != NONE && signedPrice > get(node, PENDING)) {",
             "if (node != NONE) { specials.setOfRow(node, SpecialTerms.EXTREME, sign * signedPrice);"
                 + " set(node, TRIGGER, Long.MIN_VALUE);"),
-        bug("stops go live by entry alone", "Stop", "work/Elections", "with(DISTANCE, distance)", "with(DISTANCE, 0)"),
+        bug("stops go live by entry alone", "Stop", "work/TriggeredOrderQueue",
+            "with(DISTANCE, distance)", "with(DISTANCE, 0)"),
         bug("stops elect each other without end", "Stop", "order/Activations",
             "frame.get(ACTIVATED) >= instrument.rules().electionCap()", "frame.get(ACTIVATED) < 0"),
         bug("the other leg of a pair survives an election", "List", "order/Activations",

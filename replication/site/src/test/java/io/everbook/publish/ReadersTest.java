@@ -163,7 +163,7 @@ class ReadersTest {
         }
         assertThat(ask(rig.ipc(), "2:two", 11)).isEqualTo(QueryResult.ANSWERED);
         synchronized (rig.messages) {
-            assertThat(rig.messages).noneMatch(each -> each.contains("has to open again"));
+            assertThat(rig.messages).noneMatch(each -> each.contains("must be reopened"));
         }
     }
 }

@@ -56,7 +56,7 @@ class LogicVersionTest {
             sites.start(0, OLDER);
             sites.await(() -> "the older binary halts", () -> !sites.process(0).isAlive());
             assertThat(sites.process(0).err()).contains("the log changes to logic version 2 at sequence")
-                .contains("this binary knows versions up to 1: nothing was applied");
+                .contains("this build supports versions up to 1: nothing was applied");
             Journals.assertEqual(TestFlow.directories(sites, List.of(1, 2)), 12);
             sites.succeeded("the log changes to logic version 2", "sequence=");
         }

@@ -78,6 +78,7 @@ class SilentSourceTest {
         }
 
         assertThat(exitCode.join()).isEqualTo(1);
-        assertThat(out.toString()).contains("STALE: its source is silent: last heard ").contains("STALE at sequence ");
+        assertThat(out.toString()).contains("STALE: its source has stopped sending: last message ")
+            .contains("STALE at sequence ");
     }
 }

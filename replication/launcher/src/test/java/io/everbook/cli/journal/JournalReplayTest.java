@@ -77,7 +77,7 @@ class JournalReplayTest {
         final JournalCli run = JournalCli.run("replay", journal, "--until", "19");
 
         assertThat(run.exitCode()).isEqualTo(ExitCode.DONE);
-        assertThat(run.text()).contains("Passed over").contains("is of another journal").contains("| 110");
+        assertThat(run.text()).contains("Passed over").contains("belongs to another journal").contains("| 110");
     }
 
     @Test

@@ -142,7 +142,7 @@ class JournalVerifyTest {
         final JournalCli run = verify(records);
 
         assertThat(run.fault().get("sequence").getAsInt()).as(run::toString).isEqualTo(TRADE);
-        assertThat(run.fault().get("what").getAsString()).contains("computed anew");
+        assertThat(run.fault().get("what").getAsString()).contains("the replay differs");
         assertThat(run.fault().get("expected").getAsString()).isEqualTo("event 1.quantity 80");
         assertThat(run.fault().get("found").getAsString()).isEqualTo("event 1.quantity 81");
         assertThat(run.fault().get("offset").getAsLong()).isPositive();

@@ -70,7 +70,7 @@ final class FullDiskCheck {
         figures.put("stopped", lives.stopped());
         tally.check(CrashTally.SPACE, heard[0], "new orders were not refused while space was short");
         tally.check(CrashTally.SPACE, heard[1], "cancels were not taken while space was short");
-        tally.check(CrashTally.SPACE, lives.stopped() != null && lives.stopped().contains("Make room"),
+        tally.check(CrashTally.SPACE, lives.stopped() != null && lives.stopped().contains("Free disk space"),
             "the exchange didn't stop with what to do: " + lives.lastWords());
         disk.free();
     }
