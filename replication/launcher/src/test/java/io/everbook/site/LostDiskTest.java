@@ -67,7 +67,7 @@ class LostDiskTest {
 
             assertThat(sites.start(LOST).awaitExit(30)).isEqualTo(1);
             assertThat(sites.process(LOST).err()).contains("unknown recording", "FATAL ", "--seed-from");
-            sites.succeeded("consensus module", "service container", "ended, for the reason before this line");
+            sites.succeeded("consensus module", "service container", "ended because of the error logged above");
         }
     }
 
@@ -116,7 +116,7 @@ class LostDiskTest {
     }
 
     private static void assertWaitsForALeader(final TestCluster sites) {
-        sites.await(() -> "gamma waits", () -> sites.process(LOST).out().contains("waiting for a leader to answer"));
+        sites.await(() -> "gamma waits", () -> sites.process(LOST).out().contains("waiting for a leader to respond"));
     }
 
     private static String seed(final TestCluster sites) {

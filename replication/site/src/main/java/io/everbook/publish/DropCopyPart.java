@@ -91,7 +91,7 @@ final class DropCopyPart implements ReaderPart {
                     taken++;
                 }
             } catch (final EverbookException e) {
-                config.messages().accept("a drop copy ends: " + e.getMessage());
+                config.messages().accept("a drop copy subscription was closed: " + e.getMessage());
                 begun = false;
                 publisher.end();
             }

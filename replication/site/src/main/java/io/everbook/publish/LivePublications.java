@@ -45,7 +45,7 @@ final class LivePublications implements PacketSink, AutoCloseable {
             result = to.offer(buffer, offset, length);
         }
         if (result == Publication.CLOSED || result == Publication.MAX_POSITION_EXCEEDED) {
-            throw new EverbookException("the publication of " + to.channel() + " is at its end: "
+            throw new EverbookException("the publication on " + to.channel() + " can no longer send: "
                 + Publication.errorString(result));
         }
         dropped += result == Publication.BACK_PRESSURED || result == Publication.ADMIN_ACTION ? 1 : 0;

@@ -81,8 +81,9 @@ final class MarketDataPart implements ReaderPart {
             }
         }
         if (reader.firstSequence() > 1) {
-            throw new EverbookException("market data is made from the first record on, but the journal begins with "
-                + reader.firstSequence() + " and there is no usable " + saved + ": copy that from a site that has one");
+            throw new EverbookException("market data cannot be rebuilt: the journal begins with "
+                + reader.firstSequence() + " instead of sequence 1, and there is no usable " + saved
+                + "; copy that file from another site");
         }
         reader.seek(1);
         return new MarketDataPublisher(reader, partition, live);
@@ -106,8 +107,8 @@ final class MarketDataPart implements ReaderPart {
         if (live.dropped() > droppedTold && nowNs - nextTellNs >= 0) {
             nextTellNs = nowNs + TELL_NS;
             droppedTold = live.dropped();
-            messages.accept(READER_NAME + ": " + droppedTold + " live packets so far could not be sent at once, since a"
-                + " subscriber was behind; those who miss them ask again");
+            messages.accept(READER_NAME + ": " + droppedTold + " live packets have been dropped so far because a"
+                + " subscriber was slow; subscribers request the missing packets again");
         }
     }
 
@@ -147,7 +148,7 @@ final class MarketDataPart implements ReaderPart {
         try {
             Files.createDirectories(saved.getParent());
         } catch (final IOException e) {
-            throw new EverbookException("cannot make " + saved.getParent() + ": " + e, e);
+            throw new EverbookException("cannot create " + saved.getParent() + ": " + e, e);
         }
     }
 

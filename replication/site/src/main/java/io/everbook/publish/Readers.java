@@ -129,15 +129,15 @@ public final class Readers implements AutoCloseable {
             case OUTCOMES -> startOutcomes();
             case MARKET_DATA -> serve(MarketDataPart.READER_NAME, () -> new MarketDataPart(config));
             case DROP_COPY -> serve(DropCopyPart.NAME, () -> new DropCopyPart(config));
-            default -> throw new IllegalArgumentException("no reader " + kind);
+            default -> throw new IllegalArgumentException("unknown reader " + kind);
         }
     }
 
     /** A compiler won't come while the process runs, so its lack is told once, and nothing is tried again. */
     private void startOutcomes() {
         if (ModuleLayer.boot().findModule("jdk.compiler").isEmpty()) {
-            config.messages().accept("outcomes are off: they need a JDK, and this Java has no compiler (jdk.compiler);"
-                + " install a JDK and set JAVA_HOME to it");
+            config.messages().accept("outcomes are off: they need a JDK, and this Java runtime has no compiler"
+                + " (jdk.compiler); install a JDK and set JAVA_HOME to it");
             return;
         }
         run(new OutcomeStore(store()));

@@ -292,7 +292,7 @@ public final class ReadersConfig {
             Objects.requireNonNull(directory, "directory");
             Objects.requireNonNull(aeronDirectory, "aeronDirectory");
             if (kinds.isEmpty()) {
-                throw new EverbookException("no readers are named; there are " + EnumSet.allOf(ReaderKind.class));
+                throw new EverbookException("no readers are selected; choose from " + EnumSet.allOf(ReaderKind.class));
             }
             return new ReadersConfig(new Builder().kinds(Set.copyOf(kinds)).journal(journal).directory(directory)
                 .partition(partition).aeronDirectory(aeronDirectory).live(live).requests(requests)

@@ -37,10 +37,11 @@ final class ReadersLock implements AutoCloseable {
             throw new EverbookException("cannot lock " + file + ": " + e, e);
         } catch (final OverlappingFileLockException heldByThisProcess) {
             CloseHelper.quietClose(channel);
-            throw new EverbookException("readers run already in this process, and hold " + file, heldByThisProcess);
+            throw new EverbookException("readers are already running in this process and have locked " + file,
+                heldByThisProcess);
         }
         CloseHelper.quietClose(channel);
-        throw new EverbookException("another process runs readers, and holds " + file + ": end it first");
+        throw new EverbookException("another process runs readers and has locked " + file + "; stop it first");
     }
 
     @Override

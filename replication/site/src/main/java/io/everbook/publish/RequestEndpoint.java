@@ -84,7 +84,7 @@ final class RequestEndpoint implements AutoCloseable {
     private void onFragment(final DirectBuffer buffer, final int offset, final int length, final Header header) {
         if ((header.flags() & FrameDescriptor.UNFRAGMENTED) != FrameDescriptor.UNFRAGMENTED
             || !address.wrap(buffer, offset, length)) {
-            refusals.add("it is longer than a packet, or has no return address");
+            refusals.add("the request is longer than one packet or has no return address");
             return;
         }
         final int addressLength = address.length();
@@ -92,7 +92,7 @@ final class RequestEndpoint implements AutoCloseable {
             final Requester asker =
                 find(((Image) header.context()).sourceIdentity(), buffer, offset, addressLength);
             if (asker != null && !door.mayAsk(asker.key(), nowNs)) {
-                refusals.add("participant " + asker.key().participant() + " asks more than its quota");
+                refusals.add("participant " + asker.key().participant() + " has exceeded its request quota");
             } else if (asker != null) {
                 asker.onRequest(buffer, offset + addressLength, length - addressLength, nowNs);
             }

@@ -50,7 +50,7 @@ final class RestartingAgent implements Agent {
         CloseHelper.quietClose(part);
         part = null;
         nextTryNs = nowNs + RETRY_NS;
-        final String message = name + " has to open again: " + reason;
+        final String message = name + " is restarting: " + reason;
         if (!message.equals(lastMessage)) {
             lastMessage = message;
             messages.accept(message);

@@ -31,8 +31,8 @@ public final class IpEndpoint {
     public static void check(final String key, final String endpoint) {
         final Matcher matcher = match(key, endpoint);
         if (!isAddress(matcher.group("host"))) {
-            throw new EverbookException(key + ": '" + endpoint + "' names a host; only IP addresses are accepted, as "
-                + "nothing here may depend on DNS");
+            throw new EverbookException(key + ": '" + endpoint + "' names a host; only IP addresses are accepted, so"
+                + " that sites do not depend on DNS");
         }
         if (Integer.parseInt(matcher.group("port")) > MAX_PORT) {
             throw new EverbookException(key + ": the port of '" + endpoint + "' is above " + MAX_PORT);

@@ -23,16 +23,16 @@ public record OutcomeLimits(int perSession, int tradesPerInstrument, int endedOr
      * @param endedOrdersMs       how long, in milliseconds.
      */
     public OutcomeLimits {
-        require(Integer.bitCount(perSession) == 1 && perSession > 0, "perSession", perSession);
+        require(Integer.bitCount(perSession) == 1 && perSession > 0, "perSession", perSession, "a power of two");
         require(Integer.bitCount(tradesPerInstrument) == 1 && tradesPerInstrument > 0,
-            "tradesPerInstrument", tradesPerInstrument);
-        require(endedOrders > 0 && endedOrders <= 1 << 24, "endedOrders", endedOrders);
-        require(endedOrdersMs >= 0, "endedOrdersMs", endedOrdersMs);
+            "tradesPerInstrument", tradesPerInstrument, "a power of two");
+        require(endedOrders > 0 && endedOrders <= 1 << 24, "endedOrders", endedOrders, "from 1 to 16777216");
+        require(endedOrdersMs >= 0, "endedOrdersMs", endedOrdersMs, "at least 0");
     }
 
-    private static void require(final boolean holds, final String name, final long value) {
+    private static void require(final boolean holds, final String name, final long value, final String expected) {
         if (!holds) {
-            throw new EverbookException("outcomes." + name + "=" + value + " is out of range");
+            throw new EverbookException("outcomes." + name + "=" + value + " must be " + expected);
         }
     }
 
@@ -42,7 +42,7 @@ public record OutcomeLimits(int perSession, int tradesPerInstrument, int endedOr
             case "outcomes.tradesPerInstrument" -> new OutcomeLimits(perSession, value, endedOrders, endedOrdersMs);
             case "outcomes.endedOrders" -> new OutcomeLimits(perSession, tradesPerInstrument, value, endedOrdersMs);
             case "outcomes.endedOrdersMs" -> new OutcomeLimits(perSession, tradesPerInstrument, endedOrders, value);
-            default -> throw new EverbookException("the configuration has an unknown key, " + key);
+            default -> throw new EverbookException("the configuration has an unknown key: " + key);
         };
     }
 }

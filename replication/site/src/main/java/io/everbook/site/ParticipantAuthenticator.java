@@ -199,7 +199,7 @@ public final class ParticipantAuthenticator implements Authenticator {
 
     private String refusal(final ParticipantKey key, final long timeNs) {
         return key.hasRole() ? state.usage(key.participant()).refusal(timeNs)
-            : "the key " + key.name() + " of participant " + key.participant() + " opens no session";
+            : "the key " + key.name() + " of participant " + key.participant() + " is not authorised for any session";
     }
 
     private void forgetEldest() {

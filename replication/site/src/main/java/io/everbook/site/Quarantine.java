@@ -63,12 +63,12 @@ public final class Quarantine {
                 }
             }
         } catch (final IOException | RuntimeException ex) {
-            throw new EverbookException("can't read " + file + ": " + ex + "; copy a peer's", ex);
+            throw new EverbookException("cannot read " + file + ": " + ex + "; copy the file from another site", ex);
         }
         final Quarantine quarantine = new Quarantine(entries);
         if (!entries.isEmpty() && !quarantine.digest().equals(digest)) {
-            throw new EverbookException(file + " is damaged: its digest is " + digest + ", that of its sequences "
-                + quarantine.digest() + "; copy a peer's");
+            throw new EverbookException(file + " is damaged: the stored digest is " + digest + ", but its sequences"
+                + " have the digest " + quarantine.digest() + "; copy the file from another site");
         }
         return quarantine;
     }
@@ -157,7 +157,7 @@ public final class Quarantine {
                 channel.force(true);
             }
         } catch (final IOException ex) {
-            throw new EverbookException("can't write " + file + ": " + ex, ex);
+            throw new EverbookException("cannot write " + file + ": " + ex, ex);
         }
     }
 }

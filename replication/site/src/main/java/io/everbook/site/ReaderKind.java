@@ -37,7 +37,7 @@ public enum ReaderKind {
 
     private static ReaderKind parse(final String name) {
         return Arrays.stream(values()).filter(kind -> kind.toString().equals(name)).findFirst().orElseThrow(() ->
-            new EverbookException("there is no reader '" + name + "'; there are " + EnumSet.allOf(ReaderKind.class)));
+            new EverbookException("there is no reader '" + name + "'; choose from " + EnumSet.allOf(ReaderKind.class)));
     }
 
     @Override

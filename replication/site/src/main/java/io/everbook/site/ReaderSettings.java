@@ -40,7 +40,7 @@ public record ReaderSettings(
                 new ReaderSettings(inProcess, aeronDirectory, checked(key, value), requests, outcomes);
             case "readers.requests" ->
                 new ReaderSettings(inProcess, aeronDirectory, live, checked(key, value), outcomes);
-            default -> throw new EverbookException("the configuration has an unknown key, " + key);
+            default -> throw new EverbookException("the configuration has an unknown key: " + key);
         };
     }
 

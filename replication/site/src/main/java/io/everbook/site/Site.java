@@ -146,7 +146,7 @@ public final class Site implements AutoCloseable {
         FatalErrors.deliver(failure -> {
             CloseHelper.quietClose(() -> TimeUnit.SECONDS.timedJoin(closer, CLOSE_TIMEOUT_SECONDS));
             if (closer.isAlive()) {
-                LOGGER.error("the failed site did not close in " + CLOSE_TIMEOUT_SECONDS + " s: end this process");
+                LOGGER.error("the failed site did not close in " + CLOSE_TIMEOUT_SECONDS + " s; stop this process");
             }
             ended.countDown();
             handler.onFatalError(failure);
@@ -193,7 +193,7 @@ public final class Site implements AutoCloseable {
             LOGGER.fatal(ex.getMessage());
             return 2;
         } catch (final RuntimeException ex) {
-            LOGGER.fatal("the site can't start or run: " + ex, ex);
+            LOGGER.fatal("the site cannot start or run: " + ex, ex);
             return 2;
         }
     }
@@ -203,10 +203,10 @@ public final class Site implements AutoCloseable {
             if (configFile != null
                 && Files.getPosixFilePermissions(configFile).contains(PosixFilePermission.OTHERS_READ)) {
                 LOGGER.warn(configFile
-                    + " holds the sites' secret, and every user of this machine may read it: chmod 600 it");
+                    + " contains the cluster secret and is readable by all users; restrict it with chmod 600");
             }
         } catch (final IOException | UnsupportedOperationException ex) {
-            LOGGER.warn("can't tell who may read " + configFile + ": " + ex);
+            LOGGER.warn("cannot check the permissions of " + configFile + ": " + ex);
         }
     }
 

@@ -44,17 +44,19 @@ public final class SiteBeginning {
                     journal.chain()).write(config.directory());
             }
         } catch (final IOException ex) {
-            throw new EverbookException("can't begin " + config.directory() + " with " + exchange + ": " + ex, ex);
+            throw new EverbookException("cannot initialise " + config.directory() + " from " + exchange + ": " + ex,
+                ex);
         }
     }
 
     private static void requireSameEngine(final EngineConfig own, final Path file) throws IOException {
         final EngineConfig kept = EngineConfig.ofCanonical(Files.readString(file));
         if (!kept.isAmongSites()) {
-            throw new EverbookException(file.getParent() + " didn't run with the rules of sites, as 'serve' does");
+            throw new EverbookException(file.getParent() + " was not written in the mode that sites require; use an"
+                + " exchange that 'everbook serve' created");
         }
         if (!kept.canonical().equals(own.canonical())) {
-            throw new EverbookException("the site's engine.* settings must be those of " + file + ":\n"
+            throw new EverbookException("the site's engine.* settings must match those in " + file + ":\n"
                 + kept.canonical());
         }
     }

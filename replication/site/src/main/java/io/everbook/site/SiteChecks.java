@@ -35,7 +35,7 @@ final class SiteChecks {
         requireSet("cluster.secret", config.clusterSecret());
         standbys(config, config.standbys());
         SiteMember.check(KnownSites.configured(config), config.member(), config.name());
-        require(hasParticipants, "no auth.<participant> is set: nobody could connect");
+        require(hasParticipants, "no auth.<participant> is set, so no client could connect; set at least one");
     }
 
     private static void standbys(final SiteConfig config, final StandbySettings standbys) {
@@ -55,7 +55,7 @@ final class SiteChecks {
         must("standby.catchUp", standbys.catchUp(), standbys.catchUp() > 0, "at least 1");
         for (final String source : standbys.sources()) {
             require(!source.equals(config.name()) && sites.stream().anyMatch(s -> s.name().equals(source)),
-                "standby.sources: there is no other site " + source);
+                "standby.sources: " + source + " is not the name of another site");
         }
     }
 

@@ -494,7 +494,7 @@ public final class SiteConfig {
     }
 
     private <T> T open(final T value) {
-        SiteChecks.require(agreement == null, "the site's configuration is concluded and can't change");
+        SiteChecks.require(agreement == null, "the site's configuration is concluded and cannot be changed");
         return value;
     }
 }

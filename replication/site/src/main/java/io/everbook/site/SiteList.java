@@ -89,13 +89,14 @@ public record SiteList(int number, List<SiteMember> sites) {
         for (final SiteMember site : others) {
             Stream.concat(Stream.of("the id " + site.id(), "the name " + site.name()), site.endpoints().distinct())
                 .filter(each -> !taken.add(each)).findFirst().ifPresent(each -> {
-                    throw new EverbookException(site.name() + " can't have " + each + ": another site has");
+                    throw new EverbookException(site.name() + " cannot have " + each + ": another site already uses"
+                        + " it");
                 });
         }
         final SiteList next = new SiteList(number + 1, others);
         if (next.text().length > LENGTH_MAX) {
-            throw new EverbookException("these " + others.size() + " sites take more than " + LENGTH_MAX
-                + " bytes to write, which is the most: take some off the list first");
+            throw new EverbookException("the list of " + others.size() + " sites exceeds the limit of " + LENGTH_MAX
+                + " bytes; remove some sites first");
         }
         return next;
     }

@@ -87,7 +87,8 @@ public record SiteMember(
         try {
             return Integer.parseInt(text);
         } catch (final NumberFormatException ex) {
-            throw new EverbookException("cluster.members: '" + text + "' is no member id, in '" + member + "'", ex);
+            throw new EverbookException("cluster.members: '" + text + "' is not a valid member id in '" + member + "'",
+                ex);
         }
     }
 
@@ -120,13 +121,13 @@ public record SiteMember(
         final Set<Integer> ids = new HashSet<>();
         for (final SiteMember each : members) {
             if (!ids.add(each.id)) {
-                throw new EverbookException("cluster.members: id " + each.id + " comes twice");
+                throw new EverbookException("cluster.members: id " + each.id + " is used twice");
             }
         }
         final String name = find(members, self).name;
         if (!name.equals(selfName)) {
             throw new EverbookException(
-                "site.name=" + selfName + " but cluster.members calls member " + self + " " + name);
+                "site.name=" + selfName + ", but the name of member " + self + " in cluster.members is " + name);
         }
     }
 

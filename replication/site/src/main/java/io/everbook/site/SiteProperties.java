@@ -198,7 +198,7 @@ public final class SiteProperties {
         try {
             return SiteDurability.valueOf(value);
         } catch (final IllegalArgumentException ex) {
-            throw new EverbookException("durability=" + value + " is neither MEMORY_QUORUM nor DISK_QUORUM", ex);
+            throw new EverbookException("durability=" + value + " must be MEMORY_QUORUM or DISK_QUORUM", ex);
         }
     }
 
@@ -206,14 +206,14 @@ public final class SiteProperties {
         try {
             return JournalCycle.valueOf(value);
         } catch (final IllegalArgumentException ex) {
-            throw new EverbookException("journal.cycle=" + value + " is none of DAILY, HOURLY and MINUTELY", ex);
+            throw new EverbookException("journal.cycle=" + value + " must be DAILY, HOURLY or MINUTELY", ex);
         }
     }
 
     /** Files that say anything else have always been taken. */
     private static boolean flag(final String key, final String value) {
         if (!value.matches("(?i)true|false")) {
-            LOGGER.warn(key + "=" + value + " is neither true nor false, and counts as false");
+            LOGGER.warn(key + "=" + value + " is neither true nor false and is treated as false");
         }
         return Boolean.parseBoolean(value);
     }
@@ -228,11 +228,11 @@ public final class SiteProperties {
         try {
             return Integer.parseInt(value);
         } catch (final NumberFormatException ex) {
-            throw new EverbookException(key + ": '" + value + "' is no whole number", ex);
+            throw new EverbookException(key + ": '" + value + "' is not a valid integer", ex);
         }
     }
 
     private static EverbookException unknown(final String key) {
-        return new EverbookException("the configuration has an unknown key, " + key);
+        return new EverbookException("the configuration has an unknown key: " + key);
     }
 }

@@ -39,8 +39,9 @@ public final class SiteRepair {
         try (SiteDirectory directory = SiteDirectory.open(config.directory())) {
             final long last = lastSequence(directory.journal());
             if (sequence <= last) {
-                throw new EverbookException("the command at sequence " + sequence + " is decided in the journal of "
-                    + config.name() + ", which goes to " + last + ": only one that no site could decide is skipped");
+                throw new EverbookException("the command at sequence " + sequence + " is already decided in the"
+                    + " journal of " + config.name() + ", which ends at " + last + "; only a command that no site"
+                    + " could decide can be quarantined");
             }
             return new Quarantined(
                 config.quarantine().add(config.directory(), sequence, reason),
@@ -64,7 +65,7 @@ public final class SiteRepair {
             }
             return false;
         } catch (final IOException ex) {
-            throw new EverbookException("can't read " + failures + ": " + ex, ex);
+            throw new EverbookException("cannot read " + failures + ": " + ex, ex);
         }
     }
 }

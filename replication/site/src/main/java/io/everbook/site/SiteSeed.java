@@ -76,9 +76,9 @@ public final class SiteSeed {
         public void require(final long atSequence, final long atChain) {
             if (atSequence == sequence && atChain != chain) {
                 throw new EverbookException(Category.FATAL,
-                    "the site was seeded from " + peer + ", and at sequence " + sequence
-                    + " its chain is 0x" + Long.toHexString(atChain) + ", that of " + peer + " was 0x"
-                    + Long.toHexString(chain) + "; compare all sites with ./everbook status and journal diff");
+                    "the site was seeded from " + peer + ", but at sequence " + sequence + " its chain is 0x"
+                    + Long.toHexString(atChain) + " and the chain of " + peer + " was 0x" + Long.toHexString(chain)
+                    + "; compare all sites with 'everbook status' and 'everbook journal diff'");
             }
         }
     }
@@ -102,16 +102,17 @@ public final class SiteSeed {
             requireEmpty(config.directory());
         }
         if (status == null || !status.notReady().isEmpty()) {
-            throw new EverbookException("can't seed from " + peer + ": "
-                + (status == null ? "it doesn't answer" : "it is not ready: " + status.notReady()));
+            throw new EverbookException("cannot seed from " + peer + ": " + (status == null ? "it does not respond"
+                : "it is not ready: " + status.notReady()));
         }
         final SiteList list = SiteList.toldBy(status);
         if (list.number() > 0 && !list.has(config.self())) {
-            throw new EverbookException("can't seed from " + peer + ": it doesn't list " + config.name()
-                + ". A new site starts without --seed-from, and 'everbook replace' lists it");
+            throw new EverbookException("cannot seed from " + peer + ": it does not list " + config.name()
+                + ". Start a new site without --seed-from, and add it with 'everbook replace'");
         }
         if (status.members(config).contains(config.self()) && status.standby() != null) {
-            throw new EverbookException("can't seed a member from " + peer + ": a standby has no log");
+            throw new EverbookException("cannot seed a member from " + peer + ": a standby has no log; seed from"
+                + " another member");
         }
         if (isOver(config.directory(), status.generation())) {
             keepAsEvidence(config.directory(), status.generation());
@@ -139,9 +140,9 @@ public final class SiteSeed {
             for (final Path file : files) {
                 Files.move(file, evidence.resolve(file.getFileName()));
             }
-            LOGGER.warn("what this site held is kept in " + evidence);
+            LOGGER.warn("this site's previous files are kept in " + evidence);
         } catch (final IOException ex) {
-            throw new EverbookException("can't put what " + directory + " holds aside: " + ex, ex);
+            throw new EverbookException("cannot move the contents of " + directory + " aside: " + ex, ex);
         }
     }
 
@@ -169,7 +170,7 @@ public final class SiteSeed {
             return new Promise(words[0], Long.parseLong(words[1]), Long.parseUnsignedLong(words[2], 16),
                 Long.parseLong(words[3]), Long.parseLong(words[4]), words.length > 5 ? Integer.parseInt(words[5]) : 0);
         } catch (final IOException | RuntimeException ex) {
-            throw new EverbookException("can't read " + file + ": " + ex + "; remove it", ex);
+            throw new EverbookException("cannot read " + file + ": " + ex + "; remove it", ex);
         }
     }
 
@@ -177,11 +178,12 @@ public final class SiteSeed {
         try {
             final List<Path> found = own(directory);
             if (!found.isEmpty()) {
-                throw new EverbookException("the site's directory " + directory + " is not empty, it holds "
-                    + found.get(0).getFileName() + ": move it away, as evidence, or start without --seed-from");
+                throw new EverbookException("the site's directory " + directory + " is not empty (it contains "
+                    + found.get(0).getFileName() + "); move it away and keep it as evidence, or start without"
+                    + " --seed-from");
             }
         } catch (final IOException ex) {
-            throw new EverbookException("can't read " + directory + ": " + ex, ex);
+            throw new EverbookException("cannot read " + directory + ": " + ex, ex);
         }
     }
 
@@ -193,7 +195,7 @@ public final class SiteSeed {
                     + status.logStart() + " " + status.commitPosition()
                 + " " + status.generation() + "\n");
         } catch (final IOException ex) {
-            throw new EverbookException("can't write into " + directory + ": " + ex, ex);
+            throw new EverbookException("cannot write to " + directory + ": " + ex, ex);
         }
     }
 }

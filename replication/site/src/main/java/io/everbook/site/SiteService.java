@@ -260,7 +260,7 @@ public final class SiteService implements ClusteredService {
     public void onTakeSnapshot(final ExclusivePublication snapshotPublication) {
         try {
             if (state.standing().isEnding()) {
-                throw new EverbookException("the generation has ended before the snapshot: start the site again");
+                throw new EverbookException("the generation ended before the snapshot was taken; restart the site");
             }
             final ServiceSnapshot snapshot = records.snapshot(cluster.logPosition(), nextConnection);
             snapshot.publish(snapshotPublication, cluster.idleStrategy());
@@ -301,7 +301,7 @@ public final class SiteService implements ClusteredService {
                 records = null;
             }
         } catch (final Throwable ex) {
-            fail("the end", ex);
+            fail("the shutdown", ex);
         }
     }
 
@@ -427,9 +427,9 @@ public final class SiteService implements ClusteredService {
                 throw ex;
             }
             throw new EverbookException(Category.FATAL,
-                "the command at sequence " + records.sequence() + " could not be"
-                + " decided: " + ex + ". If every site halts at it, have it skipped on every site, and start them: "
-                + "./everbook quarantine --config FILE --sequence " + records.sequence() + " --reason TEXT", ex);
+                "the command at sequence " + records.sequence() + " could not be decided: " + ex
+                + ". If every site halts at this command, quarantine it on every site and restart them: ./everbook"
+                + " quarantine --config FILE --sequence " + records.sequence() + " --reason TEXT", ex);
         }
     }
 

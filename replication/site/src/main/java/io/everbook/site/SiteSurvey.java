@@ -49,7 +49,7 @@ public final class SiteSurvey implements AutoCloseable {
             inquiry.showing(config.clusterSecret()::forRequest);
         } catch (final RuntimeException ex) {
             close();
-            throw new EverbookException("the sites can't be asked from " + ownHost + ": " + ex.getMessage(), ex);
+            throw new EverbookException("cannot query the sites from " + ownHost + ": " + ex.getMessage(), ex);
         }
     }
 
@@ -76,7 +76,8 @@ public final class SiteSurvey implements AutoCloseable {
      */
     public int poll() {
         if (aeron.isClosed()) {
-            throw new EverbookException("the survey stood still for so long that its media driver gave it up");
+            throw new EverbookException("the status survey stalled for so long that the media driver closed its Aeron"
+                + " client");
         }
         final long nowNs = System.nanoTime();
         if (nowNs - nextNs >= 0) {

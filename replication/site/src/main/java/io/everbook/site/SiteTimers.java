@@ -57,7 +57,8 @@ public final class SiteTimers {
         for (final Map.Entry<String, Long> timer : milliseconds.entrySet()) {
             if (!merged.containsKey(timer.getKey())) {
                 throw new EverbookException(
-                    "timers." + timer.getKey() + " is no timer; there are " + new TreeSet<>(merged.keySet()));
+                    "timers." + timer.getKey() + " is not a known timer; expected one of "
+                        + new TreeSet<>(merged.keySet()));
             }
             merged.put(timer.getKey(), timer.getValue());
         }

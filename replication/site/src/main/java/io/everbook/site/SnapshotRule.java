@@ -23,7 +23,7 @@ public record SnapshotRule(long intervalMs, int keep) {
     public SnapshotRule {
         if (intervalMs != 0 && intervalMs < INTERVAL_MIN_MS || keep < 2) {
             throw new EverbookException("snapshot.interval=" + intervalMs + " must be 0 or at least " + INTERVAL_MIN_MS
-                + ", snapshot.keep=" + keep + " at least 2");
+                + ", and snapshot.keep=" + keep + " must be at least 2");
         }
     }
 }

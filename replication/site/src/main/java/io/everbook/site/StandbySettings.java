@@ -41,7 +41,7 @@ public record StandbySettings(
 
     private static boolean isSecond(final String key, final String value, final String first, final String second) {
         if (!value.equalsIgnoreCase(first) && !value.equalsIgnoreCase(second)) {
-            throw new EverbookException(key + "=" + value + " is neither " + first + " nor " + second);
+            throw new EverbookException(key + "=" + value + " must be " + first + " or " + second);
         }
         return value.equalsIgnoreCase(second);
     }

@@ -115,10 +115,10 @@ public final class Switchover implements AutoCloseable {
         final Map<Integer, PeerStatus> before = states();
         final PeerStatus leader = before.values().stream().filter(PeerStatus::leads)
             .max((a, b) -> Long.compare(a.epoch(), b.epoch()))
-            .orElseThrow(() -> new EverbookException("no site says that it leads"));
+            .orElseThrow(() -> new EverbookException("no site reports that it is the leader"));
         final PeerStatus next = fit(before.get(idOf(target, leader.member())), target, leader);
         if (!pollUntil(() -> session.poll(System.nanoTime(), true), ANSWER_NS)) {
-            throw new EverbookException("the leader, " + leader.name() + ", lets no session in");
+            throw new EverbookException("the leader, " + leader.name() + ", did not accept a session");
         }
         holdNs = 0;
         newLeaderNs = 0;
@@ -133,7 +133,8 @@ public final class Switchover implements AutoCloseable {
 
     private Moved await(final PeerStatus leader, final PeerStatus next) {
         if (!awaitNewLeader() || !pollUntil(() -> leaderAfter(leader.epoch()) != null, ANSWER_NS)) {
-            throw new EverbookException("the leader, " + leader.name() + ", didn't move it; its log says why");
+            throw new EverbookException("the leader, " + leader.name() + ", did not complete the switchover; see its"
+                + " log for the reason");
         }
         final PeerStatus now = leaderAfter(leader.epoch());
         return new Moved(leader.name(), now.name(), now.member() == next.member(),
@@ -174,13 +175,13 @@ public final class Switchover implements AutoCloseable {
 
     private static PeerStatus fit(final PeerStatus target, final String name, final PeerStatus leader) {
         if (target == null) {
-            throw new EverbookException((name == null ? "the next site" : name) + " doesn't answer");
+            throw new EverbookException((name == null ? "the next site" : name) + " does not respond");
         }
         if (target.member() == leader.member()) {
-            throw new EverbookException(target.name() + " leads already");
+            throw new EverbookException(target.name() + " is already the leader");
         }
         if (!target.notReady().isEmpty()) {
-            throw new EverbookException(target.name() + " isn't ready: " + target.notReady());
+            throw new EverbookException(target.name() + " is not ready: " + target.notReady());
         }
         if (leader.sequence() - target.sequence() > MAX_LAG) {
             throw new EverbookException(target.name() + " is " + (leader.sequence() - target.sequence())

@@ -131,7 +131,7 @@ public enum TimerProfile {
                 return profile;
             }
         }
-        throw new EverbookException("timers.profile=" + name + " is none of " + Arrays.toString(values()));
+        throw new EverbookException("timers.profile=" + name + " must be one of " + Arrays.toString(values()));
     }
 
     Map<String, Long> milliseconds() {

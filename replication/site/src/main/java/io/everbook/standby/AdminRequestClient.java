@@ -95,12 +95,13 @@ final class AdminRequestClient implements AutoCloseable {
             ExclusivePublication to = toward(site)) {
             if (!holds(() -> preamble.test(to), REACH_NS)
                 || !holds(() -> send(to, answers.tryResolveChannelEndpointPort(), site, order), REACH_NS)) {
-                return new AdminRequest.Answer(false, site.name() + " can't be reached: nothing was done");
+                return new AdminRequest.Answer(false, site.name() + " cannot be reached; nothing was done");
             }
             final boolean isAnswered = holds(answers::isConnected, 2 * REACH_NS)
                 && holds(() -> answers.poll(assembler, Byte.MAX_VALUE) > 0 && answer != null, ANSWER_NS);
-            return isAnswered ? answer : new AdminRequest.Answer(false, site.name() + " doesn't answer: it has another"
-                + " secret, can't reach " + host + ", or has ended. It may have acted: see status");
+            return isAnswered ? answer : new AdminRequest.Answer(false, site.name() + " does not respond: it has a"
+                + " different cluster secret, cannot reach " + host + ", or has stopped. It may have carried out the"
+                + " request: see 'everbook status'");
         }
     }
 

@@ -90,7 +90,7 @@ public final class Drill {
         config.engine().requirePolicies();
         if (!Files.isDirectory(config.directory().resolve("journal"))) {
             throw new EverbookException(
-                "there is no journal in " + config.directory() + ": run it where the standby is");
+                "there is no journal in " + config.directory() + ": run the drill on the standby's machine");
         }
         final Path copy = config.directory().resolve("drill-" + ProcessHandle.current().pid());
         try {
@@ -100,7 +100,7 @@ public final class Drill {
             DrillMarker.write(config.directory(), proof.time);
             return proof;
         } catch (final IOException ex) {
-            throw new EverbookException("can't copy " + config.directory() + ": " + ex, ex);
+            throw new EverbookException("cannot copy " + config.directory() + ": " + ex, ex);
         } finally {
             IoUtil.delete(copy.toFile(), true);
         }
@@ -169,7 +169,8 @@ public final class Drill {
         final Map<Boolean, List<SiteMember>> voting = config.sites().stream().map(moved)
             .collect(Collectors.partitioningBy(site -> votes(site.id(), generation)));
         if (votes(config.member(), generation)) {
-            throw new EverbookException(config.name() + " is a member: 'switchover --drill' proves those");
+            throw new EverbookException(config.name() + " is a member; test members with 'everbook switchover"
+                + " --drill'");
         }
         return new SiteConfig().name(config.name()).member(config.member()).directory(copy)
             .aeronDirectory(config.aeronDirectory() + "-" + copy.getFileName())

@@ -125,7 +125,7 @@ public final class Replacement {
         sites.sees(() -> sites.trouble(sites.listed()).isEmpty(), ANSWERS);
         requireWell(SiteSet.NONE);
         require(sites.leader().orElseThrow().logicVersion() >= SiteList.LOGIC_VERSION,
-            "that needs logic version " + SiteList.LOGIC_VERSION + "; run 'everbook upgrade commit'");
+            "replacing sites requires logic version " + SiteList.LOGIC_VERSION + "; run 'everbook upgrade commit'");
         final Plan plan = change.plan(sites.list(), sites.members());
         require(plan.members().stream().allMatch(site -> site.id() < Epoch.SITES),
             "only sites with ids up to " + (Epoch.SITES - 1) + " can vote in a new generation");
@@ -148,10 +148,11 @@ public final class Replacement {
     }
 
     private void awaitStart(final SiteMember site) {
-        require(sites.sees(() -> sites.of(site).isPresent(), wait), site.name() + " doesn't answer at " + site.inquiry()
-            + " as site " + site.id() + " with the sites' secret. Start it, and run the same again");
+        require(sites.sees(() -> sites.of(site).isPresent(), wait), site.name() + " does not respond at "
+            + site.inquiry() + " as site " + site.id() + " with the cluster secret. Start it, and run the command"
+            + " again");
         require(sites.of(site).orElseThrow().name().equals(site.name()),
-            "the site at " + site.inquiry() + " isn't called " + site.name());
+            "the site at " + site.inquiry() + " is not named " + site.name());
         requireAlike(site);
     }
 
@@ -160,7 +161,7 @@ public final class Replacement {
         while (!sites.sees(() -> sites.trouble(plan.coming()).isEmpty(), PROGRESS)) {
             requireWell(plan.staying());
             require(System.nanoTime() - startNs < wait.toNanos(),
-                sites.trouble(plan.coming()) + ". Run the same again to go on");
+                sites.trouble(plan.coming()) + ". Run the command again to continue");
             told.catchingUp(plan.coming());
         }
     }
@@ -169,7 +170,8 @@ public final class Replacement {
         requireWell(members);
         final SiteSet before = sites.members();
         if (!before.isSameAs(members)) {
-            require(!members.isEmpty(), "an only member can't move: have another one come in its place");
+            require(!members.isEmpty(), "the only member cannot change its address; replace it with a new site"
+                + " instead");
             publish(sites.listed(), members);
             final PromotionReport report = ask(members.stream().filter(before::has).findFirst()
                 .orElse(members.all().get(0)), new AdminRequest(StandbyAction.MOVE, members.bits(), false, false,
@@ -197,7 +199,7 @@ public final class Replacement {
     private void dismiss(final Plan plan) {
         requireWell(plan.members());
         require(sites.members().isSameAs(plan.members()),
-            sites.members() + " vote by now: somebody else changes the sites");
+            sites.members() + " are now the members: another request is changing the sites");
         if (!plan.keeps() && !plan.leaving().isEmpty()) {
             publish(sites.listed().without(plan.leaving()), plan.members());
             told.dismissed(plan.leaving());
@@ -216,8 +218,9 @@ public final class Replacement {
                         .isPresent())
                     .findFirst().ifPresent(site -> await(() -> orders.changeList(site, next, mandate)));
                 require(orders.tell(sites.listed().with(wanted).all(), next,
-                    () -> sites.look(() -> sites.have(mustHear, next))), "not all of " + mustHear + " took the new"
-                    + " list of sites: one is gone, or somebody else changes it. Run the same again");
+                    () -> sites.look(() -> sites.have(mustHear, next))), "not all of " + mustHear
+                        + " accepted the new list of sites: a site is down, or another request is changing the list."
+                        + " Run the command again");
             }
         }
     }
@@ -230,7 +233,8 @@ public final class Replacement {
     private void requireAlike(final SiteMember site) {
         sites.of(site).stream().flatMap(status -> SiteRules.differences(config, status).stream())
             .filter(each -> !each.key().startsWith("cluster.member.")).findFirst().ifPresent(each -> {
-                throw new EverbookException(each.what() + ": all sites need the same settings for that");
+                throw new EverbookException(each.what() + ": all sites must have the same settings before sites are"
+                    + " replaced");
             });
     }
 }

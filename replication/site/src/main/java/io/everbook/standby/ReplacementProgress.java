@@ -20,21 +20,21 @@ final class ReplacementProgress {
     }
 
     void planned(final Plan plan) {
-        lines.accept(sites.members() + " vote, and " + plan.members() + " are to");
+        lines.accept(sites.members() + " are the current members; the new members will be " + plan.members());
     }
 
     void howToStart(final SiteSet unlisted) {
         final SiteSet standbys = sites.listed().with(unlisted).without(sites.members());
         unlisted.stream().forEach(site -> lines.accept(sites.listed().has(site)
-            ? "end " + site.name() + ", write it as " + SiteMember.renderAll(List.of(site))
-                + " in its own file, and start it there with its directory"
-            : "on the machine of " + site.name() + ", with a copy of a site's file: everbook init --site " + site.name()
-                + " --like FILE --members \"" + sites.members().render() + "\" --standbys \"" + standbys.render()
-                + "\", and start it"));
+            ? "stop " + site.name() + ", list it as " + SiteMember.renderAll(List.of(site))
+                + " in its own configuration file, and start it at the new address with its existing directory"
+            : "on the machine of " + site.name() + ", with a copy of another site's configuration file, run: everbook"
+                + " init --site " + site.name() + " --like FILE --members \"" + sites.members().render()
+                + "\" --standbys \"" + standbys.render() + "\", and start it"));
     }
 
     void listed(final SiteSet come) {
-        lines.accept(come + " listed, without a vote. The way back: --site " + come);
+        lines.accept(come + " added to the list without a vote. To undo: --site " + come);
     }
 
     void catchingUp(final SiteSet coming) {
@@ -48,7 +48,7 @@ final class ReplacementProgress {
     }
 
     void dismissed(final SiteSet left) {
-        lines.accept(left + " taken off the list: end there what still runs");
+        lines.accept(left + " taken off the list: stop any processes that still run there");
     }
 
     void done() {
@@ -56,8 +56,7 @@ final class ReplacementProgress {
     }
 
     private static String wayBack(final SiteSet came, final SiteSet left) {
-        return ". The way back:" + (came.isEmpty() ? "" : " --site " + came)
-            + (left.isEmpty() ? "" : " --with " + left);
+        return ". To undo:" + (came.isEmpty() ? "" : " --site " + came) + (left.isEmpty() ? "" : " --with " + left);
     }
 
     private static long sequence(final Optional<PeerStatus> status) {

@@ -85,13 +85,13 @@ final class ReplacementStatusPoller implements AutoCloseable {
 
     /** Why there is no leader with all these sites ready; empty if there is. */
     String trouble(final SiteSet sites) {
-        return leader().isEmpty() ? "no site leads" : sites.stream().filter(site -> !notReady(site).isEmpty())
-            .map(site -> site.name() + " isn't ready: " + notReady(site)).collect(Collectors.joining("; "));
+        return leader().isEmpty() ? "there is no leader" : sites.stream().filter(site -> !notReady(site).isEmpty())
+            .map(site -> site.name() + " is not ready: " + notReady(site)).collect(Collectors.joining("; "));
     }
 
     private String notReady(final SiteMember site) {
         return of(site).map(status -> status.notReady().isEmpty() && status.standby() != null && !status.caughtUp()
-            ? "catching up" : status.notReady()).orElse("no answer");
+            ? "catching up" : status.notReady()).orElse("no response");
     }
 
     @Override

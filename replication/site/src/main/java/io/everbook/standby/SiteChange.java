@@ -53,7 +53,7 @@ public final class SiteChange {
      */
     public SiteChange with(final String site) {
         final Matcher parts = SITE.matcher(site.strip());
-        Plan.require(parts.matches(), "a site that comes is NAME@ADDRESS:PORT, and not '" + site + "'");
+        Plan.require(parts.matches(), "a new site must be given as NAME@ADDRESS:PORT, but was '" + site + "'");
         coming.add(parts);
         return this;
     }
@@ -86,7 +86,7 @@ public final class SiteChange {
 
     /** What is left to do, where the exchange has these sites and members. */
     Plan plan(final SiteList list, final SiteSet members) {
-        Plan.require(!leaving.isEmpty() || !coming.isEmpty(), "name a site that leaves, or one that comes");
+        Plan.require(!leaving.isEmpty() || !coming.isEmpty(), "name at least one site to remove or to add");
         final List<SiteMember> resolved = new ArrayList<>();
         coming.forEach(site -> resolved.add(resolve(site, list, new SiteSet(resolved))));
         final SiteSet come = new SiteSet(resolved);
@@ -94,8 +94,8 @@ public final class SiteChange {
         final SiteSet vote = members.without(leave).without(come).with(areStandbys ? SiteSet.NONE : come);
         final int votes = vote.all().size();
         Plan.require(votes % 2 == 1 || vote.isSameAs(members), votes == 0
-            ? "no member would be left" : votes + " members survive no more losses than " + (votes - 1)
-            + ": name one more or one less, or have the new ones come as standbys");
+            ? "no member would be left" : votes + " members tolerate no more failures than " + (votes - 1)
+                + ": choose an odd number of members, or add the new sites as standbys");
         list.next(SiteSet.of(list).with(come).all());
         return new Plan(come, leave, vote, keeps);
     }
@@ -110,10 +110,10 @@ public final class SiteChange {
             : site.group(2) != null ? Integer.parseInt(site.group(2)) : freeId(SiteSet.of(list).with(others));
         Plan.require(id < Epoch.SITES, name + " needs an id up to " + (Epoch.SITES - 1));
         Plan.require(known != null || !SiteSet.of(list).has(id),
-            name + " can't have the id " + id + ": another site has");
+            name + " cannot have the id " + id + ": another site already uses it");
         final SiteMember wanted = parse(name, id, site.group(3));
         Plan.require(known == null || known.equals(wanted) || leaving.contains(name),
-            "there is a site " + name + " at other addresses; to move it, name it as leaving too");
+            "the site " + name + " already exists at other addresses; to move it, also name it as a site to remove");
         return wanted;
     }
 
@@ -121,7 +121,8 @@ public final class SiteChange {
         try {
             return SiteMember.parseAll(name + "=" + id + "@" + endpoint).get(0);
         } catch (final EverbookException ex) {
-            throw new EverbookException(name + "@" + endpoint + " has no IP address and port, with five ports behind",
+            throw new EverbookException(name + "@" + endpoint + " must have an IP address and the first of six"
+                + " consecutive ports",
                 ex);
         }
     }
@@ -135,6 +136,6 @@ public final class SiteChange {
 
     private static SiteMember listed(final SiteList list, final String name) {
         return list.find(name).orElseThrow(() -> new EverbookException(
-            "there is no site " + name + "; there are " + SiteSet.of(list)));
+            "there is no site " + name + "; the sites are " + SiteSet.of(list)));
     }
 }

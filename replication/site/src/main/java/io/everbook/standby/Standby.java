@@ -48,7 +48,7 @@ public final class Standby {
      */
     public static Site launch(final SiteConfig config) {
         if (!config.standbys().isStandby()) {
-            throw new EverbookException(config.name() + " is a member: site.role=STANDBY makes a standby");
+            throw new EverbookException(config.name() + " is a member; set site.role=STANDBY to run a standby");
         }
         return Site.launch(config);
     }
@@ -122,7 +122,7 @@ public final class Standby {
         final List<String> waiting = statuses().filter(each -> each.notReady().startsWith("OUTAGE"))
             .map(PeerStatus::name).toList();
         if (waiting.isEmpty()) {
-            throw new EverbookException("no member says that it waits for a standby");
+            throw new EverbookException("no member reports that it is waiting for a standby");
         }
         waiting.forEach(name -> ask(find(name), order));
         return waiting;
@@ -130,7 +130,7 @@ public final class Standby {
 
     static Attribution mandate(final String reason) {
         if (reason == null || reason.isBlank()) {
-            throw new EverbookException("why? Give a reason, which stands in the log");
+            throw new EverbookException("a reason is required; it is recorded in the log");
         }
         return new Attribution("", reason);
     }
@@ -152,7 +152,7 @@ public final class Standby {
             .toList();
         return config.sites().stream().filter(each -> !best.isEmpty() && each.id() == best.get(0).heir()).findFirst()
             .or(() -> best.stream().filter(each -> each.standby() != null).findFirst().map(each -> find(each.name())))
-            .orElseThrow(() -> new EverbookException("no standby answers"));
+            .orElseThrow(() -> new EverbookException("no standby responds"));
     }
 
     private Stream<PeerStatus> statuses() {
@@ -162,7 +162,8 @@ public final class Standby {
     private int bit(final String name) {
         final int id = find(name).id();
         if (id >= Epoch.SITES) {
-            throw new EverbookException(name + " has the id " + id + ": only sites up to 31 can come to vote");
+            throw new EverbookException(name + " has the id " + id + ": only sites with ids up to 31 can become"
+                + " members");
         }
         return 1 << id;
     }

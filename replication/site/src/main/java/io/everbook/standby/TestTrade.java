@@ -54,7 +54,7 @@ final class TestTrade implements EventListener, ClientObserver {
                 new DefineInstrument().instrument(ID).priceRange(1, 1).quantityRange(1, 1)))
             .or(() -> send(ID, ID, secret, List.of(order(Side.BUY))))
             .or(() -> send(ID, ID - 1, secret, List.of(order(Side.SELL), new MassCancel().instrument(ID))))
-            .orElseGet(() -> hasTraded ? "" : "both orders were accepted, and didn't meet");
+            .orElseGet(() -> hasTraded ? "" : "both orders were accepted but did not match");
     }
 
     private static NewOrder order(final Side side) {
@@ -83,8 +83,8 @@ final class TestTrade implements EventListener, ClientObserver {
         final IdleStrategy idle = new SleepingMillisIdleStrategy(1);
         for (final long startNs = System.nanoTime(); !condition.getAsBoolean(); idle.idle(client.poll())) {
             if (System.nanoTime() - startNs > PATIENCE_NS) {
-                throw new EverbookException("the copy leads, and doesn't answer session " + client.session() + ": "
-                    + lastState + ". Where auth.1 is revoked, a drill needs a key of the operator");
+                throw new EverbookException("the copy is the leader but does not respond to session " + client.session()
+                    + ": " + lastState + ". If auth.1 is revoked, a drill needs a key of the operator");
             }
         }
     }

@@ -55,7 +55,7 @@ class ConnectionAfterElectionTest {
             final Publication ingress = aeron.addExclusivePublication(
                 "aeron:udp?endpoint=" + sites.ingressEndpoint(leader), AeronCluster.Configuration.ingressStreamId());
             Deadline.await(15, () -> "the refusal of the other sender", () -> ingress.offer(buffer, 0, length) > 0
-                && sites.process(leader).err().contains("for the connection of"));
+                && sites.process(leader).err().contains("for another client's connection"));
         }
     }
 }

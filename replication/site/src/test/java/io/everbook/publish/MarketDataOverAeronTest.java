@@ -78,7 +78,7 @@ class MarketDataOverAeronTest {
 
     /** But that a subscriber was behind, as on a busy machine. */
     private void requireNoMessage() {
-        assertThat(rig.messages).allMatch(message -> message.contains("could not be sent at once"));
+        assertThat(rig.messages).allMatch(message -> message.contains("live packets have been dropped"));
     }
 
     private void requireTheEnginesBook(final MarketDataSubscriber... subscribers) {

@@ -116,7 +116,7 @@ class ReadersTest {
             }
         });
         assertThatThrownBy(() -> Readers.launch(config)).isInstanceOf(EverbookException.class)
-            .hasMessageContaining("readers run already in this process");
+            .hasMessageContaining("readers are already running in this process");
     }
 
     @Test
@@ -164,6 +164,7 @@ class ReadersTest {
         assertThat(ask(rig.ipc(), "2:two", 11)).isEqualTo(QueryResult.ANSWERED);
         synchronized (rig.messages) {
             assertThat(rig.messages).noneMatch(each -> each.contains("must be reopened"));
+            assertThat(rig.messages).noneMatch(each -> each.contains("is restarting"));
         }
     }
 }

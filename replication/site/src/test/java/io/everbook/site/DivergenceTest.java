@@ -26,14 +26,15 @@ class DivergenceTest {
             order(sites, 6, 13);
 
             assertThat(sites.process(0).awaitExit(20)).isEqualTo(1);
-            assertThat(sites.process(0).err()).contains(": this site differs from others: against beta, at seq")
+            assertThat(sites.process(0).err())
+            .contains(": this site has diverged from the other sites: compared with beta, at seq")
                 .contains("this site's chain is 0x").contains("--seed-from");
             sites.awaitLeader();
             order(sites, 7, 10);
             Journals.assertEqual(TestFlow.directories(sites, List.of(1, 2)), 12);
             assertThat(sites.directory(0).resolve("differs")).exists();
             assertThat(sites.directory(1).resolve("differs")).doesNotExist();
-            sites.succeeded("this site differs from others", "in a message, sequence=");
+            sites.succeeded("this site has diverged from the other sites", "in a message, sequence=");
         }
     }
 

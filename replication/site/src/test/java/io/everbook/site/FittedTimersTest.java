@@ -13,7 +13,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /** A leader that its machine holds up again and again is replaced by the first limits, and kept by those that fit. */
 @Tag(Suite.SYSTEM)
 class FittedTimersTest {
-    private static final Pattern WIDER = Pattern.compile("counts as lost after (500|1000) ms");
+    private static final Pattern WIDER = Pattern.compile("heartbeat timeout is now (500|1000) ms");
     private static final Pattern ELECTION = Pattern.compile("leader heartbeat timeout|inactive follower quorum");
 
     @Test

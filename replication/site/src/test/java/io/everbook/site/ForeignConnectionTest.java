@@ -26,7 +26,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 @Tag(Suite.SYSTEM)
 class ForeignConnectionTest {
     private static final int OPERATOR = 1;
-    private static final String REFUSED = "a message in it is for the connection of somebody else";
+    private static final String REFUSED = "the packet contains a message for another client's connection";
 
     @Test
     void shouldTakeNobodysWordForTheConnectionOfAnother() {

@@ -32,7 +32,7 @@ class GenerationsTest {
         assertThat(Generation.read(directory)).isEqualTo(PROMOTED);
 
         Files.writeString(directory.resolve("generation"), "");
-        assertThatThrownBy(() -> Generation.read(directory)).hasMessageContaining("names no generation");
+        assertThatThrownBy(() -> Generation.read(directory)).hasMessageContaining("does not describe a generation");
     }
 
     @Test
@@ -43,7 +43,7 @@ class GenerationsTest {
             Files.writeString(site.archive().resolve("0-0.rec"), "new");
             site.useLogOf(35);
 
-            assertThatThrownBy(() -> site.useLogOf(0)).hasMessageContaining("is of generation 35");
+            assertThatThrownBy(() -> site.useLogOf(0)).hasMessageContaining("belongs to generation 35");
             assertThat(directory.resolve("log-0/archive/0-0.rec")).hasContent("old");
             assertThat(site.archive().resolve("0-0.rec")).hasContent("new");
         }
@@ -56,10 +56,10 @@ class GenerationsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"site.role, STANDBY, is not among cluster.standbys", "site.role, BACKUP, neither MEMBER nor STANDBY",
+    @CsvSource({"site.role, STANDBY, is not among cluster.standbys", "site.role, BACKUP, must be MEMBER or STANDBY",
         "cluster.standbys, far=1@10.9.0.7:9000, needs an id", "cluster.standbys, far, cluster.standbys: expected",
-        "standby.sources, nobody, no other site nobody", "standby.catchUp, 0, at least 1",
-        "site.coldStart, HALT, neither CONTINUE nor OUTAGE"})
+        "standby.sources, nobody, nobody is not the name of another site", "standby.catchUp, 0, at least 1",
+        "site.coldStart, HALT, must be CONTINUE or OUTAGE"})
     void shouldNameWhatIsWrongWithAKey(final String key, final String value, final String message) {
         assertThatThrownBy(() -> SiteConfigTest.load(key, value)).hasMessageContaining(message);
     }

@@ -96,7 +96,7 @@ class HostedSiteTest {
             readers = isFirst ? readers : Readers.launch(own);
             site.close();
 
-            assertThatThrownBy(() -> Readers.launch(own)).hasMessageContaining("readers run already");
+            assertThatThrownBy(() -> Readers.launch(own)).hasMessageContaining("readers are already running");
             assertThat(reported).isNotDone();
         } finally {
             CloseHelper.closeAll(site, readers);

@@ -108,7 +108,7 @@ public class SiteConfigTest {
         "timers.heartbeat, 5, timers.heartbeat",
         "timers.heartbeatTimeout, 10, timers.heartbeatTimeout",
         "timers.profile, MAN, timers.profile=MAN",
-        "site.name, gamma, cluster.members calls member 1 beta",
+        "site.name, gamma, member 1 in cluster.members is beta",
         "site.member, 3, site.member=3",
         "site.idleUs, 0, site.idleUs=0",
         "engine.maxOrders, many, 'many'",
@@ -175,7 +175,7 @@ public class SiteConfigTest {
         assertThat(SiteConfig.load(file).agreement()).isEqualTo(load("site.dir", "/x").agreement());
 
         Files.writeString(secret, "one\ntwo\n");
-        assertThatThrownBy(() -> SiteConfig.load(file)).hasMessageContaining("must hold one line");
+        assertThatThrownBy(() -> SiteConfig.load(file)).hasMessageContaining("must contain one line");
     }
 
     @Test

@@ -36,7 +36,7 @@ class SnapshotTest {
             Files.writeString(sites.directory(2).resolve("running"), "an earlier boot");
             sites.start(2);
             sites.start(0);
-            sites.await(() -> "gamma waits", () -> sites.process(2).out().contains("a leader to answer"));
+            sites.await(() -> "gamma waits", () -> sites.process(2).out().contains("a leader to respond"));
             assertThat(sites.process(0).isReady()).isFalse();
             sites.start(1);
             ALL.forEach(sites::awaitReady);

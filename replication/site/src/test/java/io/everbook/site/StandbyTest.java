@@ -65,14 +65,14 @@ class StandbyTest {
         }
 
         assertThat(standby.awaitExit(20)).isOne();
-        assertThat(standby.err()).contains("this standby differs from its source at sequence");
+        assertThat(standby.err()).contains("this standby has diverged from its source at sequence");
         assertThat(TestFlow.trade(sites, "after", 2, 1)).hasSize(1);
         sites.process(0).kill();
         sites.start(DELTA, "plant", "DIVERGENT");
         sites.await(() -> "a standby", () -> sites.process(DELTA).role().equals("STANDBY"));
         assertThatThrownBy(() -> standby().promote(new Promotion("test")))
-            .hasMessageContaining("its last record is not that of its source");
-        sites.succeeded("in its duty");
+            .hasMessageContaining("its last record differs from that of its source");
+        sites.succeeded("in its duty cycle");
     }
 
     @Test
@@ -92,14 +92,14 @@ class StandbyTest {
         Stream.of(0, DELTA).forEach(sites::start);
         sites.awaitReady(DELTA);
         Journals.assertEqual(TestFlow.directories(sites, List.of(0, DELTA)), 1);
-        assertThat(sites.process(DELTA).err()).contains("is damaged", "behind a snapshot of alpha");
+        assertThat(sites.process(DELTA).err()).contains("is damaged", "after a snapshot from alpha");
 
         sites.process(0).kill();
         final Promotion promotion = new Promotion("test");
         assertThatThrownBy(() -> standby().person(Credentials.of("2:trader".getBytes(US_ASCII))).promote(promotion))
             .hasMessageContaining("a SYSTEM key of the operator");
         sites.set("cluster.secret", "guessed");
-        assertThatThrownBy(() -> standby().promote(promotion)).hasMessageContaining("another secret");
+        assertThatThrownBy(() -> standby().promote(promotion)).hasMessageContaining("different cluster secret");
         sites.set("cluster.secret", "between sites");
         assertThat(standby().promote(promotion).sessions()).last()
             .extracting(PromotionReport.Session::keptCommand).isEqualTo(5L);

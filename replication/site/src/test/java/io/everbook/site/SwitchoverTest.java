@@ -35,10 +35,10 @@ class SwitchoverTest {
                 assertThat(moved.moved()).isTrue();
                 assertThat(moved.from()).isEqualTo(NAMES.get(leader));
                 assertThat(moved.to()).isEqualTo(NAMES.get(target));
-                assertRefused(switchover, NAMES.get(target), "leads already");
+                assertRefused(switchover, NAMES.get(target), "is already the leader");
                 assertRefused(switchover, "delta", "there is no site delta");
                 sites.process(leader).kill();
-                assertRefused(switchover, NAMES.get(leader), NAMES.get(leader) + " doesn't answer");
+                assertRefused(switchover, NAMES.get(leader), NAMES.get(leader) + " does not respond");
                 assertThat(switchover.move(NAMES.get((leader + 1) % NAMES.size())).moved())
                     .as("between the two that are left").isTrue();
             }

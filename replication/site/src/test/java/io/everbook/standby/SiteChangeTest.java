@@ -34,20 +34,20 @@ class SiteChangeTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
-              |                                 | name a site that leaves
-        x     |                                 | there is no site x; there are a,b,c,oslo
+              |                                 | name at least one site
+        x     |                                 | there is no site x; the sites are a,b,c,oslo
         a     | x                               | there is no site x
-        a     |                                 | 2 members survive no more losses than 1
-              | d@10.0.0.5:9000                 | 4 members survive no more losses than 3
+        a     |                                 | 2 members tolerate no more failures than 1
+              | d@10.0.0.5:9000                 | 4 members tolerate no more failures than 3
         a b c |                                 | no member would be left
-        a     | d@example.org:9000              | has no IP address and port
-        a     | d@10.0.0.5:65533                | has no IP address and port
+        a     | d@example.org:9000              | must have an IP address
+        a     | d@10.0.0.5:65533                | must have an IP address
         a     | d@                              | NAME@ADDRESS:PORT
-        a     | d@10.0.0.2:9003                 | d can't have 10.0.0.2:9003
-        a     | d=1@10.0.0.5:9000               | d can't have the id 1
+        a     | d@10.0.0.2:9003                 | d cannot have 10.0.0.2:9003
+        a     | d=1@10.0.0.5:9000               | d cannot have the id 1
         a     | d=32@10.0.0.5:9000              | d needs an id up to 31
-        a     | b@10.0.0.5:9000                 | name it as leaving too
-              | d@10.0.0.5:9000 d@10.0.0.6:9000 | d can't have the name d
+        a     | b@10.0.0.5:9000                 | name it as a site to remove
+              | d@10.0.0.5:9000 d@10.0.0.6:9000 | d cannot have the name d
         """)
     void shouldRefuseWithTheCause(final String leaving, final String coming, final String cause) {
         assertThatThrownBy(() -> plan(leaving, coming, false)).hasMessageContaining(cause);

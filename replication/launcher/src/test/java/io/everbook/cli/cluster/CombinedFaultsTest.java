@@ -122,7 +122,7 @@ class CombinedFaultsTest {
             sites.start(site);
         }
 
-        awaitOutput(0, "site.acceptLostTail, which counts again after one start without it");
+        awaitOutput(0, "site.acceptLostTail, which takes effect again after one start without it");
         assertThat(at(DELTA, "promote --reason test")).endsWith("exit 0");
         order();
         assertThat(losses).isEmpty();

@@ -24,7 +24,7 @@ class DrillTest {
     private static final Pattern MOVED =
         Pattern.compile("\"from\":\"(\\w+)\",\"to\":\"(\\w+)\",\"moved\":true,\"gapMs\":[0-9.]+,\"epoch\":(\\d+)");
     private static final String REFUSED = "\"moved\":false,\"refused\":\"";
-    private static final String GONE = "doesn't answer";
+    private static final String GONE = "does not respond";
     private static final int TRIES = 5;
 
     @TempDir

@@ -101,7 +101,8 @@ class ReplaceCommandTest {
 
     private void nothingChangesUntilTheNewSiteRuns() {
         assertThat(at(1, withDelta + " --wait 1")).contains(
-            "everbook init --site delta", "--standbys \"" + deltaAsStandby + '"', "delta doesn't answer", "exit 1");
+            "everbook init --site delta", "--standbys \"" + deltaAsStandby + '"',
+            "delta does not respond", "exit 1");
         assertThat(sites.directory(1).resolve("sites")).doesNotExist();
     }
 
@@ -110,7 +111,7 @@ class ReplaceCommandTest {
         sites.set("cluster.standbys", "");
 
         assertThat(at(1, withDelta + " --reason bankrupt")).containsSubsequence(
-            "delta listed", "beta,gamma,delta vote from sequence", "alpha taken off the list", "exit 0");
+            "delta added", "beta,gamma,delta vote from sequence", "alpha taken off the list", "exit 0");
         aCommandIsDecided();
         assertThat(at(0, "status")).contains("delta", "exit 0").doesNotContain("alpha");
         sites.await(() -> "the members to watch delta", () -> at(1, "status --json").contains("roundTripUsTo" + DELTA));

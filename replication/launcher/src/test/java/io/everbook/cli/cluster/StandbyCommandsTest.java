@@ -114,7 +114,8 @@ class StandbyCommandsTest {
 
     private void standbysFollowAndServeReaders() {
         assertThat(order()).isEqualTo(Reason.NONE);
-        awaitStatus("could be promoted; promotion never proven", "epsilon follows delta", "has the right", "exit 0");
+        awaitStatus("could be promoted; promotion never proven", "epsilon follows delta",
+            "holds the promotion right", "exit 0");
         open.push(Readers.launch(ReadersConfig.of(SiteConfig.load(sites.writeConfig(DELTA)),
             Set.of(ReaderKind.OUTCOMES, ReaderKind.MARKET_DATA)).conclude()));
         assertThat(askOutcome(1)).isEqualTo(OutcomeStatus.NEW);
@@ -131,7 +132,7 @@ class StandbyCommandsTest {
     private void theRightIsPassedOn() {
         assertThat(at(EPSILON, "standby pass --site epsilon --to epsilon --reason mine")).contains("only delta");
         assertThat(at(0, "standby pass --to epsilon --reason nearer")).endsWith("exit 0");
-        assertThat(at(EPSILON, "promote --force --reason rash")).contains("leads, so the quorum isn't gone", "exit 1");
+        assertThat(at(EPSILON, "promote --force --reason rash")).contains("cluster still has a quorum", "exit 1");
     }
 
     private void theQuorumIsLost() {
@@ -142,7 +143,7 @@ class StandbyCommandsTest {
         Stream.of(DELTA, EPSILON).forEach(sites::start);
         awaitStatus("epsilon follows nobody", "delta follows nobody");
 
-        assertThat(at(DELTA, "promote --reason fire")).contains("has the right to be promoted, epsilon", "exit 1");
+        assertThat(at(DELTA, "promote --reason fire")).contains("holds the promotion right (epsilon)", "exit 1");
         assertThat(at(0, "promote --reason fire")).contains("generation 36: epsilon", "halted", "exit 0");
         assertThat(sites.directory(EPSILON).resolve("promotion-36.txt")).content().contains("keptCommand 1 ");
         assertThat(order()).isEqualTo(Reason.WRONG_STATE);

@@ -153,7 +153,7 @@ class ParticipantsCommandTest {
         done("alice", "participants limit 7 --connections 1 --messages 50");
         awaitRefused(client("desk", TRADER + 1));
         send(desk, 120);
-        assertThat(leadersLog()).contains("participant 7 has sent more than its 50 messages a second");
+        assertThat(leadersLog()).contains("participant 7 has exceeded its limit of 50 messages per second");
         assertThat(desk.nextEventNumber() - 1).as("an answer to each, once").isEqualTo(orders);
         done("alice", "participants limit 7");
     }
@@ -176,7 +176,7 @@ class ParticipantsCommandTest {
         final String target = TestCluster.NAMES.get((sites.awaitLeader() + 1) % TestCluster.NAMES.size());
         assertThat(run("switchover --config " + config + " --to " + target)).as("by the sites' secret")
             .contains("not moved");
-        assertThat(leadersLog()).contains("that takes the keys of two persons");
+        assertThat(leadersLog()).contains("requires dual control");
         assertThat(as("alice", "switchover --to " + target)).contains("AWAITS_APPROVAL", "exit 1");
         assertThat(as("bob", "switchover --to " + target)).contains(" leads; connections held");
     }

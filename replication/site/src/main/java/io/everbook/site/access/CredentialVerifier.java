@@ -41,7 +41,7 @@ public final class CredentialVerifier {
      */
     public record Verdict(ParticipantKey key, String refusal) {
         /** Not looked at; it may be shown again. */
-        public static final Verdict LATER = new Verdict(null, "too many wrong credentials came from there");
+        public static final Verdict LATER = new Verdict(null, "too many wrong credentials came from this address");
         private static final Verdict WRONG = new Verdict(null, "wrong credentials");
     }
 
@@ -113,7 +113,7 @@ public final class CredentialVerifier {
         }
         try {
             return CompletableFuture.supplyAsync(() -> braked(brake, source, timeNs, judge), checks)
-                .exceptionally(ex -> new Verdict(null, "its credentials can't be checked: " + ex));
+                .exceptionally(ex -> new Verdict(null, "the credentials cannot be checked: " + ex));
         } catch (final RejectedExecutionException full) {
             return CompletableFuture.completedFuture(Verdict.LATER);
         }
@@ -136,11 +136,11 @@ public final class CredentialVerifier {
             return Verdict.WRONG;
         }
         if (key.participant() != Genesis.SITES && !keys.holds(key, timeNs)) {
-            return keys == Keyring.UNKNOWN ? new Verdict(null, "the site doesn't know yet which keys are revoked")
+            return keys == Keyring.UNKNOWN ? new Verdict(null, "the site does not yet know which keys are revoked")
                 : refuse(key, key.isExpired(timeNs) ? "has expired" : "is revoked");
         }
         return Networks.hold(key.networks(), source) && Networks.hold(key.networks(), answeredAt)
-            ? new Verdict(key, null) : refuse(key, "is taken from " + key.networks() + " alone");
+            ? new Verdict(key, null) : refuse(key, "is accepted only from " + key.networks());
     }
 
     private static Verdict refuse(final ParticipantKey key, final String why) {

@@ -38,7 +38,7 @@ public final class Networks {
         try {
             return InetAddress.getByName(address).getAddress();
         } catch (final UnknownHostException ex) {
-            throw new EverbookException("'" + address + "' is no IP address", ex);
+            throw new EverbookException("'" + address + "' is not a valid IP address", ex);
         }
     }
 }

@@ -67,7 +67,7 @@ public final class Proofs {
         } catch (final IllegalArgumentException ex) {
             throw new EverbookException(name + " is not hexadecimal", ex);
         }
-        throw new EverbookException(name + " is not the 64 hexadecimal digits of " + what);
+        throw new EverbookException(name + " must be the 64 hexadecimal digits of " + what);
     }
 
     private static PublicKey key(final byte[] bytes) {
@@ -76,7 +76,7 @@ public final class Proofs {
         try {
             return KeyFactory.getInstance("Ed25519").generatePublic(new X509EncodedKeySpec(encoded));
         } catch (final GeneralSecurityException ex) {
-            throw new EverbookException("an Ed25519 public key can't be read: " + ex.getMessage(), ex);
+            throw new EverbookException("an Ed25519 public key cannot be read: " + ex.getMessage(), ex);
         }
     }
 

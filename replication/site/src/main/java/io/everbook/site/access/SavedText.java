@@ -57,7 +57,7 @@ public final class SavedText {
     public static String secret(final String what, final Path file) {
         final String secret = read(what, file).strip();
         if (!secret.matches("\\p{Print}+")) {
-            throw new EverbookException(what + " " + file + " must hold one line of printable ASCII");
+            throw new EverbookException(what + " " + file + " must contain one line of printable ASCII");
         }
         return secret;
     }
@@ -103,16 +103,16 @@ public final class SavedText {
         final List<String> doubts = new ArrayList<>();
         final boolean isSecret = key.matches(".*\\.secret(Also)?");
         if (earlier != null && !earlier.equals(value)) {
-            doubts.add(key + " is given twice, and the last counts");
+            doubts.add(key + " is set twice; the last value is used");
         }
         if (isSecret && !StandardCharsets.US_ASCII.newEncoder().canEncode(value)) {
-            doubts.add(key + " has characters outside ASCII, and each of them counts as '?'");
+            doubts.add(key + " has characters outside ASCII; each is treated as '?'");
         }
         if (!isSecret && COMMENTED.matcher(value).find()) {
-            doubts.add(key + " has a comment behind it, which counts as part of its value");
+            doubts.add(key + " is followed by a comment, which is treated as part of the value");
         }
         if (!isSecret && QUOTED.matcher(value).matches()) {
-            doubts.add(key + " has its value in quotes, which count as part of it");
+            doubts.add(key + " has its value in quotes, which are treated as part of the value");
         }
         return doubts;
     }
@@ -125,14 +125,14 @@ public final class SavedText {
         final boolean isWide = bytes.length > 1 && (bytes[0] | 1) == -1 && (bytes[0] ^ bytes[1]) == 1;
         final Charset charset = isWide ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8;
         final String lenient = new String(bytes, charset);
-        require(lenient.indexOf(0) < 0, "it has zero bytes, as in the encodings UTF-32 and UTF-16 without a byte order"
-            + " mark, or in a damaged file; save it as UTF-8");
+        require(lenient.indexOf(0) < 0, "it contains zero bytes, so it is damaged or its encoding is UTF-32, or UTF-16"
+            + " without a byte order mark; save it as UTF-8");
         try {
             return charset.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
         } catch (final CharacterCodingException ex) {
             final long line = lenient.substring(0, lenient.indexOf('\uFFFD') + 1).lines().count();
-            throw new IllegalArgumentException("line " + line + " is in another encoding than " + charset
-                + ", such as Latin-1 or Windows-1252; save it as UTF-8", ex);
+            throw new IllegalArgumentException("line " + line + " is not valid " + charset + " (its encoding may be"
+                + " Latin-1 or Windows-1252); save it as UTF-8", ex);
         }
     }
 
@@ -144,6 +144,6 @@ public final class SavedText {
 
     private static EverbookException unreadable(
         final String what, final Path file, final String why, final Exception cause) {
-        return new EverbookException("can't read " + what + " " + file + ": " + why, cause);
+        return new EverbookException("cannot read " + what + " " + file + ": " + why, cause);
     }
 }

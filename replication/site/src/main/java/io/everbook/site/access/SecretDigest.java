@@ -47,10 +47,11 @@ public final class SecretDigest {
                     iterations, HexFormat.of().parseHex(parts[1]), Proofs.bytes(name, parts[2], "a PBKDF2"));
             }
         } catch (final IllegalArgumentException ex) {
-            throw new EverbookException(name + " is not " + SLOW + "ITERATIONS:SALT:HASH, the last two in hexadecimal",
+            throw new EverbookException(name + " must be " + SLOW + "ITERATIONS:SALT:HASH with SALT and HASH in"
+                + " hexadecimal",
                 ex);
         }
-        throw new EverbookException(name + " is not " + SLOW + "ITERATIONS:SALT:HASH with " + ITERATIONS_MIN + " to "
+        throw new EverbookException(name + " must be " + SLOW + "ITERATIONS:SALT:HASH with " + ITERATIONS_MIN + " to "
             + ITERATIONS_MAX + " iterations");
     }
 

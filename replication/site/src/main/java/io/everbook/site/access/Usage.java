@@ -57,9 +57,10 @@ public final class Usage {
     public String refusal(final long timeNs) {
         final Quota now = quota;
         if (paidUntilNs.get() - timeNs > BURST_NS) {
-            return "participant " + participant + " has sent more than its " + now.messages() + " messages a second";
+            return "participant " + participant + " has exceeded its limit of " + now.messages()
+                + " messages per second";
         }
         return now.connections() > 0 && connections.get() >= now.connections()
-            ? "participant " + participant + " has all of its " + now.connections() + " connections" : null;
+            ? "participant " + participant + " has reached its limit of " + now.connections() + " connections" : null;
     }
 }

@@ -18,7 +18,7 @@ public record SbeLayout(int schemaId, int templateId, int blockLength, int[] tex
                 decoder.getField("BLOCK_LENGTH").getInt(null),
                 textsSince(decoder));
         } catch (final ReflectiveOperationException ex) {
-            throw new IllegalArgumentException(decoder + " decodes no message", ex);
+            throw new IllegalArgumentException(decoder + " is not an SBE message decoder", ex);
         }
     }
 

@@ -68,7 +68,7 @@ public final class AdaptiveTimeouts {
         final int needed = stepFor((long) (MARGIN * silenceNs));
         if (needed > own) {
             calmNs = nowNs - narrowedNs < calmNs ? Math.min(2 * calmNs, LONGEST_CALM_NS) : CALM_NS;
-            change(needed, "a member that lives was silent for " + TimerProfile.millis(silenceNs) + " ms");
+            change(needed, "a live member sent no heartbeat for " + TimerProfile.millis(silenceNs) + " ms");
         }
         if (needed >= own) {
             neededNs = nowNs;
@@ -80,7 +80,7 @@ public final class AdaptiveTimeouts {
         if (own > 0 && nowNs - neededNs >= calmNs) {
             neededNs = nowNs;
             narrowedNs = nowNs;
-            change(own - 1, "no member was silent for long in " + TimeUnit.NANOSECONDS.toMinutes(calmNs) + " min");
+            change(own - 1, "no heartbeat was late in the last " + TimeUnit.NANOSECONDS.toMinutes(calmNs) + " min");
         }
     }
 
@@ -93,9 +93,8 @@ public final class AdaptiveTimeouts {
     }
 
     private void change(final int step, final String why) {
-        errors.warn(why + ": from now on one counts as lost after "
-            + TimerProfile.millis(steps[step].heartbeatTimeoutNs()) + " ms, no longer after "
-            + TimerProfile.millis(steps[own].heartbeatTimeoutNs()));
+        errors.warn(why + ": the heartbeat timeout is now " + TimerProfile.millis(steps[step].heartbeatTimeoutNs())
+            + " ms (was " + TimerProfile.millis(steps[own].heartbeatTimeoutNs()) + " ms)");
         own = step;
     }
 }

@@ -113,7 +113,8 @@ public final class ConsensusSessions {
             AeronMethod.IS_CONNECTED.call(session, context.aeron(), nowNs);
         } catch (final RegistrationException ex) {
             context.countedErrorHandler().onError(new ClusterException(
-                "connection " + session.id() + " can't be told of its new leader: " + ex.getMessage(), Category.WARN));
+                "connection " + session.id() + " cannot be notified of the new leader: " + ex.getMessage(),
+                Category.WARN));
             return true;
         }
         final boolean done = !session.isOpen();

@@ -57,8 +57,8 @@ final class CutGuard implements FragmentHandler {
     private void warn() {
         if (warnedOf != told.leadershipTermId()) {
             warnedOf = told.leadershipTermId();
-            errors.warn("member " + told.leaderMemberId() + " told too late that term " + warnedOf
-                + " begins: the log isn't cut at " + told.nextTermBaseLogPosition());
+            errors.warn("member " + told.leaderMemberId() + " announced term " + warnedOf + " too late: the log is not"
+                + " truncated at " + told.nextTermBaseLogPosition());
         }
     }
 }

@@ -71,7 +71,7 @@ public final class JoinGuard {
             } else if (started && nowNs - sinceNs > LIMIT_NS) {
                 waiting = false;
                 abandoned.set(true);
-                throw new ClusterException("the log of a leader that is gone was not joined", Category.WARN);
+                throw new ClusterException("the log was not joined because its leader is gone", Category.WARN);
             }
             strategy.idle();
         }
@@ -109,7 +109,7 @@ public final class JoinGuard {
 
         private void check() {
             if (abandoned.get() && abandoned.compareAndSet(true, false)) {
-                throw new ClusterException("the election begins anew: its leader's log was not joined", Category.WARN);
+                throw new ClusterException("the election restarts: the leader's log was not joined", Category.WARN);
             }
         }
     }

@@ -51,7 +51,7 @@ final class StalledRecording {
         if (!isGivenUp) {
             isGivenUp = true;
             errors.warn("this site's disk has recorded nothing for " + TimerProfile.millis(nowNs - movedNs)
-                + " ms while others' have: it gives up the lead");
+                + " ms while other members made progress: the leader steps down");
         }
     }
 

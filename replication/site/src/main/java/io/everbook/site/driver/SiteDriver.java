@@ -80,7 +80,7 @@ public final class SiteDriver {
         try (DatagramChannel probe = DatagramChannel.open()) {
             return Math.min(SOCKET_BUFFER, probe.setOption(option, SOCKET_BUFFER).getOption(option));
         } catch (final IOException ex) {
-            throw new EverbookException("no UDP socket can be opened: " + ex, ex);
+            throw new EverbookException("cannot open a UDP socket: " + ex, ex);
         }
     }
 }

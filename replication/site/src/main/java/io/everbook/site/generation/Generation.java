@@ -53,7 +53,7 @@ public record Generation(
     public static Generation parse(final String where, final String text) {
         final Matcher field = FORM.matcher(text);
         if (!field.matches()) {
-            throw new EverbookException(where + " names no generation; copy the file of a site that is well");
+            throw new EverbookException(where + " does not describe a generation; copy the file from a healthy site");
         }
         return new Generation(Integer.parseInt(field.group(1)), Integer.parseUnsignedInt(field.group(2), 2),
             Long.parseLong(field.group(3)), Long.parseUnsignedLong(field.group(4), 16),

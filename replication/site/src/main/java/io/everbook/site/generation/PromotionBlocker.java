@@ -5,18 +5,18 @@ package io.everbook.site.generation;
  */
 public enum PromotionBlocker {
     NONE(""),
-    SUPERSEDED("it holds records that the exchange has left behind"),
+    SUPERSEDED("it holds records that are no longer part of the exchange's history"),
     EMPTY("it holds no record yet"),
-    NO_NUMBER("its id is above 31, or the generations are used up"),
+    NO_NUMBER("its id is above 31, or no generation number is left"),
     QUARANTINED("its next sequence is in quarantine"),
-    OF_ANOTHER("another site has the right to be promoted"),
-    PASSED_ON("it has passed the right to be promoted on"),
-    NOBODY_NAMED("the log has given no standby the right to be promoted, which takes logic version 4"),
-    DIFFERS("its last record is not that of its source");
+    OF_ANOTHER("another site holds the promotion right"),
+    PASSED_ON("it has passed the promotion right to another site"),
+    NOBODY_NAMED("no standby has been given the promotion right, which requires logic version 4"),
+    DIFFERS("its last record differs from that of its source");
 
     /** What {@code --force} risks. */
-    public static final String RISK = "if another site leads or is promoted unheard, two exchanges acknowledge"
-        + " orders, and all that one of them did is lost";
+    public static final String RISK = "if an unreachable site is the leader or is also promoted, two exchanges"
+        + " acknowledge orders (split brain), and everything that one of them decides is lost";
 
     private final String words;
 

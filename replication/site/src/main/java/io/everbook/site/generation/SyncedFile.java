@@ -26,7 +26,7 @@ public final class SyncedFile {
             Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
             force(file.toAbsolutePath().getParent());
         } catch (final IOException ex) {
-            throw new EverbookException("can't write " + file + ": " + ex, ex);
+            throw new EverbookException("cannot write " + file + ": " + ex, ex);
         }
     }
 
@@ -37,7 +37,7 @@ public final class SyncedFile {
                 force(file.toAbsolutePath().getParent());
             }
         } catch (final IOException ex) {
-            throw new EverbookException("can't remove " + file + ": " + ex, ex);
+            throw new EverbookException("cannot remove " + file + ": " + ex, ex);
         }
     }
 

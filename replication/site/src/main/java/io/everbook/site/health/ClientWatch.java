@@ -86,8 +86,8 @@ final class ClientWatch implements AutoCloseable {
 
     void handedOver(final long nowNs, final int target) {
         handedOverNs = nowNs;
-        errors.warn("the leader hands over to member " + target + ", which hears clients: it has heard none in "
-            + TimerProfile.millis(nowNs - lastSignNs()) + " ms");
+        errors.warn("the leader hands over to member " + target + ", which clients can reach: the leader has received"
+            + " nothing from clients for " + TimerProfile.millis(nowNs - lastSignNs()) + " ms");
     }
 
     @Override

@@ -106,11 +106,11 @@ final class Contradictions {
         final StringBuilder text = new StringBuilder();
         words.forEach((member, word) -> {
             if (word.differs()) {
-                text.append(text.isEmpty() ? "against " : "; against ")
+                text.append(text.isEmpty() ? "compared with " : "; compared with ")
                     .append(roster.name(member))
                     .append(", at sequence ").append(word.differsAt).append(" this site's ").append(what)
                     .append(" is 0x").append(Long.toHexString(word.ownValue))
-                    .append(", the other's 0x").append(Long.toHexString(word.otherValue));
+                    .append(" and the peer's is 0x").append(Long.toHexString(word.otherValue));
             }
         });
         return text.toString();

@@ -92,10 +92,9 @@ public final class DivergenceWatch {
         if (surplus > 0 || surplus == 0 && leader != config.member()) {
             complaint.outvoted();
             throw new EverbookException(Category.FATAL,
-                "this site differs from others: " + against.inWords() + ". It last"
-                + " agreed with one at sequence " + chains.agreedSequence() + ". Keep its directory as evidence, see"
-                + " where with ./everbook journal diff, and start it anew with ./everbook site --config FILE"
-                + " --seed-from PEER");
+                "this site has diverged from the other sites: " + against.inWords() + ". It last agreed with a peer at"
+                + " sequence " + chains.agreedSequence() + ". Keep its directory as evidence, find the difference with"
+                + " ./everbook journal diff, and rebuild the site with ./everbook site --config FILE --seed-from PEER");
         }
         if (against.tellOnce()) {
             complaint.about(against.inWords());

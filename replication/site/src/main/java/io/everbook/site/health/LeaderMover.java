@@ -103,7 +103,7 @@ final class LeaderMover {
             case LeaderMoves.ASKED -> askedNs = nowNs;
             case LeaderMoves.BEGUN -> onBegun(nowNs);
             case LeaderMoves.ELECT -> elect(leads ? nowNs : nowNs + AFTER_LEADER_NS);
-            default -> errors.warn("a move of the leadership has the unknown step " + seen.step());
+            default -> errors.warn("a switchover message has the unknown step " + seen.step());
         }
     }
 
@@ -112,14 +112,15 @@ final class LeaderMover {
         if (nowNs - askedNs < SwitchoverPreconnector.NEEDED_NS) {
             return 0;
         }
-        final String why = seen.target() == config.member() ? "this site leads already" : peers.unfit(seen.target());
+        final String why = seen.target() == config.member() ? "this site is already the"
+            + " leader" : peers.unfit(seen.target());
         if (why.isEmpty() && session.move(seen.id(), seen.target(), LeaderMoves.BEGUN)) {
             granted = seen.id();
             return 1;
         }
         if (nowNs - askedNs >= REFUSAL_NS) {
             granted = seen.id();
-            errors.warn("the leadership isn't moved to member " + seen.target() + ": " + why);
+            errors.warn("the switchover to member " + seen.target() + " was refused: " + why);
         }
         return 0;
     }

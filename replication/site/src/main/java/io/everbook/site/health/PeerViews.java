@@ -51,7 +51,7 @@ final class PeerViews {
     String unfit(final int member) {
         final View view = views.get(member);
         if (view == null || System.nanoTime() - view.atNs() > STALE_NS) {
-            return "it doesn't answer";
+            return "it does not respond";
         }
         if (!view.status().caughtUp()) {
             return "it has not caught up";

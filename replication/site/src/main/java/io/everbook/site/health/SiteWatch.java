@@ -159,7 +159,7 @@ public final class SiteWatch implements Agent {
             return recording.record(snapshots);
         } catch (final RuntimeException ex) {
             snapshots.pass();
-            LOGGER.warn("a snapshot of the log was not taken, the one before it stays: " + ex);
+            LOGGER.warn("a snapshot of the log was not taken; the previous snapshot is kept: " + ex);
             return 0;
         }
     }
@@ -174,7 +174,7 @@ public final class SiteWatch implements Agent {
             try {
                 state.logStart(recording.purge(purge));
             } catch (final RuntimeException ex) {
-                LOGGER.warn("the log's beginning stays until the next snapshot: " + ex);
+                LOGGER.warn("cannot purge old log segments; retrying after the next snapshot: " + ex);
             }
         }
     }
@@ -258,6 +258,6 @@ public final class SiteWatch implements Agent {
         }
         return skew.isTooLarge() ? "its clock is " + TimeUnit.NANOSECONDS.toMillis(skew.ns())
             + " ms ahead of its peers' median (negative: behind); the limit is "
-            + TimeUnit.NANOSECONDS.toMillis(ClockSkew.LIMIT_NS) : "";
+            + TimeUnit.NANOSECONDS.toMillis(ClockSkew.LIMIT_NS) + " ms" : "";
     }
 }

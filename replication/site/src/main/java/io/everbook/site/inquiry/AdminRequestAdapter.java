@@ -87,7 +87,8 @@ final class AdminRequestAdapter {
             new StandbyOrderDecoder().wrapAndApplyHeader(buffer, offset, new MessageHeaderDecoder());
         if (!config.clusterSecret().stamp().isOn(SHAPE, buffer, offset, length) || order.site() != config.member()
             || !seen.add(order.correlationId())) {
-            throw new EverbookException("an order without the sites' secret, for another site, or for the second time");
+            throw new EverbookException("the admin request is not signed with the cluster secret, is for another site,"
+                + " or is a duplicate");
         }
         final String channel = new String(bytes(order::wrapResponseChannel), US_ASCII);
         final CompletableFuture<AdminRequest.Answer> answer = new CompletableFuture<>();
@@ -103,9 +104,10 @@ final class AdminRequestAdapter {
 
     private String refusal(final StandbyOrderDecoder order) {
         if (Math.abs(clock.wallNs() - order.sentNs()) > FRESH_NS) {
-            return "this machine's clock and that of " + config.name() + " are more than a minute apart";
+            return "the clocks of this machine and of " + config.name() + " are more than a minute apart; synchronise"
+                + " them";
         }
-        return last.isDone() ? null : config.name() + " is carrying out another order";
+        return last.isDone() ? null : config.name() + " is busy with another admin request";
     }
 
     private void admit(

@@ -44,7 +44,7 @@ final class CopyJob extends InquiryJob {
 
     static CopyJob of(final Aeron aeron, final CopyRequest request, final long nowNs, final SiteConfig config) {
         if (!config.clusterSecret().opens(request.credentials())) {
-            throw new EverbookException("a copy was asked for without the sites' secret");
+            throw new EverbookException("a copy was requested without the cluster secret");
         }
         return of(aeron, request, nowNs, source(request, config.directory()));
     }

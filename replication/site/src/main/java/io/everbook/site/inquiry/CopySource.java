@@ -53,7 +53,7 @@ interface CopySource extends AutoCloseable {
                 }
             };
         } catch (final IOException ex) {
-            throw new EverbookException("can't read " + file + ": " + ex, ex);
+            throw new EverbookException("cannot read " + file + ": " + ex, ex);
         }
     }
 
@@ -69,7 +69,7 @@ interface CopySource extends AutoCloseable {
             final ByteBuffer piece = ByteBuffer.wrap(to.byteArray(), 0, PIECE);
             return Math.max(0, channel.read(piece));
         } catch (final IOException ex) {
-            throw new EverbookException("can't read " + file + ": " + ex, ex);
+            throw new EverbookException("cannot read " + file + ": " + ex, ex);
         }
     }
 

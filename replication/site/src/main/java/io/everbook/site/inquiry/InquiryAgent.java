@@ -127,7 +127,7 @@ public final class InquiryAgent implements Agent {
             if ((header.flags() & FrameDescriptor.UNFRAGMENTED) == FrameDescriptor.UNFRAGMENTED) {
                 onRequest(((Image) header.context()).sourceIdentity(), buffer, offset, length);
             } else {
-                refusals.add("it is longer than a packet");
+                refusals.add("the request is longer than one packet");
             }
         } catch (final Throwable ex) {
             refusals.add(ex);
@@ -153,7 +153,7 @@ public final class InquiryAgent implements Agent {
         } else if (AdminRequestAdapter.SHAPE.measure(buffer, offset, length) != MessageShape.REFUSED) {
             places(source).begin(() -> orders.take(aeron, source, buffer, offset, length));
         } else if (!config.known().hear(buffer, offset, length)) {
-            refusals.add("it is none, or doesn't hold what it claims to");
+            refusals.add("the request is malformed or of an unknown type");
         }
     }
 
@@ -182,7 +182,7 @@ public final class InquiryAgent implements Agent {
         final ReplayRequest request = ReplayRequest.of(replayRequest);
         final int end = replayRequest.limit();
         if (!state.standing().serves(InquiryAuthenticator.generation(buffer, end, offset + length - end))) {
-            refusals.add("this site's generation is over", source);
+            refusals.add("this site's generation has ended", source);
         } else if (door.hears(source, request)) {
             places(source).begin(
                 () -> new ReplayJob(aeron, request, System.nanoTime(), journal(), door.replay(source, request), state));
@@ -191,7 +191,7 @@ public final class InquiryAgent implements Agent {
 
     private void copy(final String source, final DirectBuffer buffer, final int offset) {
         if (state.standing().state().isFinal()) {
-            throw new EverbookException("a superseded site gives no copies");
+            throw new EverbookException("a superseded site does not serve copies");
         }
         final CopyRequest request =
             CopyRequest.of(new SiteCopyRequestDecoder().wrapAndApplyHeader(buffer, offset, messageHeader));

@@ -88,7 +88,8 @@ final class InquiryAuthenticator {
     private static String nameOf(final CredentialVerifier.Verdict verdict) {
         final ParticipantKey key = verdict.key();
         if (key == null || key.participant() != Genesis.OPERATOR_PARTICIPANT || !key.has(KeyRight.SYSTEM)) {
-            throw new EverbookException(key == null ? verdict.refusal() : "that takes a SYSTEM key of the operator");
+            throw new EverbookException(key == null ? verdict.refusal() : "the request requires a SYSTEM key of the"
+                + " operator");
         }
         return key.id() == 0 ? "" : key.name();
     }
@@ -113,7 +114,8 @@ final class InquiryAuthenticator {
         if (verdict.key() != null && verdict.key().has(KeyRight.STATUS)) {
             tell.run();
         } else {
-            refusals.add(verdict.key() == null ? verdict.refusal() : "its key doesn't show the status", source);
+            refusals.add(verdict.key() == null ? verdict.refusal() : "the key is not authorised to query the status",
+                source);
         }
     }
 
@@ -121,7 +123,8 @@ final class InquiryAuthenticator {
     void copy(final String source, final CopyRequest request, final Runnable begin) {
         keeper.request(Claim.of(request.credentials()), source, request.responseChannel(), clock.readNs())
             .thenAccept(verdict -> checked.add(verdict.key() != null && verdict.key().has(KeyRight.JOURNAL) ? begin
-                : () -> refusals.add(verdict.key() == null ? verdict.refusal() : "its key reads no journal", source)));
+                : () -> refusals.add(verdict.key() == null ? verdict.refusal() : "the key is not authorised to read"
+                    + " the journal", source)));
     }
 
     /** Whether a request for events is looked at now; it is counted as refused if not. */

@@ -47,7 +47,7 @@ final class InquirySlots implements AutoCloseable {
         if (isAllowed && (jobs.size() < PLACES || removeUnheard())) {
             jobs.add(answer.get());
         } else {
-            refusals.add("too many at once");
+            refusals.add("too many concurrent requests");
         }
     }
 

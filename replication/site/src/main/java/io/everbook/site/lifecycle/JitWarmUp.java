@@ -52,7 +52,8 @@ public final class JitWarmUp {
         try {
             return run(config(of, directory, secret), secret, tradingNs);
         } catch (final IOException | RuntimeException ex) {
-            LOGGER.warn("an empty exchange couldn't lead here, and the real one may fail alike: " + ex);
+            LOGGER.warn("the warm-up with a temporary exchange failed, and the real exchange may fail in the same way: "
+                + ex);
             return 0;
         } finally {
             IoUtil.delete(directory.toFile(), true);

@@ -77,7 +77,7 @@ public final class MemberRuntime implements AutoCloseable {
     private final class Divergence implements DivergenceWatch.Complaint {
         @Override
         public void about(final String what) {
-            LOGGER.warn("another site differs: " + what);
+            LOGGER.warn("another site has diverged: " + what);
         }
 
         @Override

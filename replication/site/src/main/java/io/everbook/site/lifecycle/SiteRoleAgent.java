@@ -156,7 +156,7 @@ public final class SiteRoleAgent implements AutoCloseable {
         } catch (final Throwable ex) {
             try {
                 new FailureLog(site.directory.failures(), LOGGER)
-                    .record("its duty", site.state.read().sequence(), site.state.logPosition(), ex);
+                    .record("its duty cycle", site.state.read().sequence(), site.state.logPosition(), ex);
             } finally {
                 site.halt.halt(1, ex);
             }

@@ -82,9 +82,9 @@ public final class TunnelCheck {
 
     private static String wrong(final SiteMember peer, final String name) {
         return name == null
-            ? "no route leads to " + peer.name() + " at " + peer.consensus() + ": is the tunnel up?"
-            : peer.name() + " is reached by " + name + ", which is no tunnel: unless IPsec encrypts there, whoever is"
-                + " on the way reads and changes what sites tell each other";
+            ? "there is no route to " + peer.name() + " at " + peer.consensus() + "; check that the tunnel is up"
+            : peer.name() + " is reached through " + name + ", which is not a tunnel: unless IPsec encrypts the link,"
+                + " an attacker on the network path can read and modify the traffic between sites";
     }
 
     private boolean isTunnel(final String name) {
@@ -107,10 +107,11 @@ public final class TunnelCheck {
         try (DatagramChannel channel = DatagramChannel.open()) {
             channel.bind(new InetSocketAddress(own, 0));
         } catch (final BindException ex) {
-            throw new EverbookException("this machine doesn't have the address " + own.getHostAddress()
-                + " that cluster.members gives " + config.name() + "; if it is a tunnel's, bring that up first", ex);
+            throw new EverbookException("this machine does not have the address " + own.getHostAddress()
+                + " that cluster.members assigns to " + config.name() + "; if it is a tunnel address, start the tunnel"
+                + " first", ex);
         } catch (final IOException ex) {
-            throw new EverbookException("can't open a socket: " + ex, ex);
+            throw new EverbookException("cannot open a socket: " + ex, ex);
         }
     }
 

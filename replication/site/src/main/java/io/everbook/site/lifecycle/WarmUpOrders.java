@@ -112,7 +112,7 @@ final class WarmUpOrders {
                 LockSupport.parkNanos(REST_NS);
             }
             if (System.nanoTime() - startNs > PATIENCE_NS) {
-                throw new EverbookException("it doesn't answer; its client is " + client.state());
+                throw new EverbookException("the warm-up exchange does not respond; its client is " + client.state());
             }
         }
     }

@@ -61,7 +61,7 @@ public final class ArchiveTail {
             try {
                 new ArchiveTail(directory, onCut).endAll(new UnsafeBuffer(mapped));
             } catch (final IOException ex) {
-                throw new EverbookException("can't find the end of the recorded log in " + directory + ": " + ex, ex);
+                throw new EverbookException("cannot find the end of the recorded log in " + directory + ": " + ex, ex);
             } finally {
                 IoUtil.unmap(mapped);
             }

@@ -121,7 +121,7 @@ public final class LogStateRecorder {
         final long deadlineNs = System.nanoTime() + LIMIT_NS;
         while (!condition.getAsBoolean()) {
             if (System.nanoTime() - deadlineNs > 0) {
-                throw new EverbookException("the archive doesn't record the log's snapshot");
+                throw new EverbookException("timed out waiting for the archive to record the log's snapshot");
             }
             archive.checkForErrorResponse();
             aeron.conductorAgentInvoker().invoke();

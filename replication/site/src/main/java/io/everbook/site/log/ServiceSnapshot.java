@@ -65,8 +65,8 @@ public record ServiceSnapshot(
             }
             idleStrategy.idle();
         }
-        throw new EverbookException("the log's snapshot takes no record, offer=" + position
-            + "; look at the archive's errors and the space left on its disk");
+        throw new EverbookException("cannot append a record to the log's snapshot, offer=" + position
+            + "; check the archive's errors and the free disk space");
     }
 
     /** Polls the image until it has delivered a snapshot. */

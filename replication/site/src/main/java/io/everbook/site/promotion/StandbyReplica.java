@@ -112,9 +112,9 @@ final class StandbyReplica implements StandbyFeedReceiver.Sink {
     private void compare(final long checksum) throws IOException {
         if (records.chain() != checksum) {
             SyncedFile.write(ground.directory.differs(), records.sequence() + "\n");
-            throw new EverbookException(Category.FATAL, "this standby differs from its source at sequence "
-                + records.sequence() + ". Keep its directory as evidence, see where with ./everbook journal diff, and"
-                + " start it on an empty one");
+            throw new EverbookException(Category.FATAL, "this standby has diverged from its source at sequence "
+                + records.sequence() + ". Keep its directory as evidence, find the difference with ./everbook journal"
+                + " diff, and restart the standby with an empty directory");
         }
         if (!hasAgreed) {
             hasAgreed = true;

@@ -80,7 +80,7 @@ final class AdminRequests {
             case OVERRIDE -> new Procedure(view).report("without",
                 view.isMember(view.self) && view.ownLeader == Beacon.NONE
                     ? view.names(site.fence.override(request.mandate())) : "");
-            default -> throw new Procedure.Refusal("this site's build does not know that request");
+            default -> throw new Procedure.Refusal("this site's build does not support the request");
         };
     }
 
@@ -99,14 +99,16 @@ final class AdminRequests {
         requireApproval(request);
         final GenerationState.Heir heir = view.shared.heir();
         require(!view.isMember(to) && (to == view.self || view.shows(to, peer -> true)),
-            view.name(to) + " is no standby that answers");
+            view.name(to) + " is not a standby or does not respond");
         require(request.isForced() || heir.site() < 0 || heir.site() == view.self, "only " + view.name(heir.site())
-            + " can pass the right on. If it is gone permanently, --force: " + PromotionBlocker.RISK);
+            + " can pass on the promotion right. If that site is permanently lost, use --force. Warning: "
+            + PromotionBlocker.RISK);
         site.right.renounce();
         view.decree(request.isForced() ? DecreeKind.FORCE_HEIR : DecreeKind.NAME_HEIR, to, 0, request.mandate(), false);
         return new Procedure(view).report("heir", view.name(to)).until(
             () -> view.shared.heirSite() == to && view.shared.heir().namedAt() != heir.namedAt(), LOG_S,
-            () -> "the log hasn't named " + view.name(to) + ", and this site has given the right up: run it again");
+            () -> "this site has given up the promotion right, but the log has not yet assigned it to " + view.name(to)
+                + ": run the command again");
     }
 
     /**
@@ -122,7 +124,8 @@ final class AdminRequests {
             .orElseThrow(() -> new Procedure.Refusal("the list of sites did not arrive: run the command again"));
         final Runnable check = () -> require(view.history().number() == generation && !site.syncs.isMoving()
             && next.version().number() > view.ports.lists().current().version().number()
-            && next.ids().containsAll(view.members), "somebody else has changed the sites: run the command again");
+            && next.ids().containsAll(view.members), "another request has changed the list of sites: run the command"
+                + " again");
         final List<Integer> removed = before.ids().stream().filter(id -> !next.ids().contains(id)).toList();
         final Procedure steps = new Procedure(view);
         check.run();
@@ -140,19 +143,20 @@ final class AdminRequests {
 
     private void requireLog() {
         require(view.anyLeader != Beacon.NONE,
-            view.name(view.self) + " hears of no leader, and that goes through the log");
-        require(view.shared.heir().isInForce(), "that needs logic version 4; run 'everbook upgrade commit'");
+            view.name(view.self) + " knows of no leader, and this request must be committed to the log");
+        require(view.shared.heir().isInForce(), "this request requires logic version 4; run 'everbook upgrade commit'");
     }
 
     private void requireApproval(final AdminRequest request) {
         if (taken.needsTwoPersons()) {
-            require(!request.mandate().person().isEmpty(), "that takes the keys of two persons");
+            require(!request.mandate().person().isEmpty(), "this request requires dual control: the keys of two"
+                + " persons");
             final AdminRequest.Taken first = proposed;
             proposed = taken;
             require(first != null && taken.sinceNs() - first.sinceNs() < SECOND_PERSON_NS
                 && first.order().action() == request.action() && first.order().sites() == request.sites()
                 && !first.order().mandate().person().equalsIgnoreCase(request.mandate().person()),
-                "a second person has to run the same within an hour");
+                "dual control: a second person must run the same command within an hour");
             proposed = null;
         }
     }

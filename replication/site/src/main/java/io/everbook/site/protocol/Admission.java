@@ -55,7 +55,7 @@ final class Admission {
     Decision besideLeader(final Beacon own) {
         settledCount = 0;
         return isIntact(own) || isCoveredByMajority() ? Decision.VOTE
-            : await("a majority of the other members to hold what this site may have lost");
+            : await("a majority of the other members to hold the log entries that this site may have lost");
     }
 
     Decision withoutLeader(final Beacon own) {
@@ -68,12 +68,12 @@ final class Admission {
             settledNs = view.nowNs;
         }
         if (!view.isMajority(members.size())) {
-            return await(view.members.size() / 2 + 1 - members.size() + " more of the other sites to answer");
+            return await(view.members.size() / 2 + 1 - members.size() + " more of the other sites to respond");
         }
         if (!mayRecover && (needsRecovery || !isIntact(own))) {
-            return await("a leader to answer, because " + doubt() + ". Start the other members, or accept the loss with"
-                + " site.acceptLostTail" + (own.recovery().acceptsLostTail() && isSpent(own)
-                    ? ", which counts again after one start without it" : ""));
+            return await("a leader to respond, because " + doubt() + ". Start the other members, or accept the loss"
+                + " with site.acceptLostTail" + (own.recovery().acceptsLostTail() && isSpent(own)
+                ? ", which takes effect again after one start without it" : ""));
         }
         waitingFor = fence.waitingFor();
         if (!waitingFor.isEmpty()) {
@@ -101,7 +101,7 @@ final class Admission {
 
     private Decision recovery(final Beacon own) {
         if (own.sequence() == 0 && view.highestSequence() == 0) {
-            return await("a site with records to answer. A new exchange needs empty directories on all sites");
+            return await("a site with records to respond. A new exchange needs empty directories on all sites");
         }
         if (view.members.stream().anyMatch(id -> id >= Epoch.SITES) || !view.applies(Safeguard.LOST_TAIL_GENERATION)) {
             return Decision.VOTE;

@@ -72,7 +72,7 @@ final class FeedControl {
                 if (view.nowNs - progressNs < TIMEOUT_NS + ROUND_TRIPS_TO_A_FEED * source.roundTripNs()) {
                     return false;
                 }
-                avoid("sends nothing");
+                avoid("is not sending records");
             }
             case DELETED -> {
                 if (sequence == 0) {
@@ -83,7 +83,7 @@ final class FeedControl {
             }
             case OTHER_CHAIN -> {
                 isLeftBehind = view.end.generation() < view.history().number() && source.beacon().hops() != Beacon.NONE;
-                avoid("has other records up to sequence " + sequence + ": see ./everbook journal diff");
+                avoid("has different records up to sequence " + sequence + ": see ./everbook journal diff");
             }
             default -> { }
         }
@@ -98,11 +98,12 @@ final class FeedControl {
     private String whyNotLive(final Beacon source) {
         for (final Beacon peer : view.current) {
             if (source == null && !peer.decidesAs(view.settings.agreement())) {
-                return "its engine.* or its quarantine differ from those of " + view.name(peer.site());
+                return "its engine.* settings or its quarantine list differ from those of " + view.name(peer.site());
             }
         }
         if (view.current.isEmpty()) {
-            return "no site answers: they are down, or don't list this one, or have another secret";
+            return "no site responds: the other sites are down, do not list this site, or have a different cluster"
+                + " secret";
         }
         return trouble.isEmpty() ? "no leader" : trouble;
     }

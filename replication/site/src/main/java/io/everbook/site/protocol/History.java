@@ -81,7 +81,7 @@ public record History(Generation generation, Lineage lineage) {
     private static History parse(final String file, final String text) {
         final Matcher parts = FORM.matcher(text);
         if (!parts.matches()) {
-            throw new EverbookException(file + " is damaged. Copy the file from a healthy site of this generation.");
+            throw new EverbookException(file + " is damaged; copy the file from a healthy site of this generation");
         }
         final List<Lineage.Link> links = parts.group(2).lines().map(line -> line.split("[= ]"))
             .map(word -> new Lineage.Link(Integer.parseInt(word[1]), Long.parseLong(word[2]),

@@ -389,7 +389,7 @@ public final class SiteProtocol {
                 view.decree(DecreeKind.OUTAGE, 0, 0, new Attribution("", "site.coldStart=OUTAGE"), true);
             }
             trust.restore();
-            transition(State.VOTING, hasLeader ? "a leader answers" : "an intact majority answers");
+            transition(State.VOTING, hasLeader ? "a leader responds" : "an intact majority responds");
         }
     }
 

@@ -55,8 +55,8 @@ final class StandbyFence {
     /** What an election has to wait for, or an empty string. */
     String waitingFor() {
         final List<Integer> silent = isOverridden ? List.of() : silent();
-        return silent.isEmpty() ? "" : "word from " + view.names(silent) + " that no standby was promoted; or for"
-            + " './everbook standby override'";
+        return silent.isEmpty() ? "" : "confirmation from " + view.names(silent) + " that no standby was promoted, or"
+            + " for './everbook standby override'";
     }
 
     /** Returns the silent standbys. The log records the override before any client can connect. */

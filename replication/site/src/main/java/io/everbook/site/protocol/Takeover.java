@@ -76,7 +76,7 @@ final class Takeover {
         return copy(false)
             .then(() -> checkSelf(true))
             .then(() -> require(present.stream().allMatch(id -> view.shows(id, this::hasStopped))
-                && site.needsRecovery(), "the sites that answer have changed"))
+                && site.needsRecovery(), "the set of responding sites has changed"))
             .then(() -> begin(view.settings.haltsOnColdStart()));
     }
 
@@ -90,15 +90,16 @@ final class Takeover {
             .then(() -> steps.called = SiteIds.bits(members) | SiteIds.bits(view.members))
             .until(() -> view.end.sequence() >= drained && site.trust.trust() == Trust.INTACT
                 && allNewMembers(peer -> peer.sequence() >= drained && peer.recovery().trust() == Trust.INTACT),
-                DRAIN_S, () -> "not all of " + view.names(members) + " have caught up with the members: see status")
+                DRAIN_S, () -> "not all of " + view.names(members) + " have caught up with the members: see 'everbook"
+                    + " status'")
             .until(() -> view.ports.journal().synced() >= drained && site.syncs.isOnMajority(drained)
                 && allNewMembers(peer -> peer.position().synced() >= drained), DISK_S,
-                () -> "the old or new members did not sync their journals in " + DISK_S + " s: see doctor")
+                () -> "the old or new members did not sync their journals in " + DISK_S + " s: run 'everbook doctor'")
             .await(() -> view.end.sequence() >= view.highestSequence(), DRAIN_S, () -> { })
             .then(() -> check(true))
             .then(() -> view.decree(DecreeKind.HAND_OVER, view.self, SiteIds.bits(members), request.mandate(), false))
             .until(() -> view.history().number() != before, LEADER_S,
-                () -> "the members haven't been seen to hand over, though they may have: see status")
+                () -> "the planned migration was not confirmed, but may have taken place: see 'everbook status'")
             .then(() -> require(view.history().number() == number && view.members.equals(members), overtaken()))
             .then(() -> steps.called = 0)
             .then(() -> writeReport(view.history().generation(), 0));
@@ -114,7 +115,7 @@ final class Takeover {
         steps.then(() -> check(true));
         stopMembers(isFenced);
         copy(false).then(() -> check(true))
-            .then(() -> require(isFenced.getAsBoolean(), "a member has fallen silent: run the command again"))
+            .then(() -> require(isFenced.getAsBoolean(), "a member has stopped responding: run the command again"))
             .then(() -> begin(false));
         return untilLed();
     }
@@ -125,7 +126,7 @@ final class Takeover {
                 require(view.history().number() == before && site.promise() <= steps.proposal, overtaken());
                 return view.current.stream().allMatch(this::hasStopped);
             }, STOP_S, () -> "not every site has stopped voting; one of them may run an older build")
-            .then(() -> require(isEnough.getAsBoolean(), "the leader or a majority of the members does not answer"));
+            .then(() -> require(isEnough.getAsBoolean(), "the leader or a majority of the members does not respond"));
     }
 
     private boolean hasStopped(final Beacon peer) {
@@ -139,27 +140,30 @@ final class Takeover {
             site.settle();
         }).thenNextPoll().await(() -> view.highestSequence() <= view.end.sequence() || view.history().number() != before
             || !view.applies(Safeguard.COPY_BEFORE_PROMOTION), COPY_S,
-            () -> require(mayGiveUp, "another site holds more records, and " + view.name(view.self) + " could not copy"
-                + " them in " + COPY_S + " s: see status. Try again; promote --force gives those records up"));
+            () -> require(mayGiveUp, "another site holds more records, and " + view.name(view.self)
+                + " could not copy them in " + COPY_S + " s: see 'everbook status'. Try again, or use promote --force"
+                + " to discard those records"));
     }
 
     private Procedure untilLed() {
         return steps
             .until(() -> view.end.generation() == number && view.ownLeader != Beacon.NONE, LEADER_S,
-                () -> "generation " + number + " has begun, and " + view.names(members)
-                    + " have no leader yet: see status, and " + reportPath())
+                () -> "generation " + number + " has begun, but its members (" + view.names(members)
+                    + ") have no leader yet: see 'everbook status' and " + reportPath())
             .then(() -> steps.report("leader", view.name(view.ownLeader))
                 .report("leaderMs", TimeUnit.NANOSECONDS.toMillis(view.nowNs - sinceNs)));
     }
 
     private void check(final boolean needsNoRight) {
         checkSelf(needsNoRight);
-        require(members.contains(view.self), "the members must include " + view.name(view.self) + ", which is asked");
+        require(members.contains(view.self), "the members must include " + view.name(view.self)
+            + ", the site that is being promoted");
         for (final int member : members) {
             require(member == view.self || view.shows(member, peer -> peer.sequence() > 0),
-                view.name(member) + " is to be a member, and is silent, empty or superseded");
+                view.name(member) + " cannot become a member: it is unreachable, empty or superseded");
             require(member == view.self || view.shows(member, peer -> peer.agreement() == view.settings.agreement()),
-                view.name(member) + " is to be a member, and is configured otherwise than " + view.name(view.self));
+                view.name(member) + " cannot become a member: its configuration differs from that of "
+                    + view.name(view.self));
         }
     }
 
@@ -171,15 +175,17 @@ final class Takeover {
         }
         final PromotionBlocker obstacle = site.right.obstacle();
         require(obstacle == PromotionBlocker.NONE || obstacle.yieldsToForce() && needsNoRight,
-            view.name(view.self) + " isn't promoted: " + PromotionBlocker.words(obstacle.ordinal())
-                + (obstacle == PromotionBlocker.OF_ANOTHER ? ", " + view.name(view.shared.heirSite()) : "")
-                + (obstacle.yieldsToForce() ? ". --force does it all the same: " + PromotionBlocker.RISK : ""));
+            view.name(view.self) + " was not promoted: " + PromotionBlocker.words(obstacle.ordinal())
+                + (obstacle == PromotionBlocker.OF_ANOTHER ? " (" + view.name(view.shared.heirSite()) + ")" : "")
+                + (obstacle.yieldsToForce() ? ". --force overrides this check. Warning: " + PromotionBlocker.RISK
+                : ""));
     }
 
     private void requireNoQuorum() {
         final int count = view.countMembers(peer -> peer.sequence() > 0) + (view.isMember(view.self) ? 1 : 0);
-        require(request.isForced() || !view.isMajority(count), count + " of " + view.members.size() + " members answer,"
-            + " and may elect a leader at any moment. Stop them first, or --force: " + PromotionBlocker.RISK);
+        require(request.isForced() || !view.isMajority(count), count + " of " + view.members.size() + " members"
+            + " respond and may elect a leader at any moment. Stop them first, or use --force. Warning: "
+            + PromotionBlocker.RISK);
     }
 
     /** The new generation replaces all that this site knows of, also one that its last record has handed over to. */
@@ -240,11 +246,11 @@ final class Takeover {
     }
 
     private String whoLeads() {
-        return view.name(view.anyLeader) + " leads, so the quorum isn't gone: nothing was done. --planned moves a"
-            + " running exchange";
+        return view.name(view.anyLeader) + " leads, so the cluster still has a quorum; nothing was done. Use --planned"
+            + " to migrate a running exchange";
     }
 
     private static String overtaken() {
-        return "another generation has begun meanwhile: see status";
+        return "another generation has begun in the meantime: see 'everbook status'";
     }
 }

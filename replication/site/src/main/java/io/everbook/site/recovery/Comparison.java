@@ -65,31 +65,32 @@ public final class Comparison {
             return wayToChange(key);
         }
         if (other.maxLogicVersion() < ROLLS_SINCE) {
-            return other.name() + " runs an older build, which needs them equal: upgrade all sites first";
+            return other.name() + " runs an older build, which requires identical settings: upgrade all sites first";
         }
         if (key.startsWith(SECRET) && !(accepts(here, there) && accepts(there, here))) {
-            return "Give every site the new secret as " + SECRET_ALSO + " first; then swap the two, site by site;"
-                + " then take the old one out";
+            return "To rotate the secret, first add the new secret to every site as " + SECRET_ALSO
+                + ", then swap the two secrets on one site at a time, then remove the old secret";
         }
         return (key.equals(TIMEOUT) || key.equals(INTERVAL)) && !(hears(here, there) && hears(there, here))
-            ? "One would take the other for dead between its heartbeats: raise " + TIMEOUT + " on all sites before "
-                + INTERVAL + ", and lower it after" : "";
+            ? "One site would time out between the other's heartbeats: raise " + TIMEOUT + " on all sites before you"
+                + " raise " + INTERVAL + ", and lower them in the opposite order" : "";
     }
 
     private static String wayToChange(final String key) {
         if (key.startsWith("engine.max")) {
-            return "The file says what the exchange began with: put that back, and raise it with 'everbook limits'";
+            return "The file must keep the exchange's initial value: restore it, and raise the limit with 'everbook"
+                + " limits'";
         }
         if (key.startsWith(MEMBER)) {
-            return "Put that back: sites come, go and move by 'everbook replace'";
+            return "Restore the setting, and use 'everbook replace' to add, remove or move sites";
         }
         if (key.startsWith("quarantine")) {
             return "Run the same 'everbook quarantine' on every site";
         }
         return key.matches("engine\\.(risk|fees|allocation)")
-            ? "The file must name the policy that the exchange began with, even if a program supplies it;"
-                + " ChangePolicy puts another in force"
-            : "That can't change. Make them equal and start again";
+            ? "The file must name the policy that the exchange began with, even if a program supplies it; use"
+                + " ChangePolicy to switch to another policy"
+            : "This setting cannot change. Use the same value on all sites and restart";
     }
 
     private static boolean accepts(final Map<String, String> site, final Map<String, String> from) {

@@ -55,8 +55,8 @@ public final class LogReach {
     }
 
     static String tooLongAway(final long end, final long start) {
-        return "this site's log ends at position " + end + ", and that of the other sites begins at " + start
-            + ", since they deleted what their snapshots cover: this site was away for too long. Move its directory"
-            + " away, as evidence, and start it with --seed-from PEER";
+        return "this site's log ends at position " + end + ", but the other sites have purged their logs up to"
+            + " position " + start + ": this site was away for too long. Move its directory away, keep it as evidence,"
+            + " and start the site with --seed-from PEER";
     }
 }

@@ -74,7 +74,7 @@ public final class LogSeed {
             Files.delete(theirs);
             Files.delete(ours);
         } catch (final IOException ex) {
-            throw new EverbookException("can't seed from " + peer.name() + ": " + ex, ex);
+            throw new EverbookException("cannot seed from " + peer.name() + ": " + ex, ex);
         }
     }
 
@@ -82,7 +82,7 @@ public final class LogSeed {
         try (PeerCopy from = new PeerCopy(config, peer)) {
             final byte[] bytes = from.recordingLog();
             if (bytes == null) {
-                throw new EverbookException("can't seed from " + peer.name() + ": it doesn't answer");
+                throw new EverbookException("cannot seed from " + peer.name() + ": it does not respond");
             }
             return bytes;
         }
@@ -91,8 +91,8 @@ public final class LogSeed {
     private void copyTerms(final RecordingLog from, final RecordingLog to, final long toPosition) {
         final long recordingId = replicate(from.findLastTermRecordingId(), toPosition);
         if (position < toPosition) {
-            throw new EverbookException("can't seed from " + peer.name() + ": its log ended at " + position
-                + ", it was to come to " + toPosition + "; try again");
+            throw new EverbookException("cannot seed from " + peer.name() + ": its log ended at position " + position
+                + ", expected " + toPosition + "; try again");
         }
         long last = AeronArchive.NULL_POSITION;
         for (final RecordingLog.Entry term : from.entries()) {
@@ -127,7 +127,7 @@ public final class LogSeed {
             }
         }
         if (newest == null) {
-            throw new EverbookException("can't seed from " + peer.name() + ": it has no snapshot");
+            throw new EverbookException("cannot seed from " + peer.name() + ": it has no snapshot");
         }
         return newest;
     }
@@ -158,7 +158,7 @@ public final class LogSeed {
                 reached = now;
                 deadlineNs = System.nanoTime() + PATIENCE_NS;
             } else if (System.nanoTime() - deadlineNs > 0) {
-                throw new EverbookException("can't seed from " + peer.name() + ": its archive sends no more");
+                throw new EverbookException("cannot seed from " + peer.name() + ": its archive stopped sending");
             }
         }
     }

@@ -52,9 +52,9 @@ public final class MissingRecords {
         }
         if (journal.lastSequence() < snapshot.sequence()) {
             throw new EverbookException("the journal ends at sequence " + journal.lastSequence()
-                + ", before the snapshot of the log at sequence " + snapshot.sequence()
-                + ", and no other site answers with the records between: start them, then this one again. If they have"
-                + " deleted those records, move this site's directory away and start it with --seed-from");
+                + ", before the snapshot of the log at sequence " + snapshot.sequence() + ", and no other site"
+                + " supplied the missing records: start the other sites, then restart this site. If they have deleted"
+                + " those records, move this site's directory away and start it with --seed-from");
         }
         journal.force();
         LOGGER.warn("the journal ended at sequence " + had + ", before the snapshot of the log; records to "
@@ -95,8 +95,8 @@ public final class MissingRecords {
         }
         final SnapshotFile snapshot = SnapshotFile.adopt(copy);
         journal.beginAt(snapshot.sequence() + 1, snapshot.chain());
-        LOGGER.warn("the other sites have deleted the first records: this site's journal begins with"
-            + " sequence " + (snapshot.sequence() + 1) + ", behind a snapshot of " + peer.name());
+        LOGGER.warn("the other sites have deleted the first records: this site's journal begins with sequence "
+            + (snapshot.sequence() + 1) + ", after a snapshot from " + peer.name());
         return true;
     }
 }

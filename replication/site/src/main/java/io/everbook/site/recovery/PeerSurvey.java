@@ -51,8 +51,8 @@ public final class PeerSurvey implements AutoCloseable {
 
     /** The message with which a removed site refuses to start. */
     public static String removed(final SiteConfig config) {
-        return "this site, " + config.name() + ", was taken off the list of sites. It comes back as a new one does: on"
-            + " an empty directory, by 'everbook replace'";
+        return "this site, " + config.name() + ", was taken off the list of sites. To add it again, start it with an"
+            + " empty directory and run 'everbook replace'";
     }
 
     /**

@@ -210,7 +210,8 @@ public final class ReplicationAgent implements Agent {
     private void onFragment(final DirectBuffer message, final int offset, final int length, final Header header) {
         if (!stamp.isOn(SHAPE, message, offset, length)) {
             if (!listing.hear(message, offset, length)) {
-                refusals.add("it isn't by the sites' secret", ((Image) header.context()).sourceIdentity());
+                refusals.add("the message is not signed with the cluster secret",
+                    ((Image) header.context()).sourceIdentity());
             }
             return;
         }

@@ -64,7 +64,7 @@ public final class EgressStreams implements EgressPublisher.Egress {
         } catch (final RegistrationException ex) {
             refused.add(connection);
             cluster.context().errorHandler().onError(new ClusterException(
-                "connection " + connection + " can't be answered: " + ex.getMessage(), Category.WARN));
+                "cannot send responses to connection " + connection + ": " + ex.getMessage(), Category.WARN));
             return null;
         }
     }

@@ -55,7 +55,7 @@ record EngineSnapshot(MatchingEngine engine, long chain, Finished finished) {
     private static void requireNamed(final SnapshotFile file, final ServiceSnapshot snapshot) {
         if (file.sequence() == snapshot.engineSequence() && file.fullHash() != snapshot.engineHash()) {
             throw new EverbookException("the snapshot " + file.path() + " has the full hash 0x"
-                + Long.toHexString(file.fullHash()) + ", the log's snapshot says 0x"
+                + Long.toHexString(file.fullHash()) + ", but the log's snapshot expects 0x"
                 + Long.toHexString(snapshot.engineHash()));
         }
     }

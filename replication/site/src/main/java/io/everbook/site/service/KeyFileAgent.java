@@ -29,7 +29,7 @@ public final class KeyFileAgent implements Agent {
     /** The site begins with what it knew last; one that is seeded gets records before it learns of any key. */
     KeyFileAgent(final SiteConfig config, final SiteState state, final Log errors) {
         this.state = state;
-        failures = new Refusals("writes of the file of keys", errors::warn);
+        failures = new Refusals("writes of the key file", errors::warn);
         file = new KeyFile(config.directory());
         written = file.read();
         final boolean isSeeded = state.fresh() && !SiteSeed.Promise.NONE.equals(SiteSeed.read(config.directory()));
@@ -42,9 +42,9 @@ public final class KeyFileAgent implements Agent {
             .filter(participant -> keyring.holds(ParticipantKey.configured(participant), 0)).toList();
         if (!open.isEmpty()) {
             errors.warn("auth." + open.get(0)
-                + (open.size() > 1 ? ", like " + (open.size() - 1) + " more," : "")
-                + " opens all sessions of its participant, from anywhere, for ever: give it keys with"
-                + " './everbook participants key', then revoke 'auth'");
+                + (open.size() > 1 ? " (and " + (open.size() - 1) + " more)" : "")
+                + " is authorised for all sessions of its participant, from any address and without expiry: create"
+                + " keys with './everbook participants key', then revoke 'auth'");
         }
     }
 
@@ -63,7 +63,7 @@ public final class KeyFileAgent implements Agent {
             file.write(keyring);
             written = keyring;
         } catch (final IOException ex) {
-            failures.add("readers go by the keys before: " + ex);
+            failures.add("readers continue to use the previous keys: " + ex);
         }
     }
 

@@ -81,7 +81,7 @@ public final class LeaderMoves {
         }
         move.wrapAndApplyHeader(buffer, offset, messageHeader);
         if (isInTime(timestamp) && takesTwo && move.step() == ASKED) {
-            LOGGER.warn("the leadership isn't moved: that takes the keys of two persons");
+            LOGGER.warn("the switchover was refused: it requires dual control (the keys of two persons)");
         } else if (isInTime(timestamp)) {
             if (move.step() == BEGUN && cluster.role() == Cluster.Role.LEADER) {
                 cluster.forEachClientSession(session -> tellToHold(egress, session.id()));

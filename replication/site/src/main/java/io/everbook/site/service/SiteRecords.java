@@ -246,8 +246,8 @@ public final class SiteRecords implements AutoCloseable {
         }
         if (chain() != snapshot.chain()) {
             throw new EverbookException("at sequence " + sequence() + " the log's snapshot has chain "
-                + Long.toHexString(snapshot.chain()) + ", this site " + Long.toHexString(chain())
-                + "; keep its directory as evidence and start it from a peer's copy");
+                + Long.toHexString(snapshot.chain()) + ", but this site has chain " + Long.toHexString(chain())
+                + "; keep its directory as evidence and rebuild the site with --seed-from");
         }
     }
 

@@ -186,8 +186,8 @@ public final class SiteResources implements AutoCloseable {
     /** Treats the end of a component as fatal, unless the site is stopping. */
     public void partEnded(final String part) {
         if (!isTerminated) {
-            fail("the " + part + " ended, for the reason before this line: the site halts. If its files are damaged,"
-                + " move its directory away, as evidence, and start it with --seed-from");
+            fail("the " + part + " ended because of the error logged above: the site halts. If its files are damaged,"
+                + " move its directory away, keep it as evidence, and start the site with --seed-from");
         }
     }
 

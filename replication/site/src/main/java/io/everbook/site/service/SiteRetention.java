@@ -53,7 +53,7 @@ final class SiteRetention {
                     + " engine snapshots are kept, snapshot.keep is " + keep + "; see the earlier warnings");
             }
         } catch (final IOException | RuntimeException ex) {
-            LOGGER.warn("old snapshots and journal files stay until the next snapshot: " + ex);
+            LOGGER.warn("cannot delete old snapshots and journal files; retrying after the next snapshot: " + ex);
         }
     }
 

@@ -67,7 +67,7 @@ public final class DirectoryDisk implements Ports.Disk {
         try {
             SyncedFile.force(Files.writeString(root.resolve(ANCHOR), UUID.randomUUID() + "\n"));
         } catch (final IOException ex) {
-            throw new EverbookException("can't write " + root.resolve(ANCHOR) + ": " + ex, ex);
+            throw new EverbookException("cannot write " + root.resolve(ANCHOR) + ": " + ex, ex);
         }
         write(ORIGINAL, changeTime());
     }
@@ -88,7 +88,7 @@ public final class DirectoryDisk implements Ports.Disk {
         } catch (final NoSuchFileException missing) {
             return "";
         } catch (final IOException ex) {
-            throw new EverbookException("can't read " + root.resolve(ANCHOR) + ": " + ex, ex);
+            throw new EverbookException("cannot read " + root.resolve(ANCHOR) + ": " + ex, ex);
         }
     }
 }

@@ -25,7 +25,7 @@ public final class ErrorLogs {
                 }
             }
         } catch (final InternalError ex) {
-            throw new EverbookException(Category.FATAL, "no room is left on the site's disk", ex);
+            throw new EverbookException(Category.FATAL, "the site's disk is full", ex);
         }
     }
 }

@@ -52,7 +52,7 @@ public final class KnownSites implements SiteListSource, Ports.Lists {
             use(lines.isEmpty() ? configured : SiteList.parse(lines.get(0)),
                 SiteMember.parseAll(lines.size() > 1 ? lines.get(1) : ""));
         } catch (final EverbookException ex) {
-            throw new EverbookException(file + " is no list of sites; copy the file from a healthy site", ex);
+            throw new EverbookException(file + " is not a valid list of sites; copy the file from a healthy site", ex);
         }
     }
 

@@ -41,7 +41,7 @@ public record Roster(List<SiteMember> members, List<SiteMember> standbys, int se
             .sorted(Comparator.comparingInt(SiteMember::id)).toList();
         if (members.size() != Integer.bitCount(bits)) {
             throw new EverbookException("the sites " + BitSet.valueOf(new long[] {Integer.toUnsignedLong(bits)})
-                + " vote, and cluster.members and cluster.standbys don't name all of them");
+                + " are voting members, but cluster.members and cluster.standbys do not list all of them");
         }
         return members;
     }

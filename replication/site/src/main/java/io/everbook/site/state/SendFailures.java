@@ -72,7 +72,7 @@ public final class SendFailures implements ErrorHandler {
         outages.values().removeIf(outage -> nowNs - outage.lastNs > FORGOTTEN_NS);
         if (outages.size() < MAX_HOSTS) {
             outages.put(host, new Outage(nowNs));
-            say(what + "; until it works again such packets are counted as lost");
+            say(what + "; these packets are counted as lost until sending succeeds again");
         }
     }
 

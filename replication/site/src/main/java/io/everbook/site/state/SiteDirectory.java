@@ -96,7 +96,7 @@ public final class SiteDirectory implements AutoCloseable {
             directory.prepare();
             return directory;
         } catch (final IOException ex) {
-            throw new EverbookException("can't use the site's directory " + root + ": " + ex, ex);
+            throw new EverbookException("cannot use the site's directory " + root + ": " + ex, ex);
         }
     }
 
@@ -200,8 +200,8 @@ public final class SiteDirectory implements AutoCloseable {
             return;
         }
         if (!its.matches("[0-9]{1,5}") || Integer.parseInt(its) > generation) {
-            throw new EverbookException("the log in " + root + " is of generation " + its + ", and the site's file"
-                + " 'generation' is missing or older; copy that of a site that is well");
+            throw new EverbookException("the log in " + root + " belongs to generation " + its
+                + ", but the site's file 'generation' is missing or older; copy the file from a healthy site");
         }
         try {
             putAside(archive(), root.resolve("log-" + its));
@@ -210,7 +210,7 @@ public final class SiteDirectory implements AutoCloseable {
             prepare();
             SyncedFile.force(root);
         } catch (final IOException ex) {
-            throw new EverbookException("can't put the log in " + root + " aside: " + ex, ex);
+            throw new EverbookException("cannot move the log in " + root + " aside: " + ex, ex);
         }
         SyncedFile.write(mark, generation + "\n");
         OldLogs.prune(root);
@@ -241,7 +241,7 @@ public final class SiteDirectory implements AutoCloseable {
             Files.deleteIfExists(root.resolve("running"));
             SyncedFile.force(root);
         } catch (final IOException ex) {
-            throw new EverbookException("can't remove " + root.resolve("running") + ": " + ex, ex);
+            throw new EverbookException("cannot remove " + root.resolve("running") + ": " + ex, ex);
         }
     }
 
@@ -270,7 +270,7 @@ public final class SiteDirectory implements AutoCloseable {
             final String owner = owner(channel);
             channel.close();
             throw new EverbookException("the site's directory " + root + " is in use by process " + owner
-                + "; end it first, or give this site a directory of its own");
+                + "; stop that process, or give this site its own directory");
         }
         channel.truncate(0);
         final String pid = Long.toString(ProcessHandle.current().pid());

@@ -115,7 +115,7 @@ public final class SiteErrors implements ErrorHandler {
             return false;
         }
         if (untold > 0) {
-            log.warn(part + ": " + untold + " more warnings and errors came too fast to be told");
+            log.warn(part + ": " + untold + " more warnings and errors were suppressed by the log rate limit");
             untold = 0;
         }
         return true;
@@ -137,23 +137,23 @@ public final class SiteErrors implements ErrorHandler {
             return null;
         }
         if (passed(error, AeronTexts.LOG_RECORDING) && isFromDisk(error)) {
-            return "the log can't be recorded: the site halts. Mend what is named here, and start it again";
+            return "the log cannot be recorded: the site halts. Fix the following disk error and restart the site";
         }
         if (passed(error, AeronTexts.LOG_READERS) && String.valueOf(error).contains(AeronTexts.LOW_STORAGE)) {
-            return "too little room is left on the site's disk for a snapshot: the site halts. Make room, and start it"
-                + " again";
+            return "the site's disk has too little space for a snapshot: the site halts. Free disk space and restart"
+                + " the site";
         }
         if (isOutOfFiles(error)) {
-            return "this process has as many files open as it may: the site halts. Raise its limit (ulimit -n), and"
-                + " start it again";
+            return "this process has reached its limit of open files: the site halts. Raise the limit (ulimit -n) and"
+                + " restart the site";
         }
         if (String.valueOf(error.getMessage()).contains(AeronTexts.LOG_GAP)) {
-            return "the service didn't read all of the log, and can't join it again: the site halts. Start it again";
+            return "the service did not read the whole log and cannot rejoin it: the site halts. Restart the site";
         }
         final boolean isDamaged = passed(error, AeronTexts.LOG_REPLAY) && isDamaged(error);
         return isDamaged || passed(error, AeronTexts.LOG_READERS) || passed(error, AeronTexts.LOG_RECORDING)
-            ? "the log can't be read or continued, its recording is damaged: the site halts. Move its directory away,"
-            + " as evidence, and start it with --seed-from" : null;
+            ? "the log cannot be read or continued because its recording is damaged: the site halts. Move its"
+                + " directory away, keep it as evidence, and start the site with --seed-from" : null;
     }
 
     /** Aeron wraps it where a log buffer can't be mapped. */

@@ -113,7 +113,7 @@ public class GuardedEndpoint extends ReceiveChannelEndpoint {
         final InetSocketAddress source,
         final int transport) {
         if (!FrameGuard.isWhole(header, buffer, length)) {
-            return refuse("its frames don't fill it", source);
+            return refuse("the frame lengths do not match the packet length", source);
         }
         final long driverNs = clock.nanoTime();
         final long nowNs = System.nanoTime();
@@ -128,14 +128,14 @@ public class GuardedEndpoint extends ReceiveChannelEndpoint {
         final long padded = frames.padded();
         final long foreign = frames.foreign();
         if (!frames.fits(image, header, buffer, length, source, nowNs)) {
-            return refuse("its frames lie across others, or beyond the term", source);
+            return refuse("the packet's frames overlap other frames or extend beyond the term", source);
         }
         image.lastNs = driverNs;
         if (frames.padded() != padded) {
-            refuse("a message in it doesn't hold what it claims to", source);
+            refuse("the packet contains a malformed message", source);
         }
         if (frames.foreign() != foreign) {
-            count("a message in it is for the connection of somebody else", source);
+            count("the packet contains a message for another client's connection", source);
         }
         return super.onDataPacket(header, buffer, length, source, transport);
     }
@@ -169,7 +169,7 @@ public class GuardedEndpoint extends ReceiveChannelEndpoint {
             return;
         }
         if (!images.isSensible(setup)) {
-            refuse("it asks for an image that no sender has", source);
+            refuse("the setup frame has invalid parameters", source);
         } else if (images.find(stream, session) != null || hasPlace(stream, source)) {
             final int before = imagesMade;
             isInSetup = true;

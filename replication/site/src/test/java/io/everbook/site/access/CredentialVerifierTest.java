@@ -47,7 +47,7 @@ class CredentialVerifierTest {
 
     @Test
     void shouldSayWhyAKeyIsRefused() {
-        assertThat(request("10.20.0.1:9", "10.22.0.1:9", 0).refusal()).contains("is taken from 10.20.0.0/15");
+        assertThat(request("10.20.0.1:9", "10.22.0.1:9", 0).refusal()).contains("accepted only from 10.20.0.0/15");
         assertThat(request("10.20.0.1:9", "10.20.0.1:9", 100 * SECOND_NS).refusal())
             .isEqualTo("the key desk of participant 7 has expired");
         assertThat(keeper.logon(secret("7:old"), "10.20.0.1:9", 0).join().refusal())
@@ -84,7 +84,8 @@ class CredentialVerifierTest {
         usage.follow(KEYRING);
         assertThat(usage.send(10, 0)).isTrue();
         assertThat(usage.send(20, 0)).isFalse();
-        assertThat(usage.refusal(SECOND_NS)).isEqualTo("participant 7 has sent more than its 10 messages a second");
+        assertThat(usage.refusal(SECOND_NS))
+            .isEqualTo("participant 7 has exceeded its limit of 10 messages per second");
         assertThat(usage.refusal(3 * SECOND_NS)).isNull();
     }
 

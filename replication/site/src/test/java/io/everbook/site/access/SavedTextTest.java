@@ -35,7 +35,7 @@ class SavedTextTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', value = {
-        "ISO-8859-1|line 2 is in another encoding than UTF-8, such as Latin-1", "UTF-16LE|UTF-16 without a byte order",
+        "ISO-8859-1|line 2 is not valid UTF-8 (its encoding may be Latin-1", "UTF-16LE|UTF-16 without a byte order",
         "UTF-16BE|UTF-16 without a byte order", "X-UTF-32LE-BOM|UTF-32", "X-UTF-32BE-BOM|UTF-32"})
     void shouldNameAnotherEncodingAsTheCause(final Charset charset, final String cause) {
         assertThatThrownBy(() -> read("a=1\r\n# Z\u00FCrich\r\nb=2", charset)).isInstanceOf(EverbookException.class)
@@ -44,7 +44,7 @@ class SavedTextTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', value = {
-        "a=hidden|a is given twice", "b=\"hidden\"|b has its value in quotes", "b=hidden # why|b has a comment"})
+        "a=hidden|a is set twice", "b=\"hidden\"|b has its value in quotes", "b=hidden # why|by a comment"})
     void shouldReadAsEverAndWarnOfWhatMayBeMeantOtherwise(final String line, final String cause) throws IOException {
         assertThat(read("a=1\n" + line, StandardCharsets.UTF_8)).containsEntry(line.substring(0, 1), line.substring(2));
         assertThat(doubts).singleElement().asString().contains(cause).doesNotContain("hidden");

@@ -36,8 +36,8 @@ class AdaptiveTimeoutsTest {
         fit.onSilence(110 * MS, nowNs);
         fit.onSilence(105 * MS, nowNs);
 
-        assertThat(said.toString().lines()).containsExactly("WARN a member that lives was silent for 110 ms: "
-            + "from now on one counts as lost after 500 ms, no longer after 200");
+        assertThat(said.toString().lines()).containsExactly("WARN a live member sent no heartbeat for 110 ms: "
+            + "the heartbeat timeout is now 500 ms (was 200 ms)");
     }
 
     @Test

@@ -53,7 +53,7 @@ class LateTermTest {
             try (Impostor late = new Impostor(sites, follower)) {
                 late.say(begins(leader, term.leadershipTermId, term.leadershipTermId, term.termBaseLogPosition));
                 sites.await(() -> "the late word to be read",
-                    () -> Stream.of("told too late", "Truncating").anyMatch(sites.process(follower).err()::contains));
+                    () -> Stream.of("not truncated", "Truncating").anyMatch(sites.process(follower).err()::contains));
             }
             assertThat(sites.process(follower).err()).doesNotContain("Truncating");
 

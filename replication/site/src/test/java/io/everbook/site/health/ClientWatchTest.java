@@ -73,7 +73,7 @@ class ClientWatchTest {
         assertThat(watch.heir(peerThatHeardClients(-1))).isEqualTo(-1);
         assertThat(watch.heir(peerThatHeardClients(100))).isEqualTo(1);
         watch.handedOver(System.nanoTime(), 1);
-        assertThat(said.toString()).contains("hands over to member 1, which hears clients");
+        assertThat(said.toString()).contains("hands over to member 1, which clients can reach");
         assertThat(watch.isSilent(System.nanoTime())).isFalse();
     }
 

@@ -51,7 +51,7 @@ class DivergenceWatchTest {
         report(LEADER, 50, WRONG, 60);
 
         assertThat(complaints)
-            .containsExactly("against beta, at sequence 34 this site's chain is 0x7, the other's 0x8");
+            .containsExactly("compared with beta, at sequence 34 this site's chain is 0x7 and the peer's is 0x8");
     }
 
     @Test
@@ -71,7 +71,8 @@ class DivergenceWatchTest {
         report(LEADER, 34, WRONG, 0);
 
         assertThatThrownBy(() -> report(OTHER, 35, WRONG, 1)).isInstanceOf(EverbookException.class)
-            .hasMessageContaining("against beta, at sequence 34").hasMessageContaining("against gamma, at sequence 35");
+            .hasMessageContaining("compared with beta, at sequence 34")
+            .hasMessageContaining("compared with gamma, at sequence 35");
     }
 
     @Test
@@ -81,7 +82,7 @@ class DivergenceWatchTest {
         report(LEADER, 36, WRONG, 5);
 
         assertThatThrownBy(() -> report(LEADER, 38, WRONG, 6)).isInstanceOf(EverbookException.class)
-            .hasMessageContaining("last agreed with one at sequence 30");
+            .hasMessageContaining("last agreed with a peer at sequence 30");
     }
 
     @Test
@@ -113,7 +114,7 @@ class DivergenceWatchTest {
         watch.hashed(40, SAME, TimeUnit.SECONDS.toNanos(2));
 
         assertThatThrownBy(() -> report(OTHER, 52, SAME, 3)).isInstanceOf(EverbookException.class)
-            .hasMessageContaining("against beta, at sequence 40 this site's full hash is 0x7, the other's 0x8");
+            .hasMessageContaining("with beta, at sequence 40 this site's full hash is 0x7 and the peer's is 0x8");
     }
 
     private void report(final int member, final long sequence, final long chain, final long second) {

@@ -58,14 +58,14 @@ class TunnelCheckTest {
         routes.put("10.9.0.3", "eth0");
         run(ownAddress());
         assertThat(said.toString().lines()).singleElement().asString()
-            .startsWith(WARNS + "c is reached by eth0, which is no tunnel");
+            .startsWith(WARNS + "c is reached through eth0, which is not a tunnel");
     }
 
     @Test
     void shouldWarnWhereNoRouteLeads() throws IOException {
         run(ownAddress());
         assertThat(said.toString().lines()).singleElement().asString()
-            .startsWith(WARNS + "no route leads to b at 10.9.0.2:9001");
+            .startsWith(WARNS + "there is no route to b at 10.9.0.2:9001");
     }
 
     @Test
@@ -78,7 +78,7 @@ class TunnelCheckTest {
     @Test
     void shouldNotStartWithoutItsAddress() {
         assertThatThrownBy(() -> run("192.0.2.77")).isInstanceOf(EverbookException.class)
-            .hasMessageContaining("doesn't have the address 192.0.2.77 that cluster.members gives a");
+            .hasMessageContaining("does not have the address 192.0.2.77 that cluster.members assigns to a");
     }
 
     private void run(final String own) {

@@ -79,7 +79,7 @@ class HistoryTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"history, is damaged", "generation, names no generation"})
+    @CsvSource({"history, is damaged", "generation, does not describe a generation"})
     void shouldNotTakeAnEmptyFileForANewExchange(final String file, final String message) throws IOException {
         Files.createFile(root.resolve(file));
 

@@ -34,15 +34,15 @@ public class ComparisonTest {
         cluster.secretAlso=new                       |                                |
         cluster.secret=new cluster.secretAlso=old    | cluster.secretAlso=new         |
         cluster.secret=new                           | cluster.secret=new cluster.secretAlso=old |
-        cluster.secret=new                           |                                | cluster.secretAlso first
-        cluster.secret=new cluster.secretAlso=old    |                                | cluster.secretAlso first
-        cluster.secret=new                           | cluster.secretAlso=new         | cluster.secretAlso first
-        timers.profile=WAN timers.heartbeatInterval=67 |                              | between its heartbeats
-        | timers.profile=WAN timers.heartbeatInterval=67                              | between its heartbeats
+        cluster.secret=new                           |                                | To rotate the secret
+        cluster.secret=new cluster.secretAlso=old    |                                | To rotate the secret
+        cluster.secret=new                           | cluster.secretAlso=new         | To rotate the secret
+        timers.profile=WAN timers.heartbeatInterval=67 |                              | would time out
+        | timers.profile=WAN timers.heartbeatInterval=67                              | would time out
         engine.maxOrders=5                           |                                | 'everbook limits'
         engine.maxAccounts=5                         |                                | 'everbook limits'
         engine.risk=SPOT                             |                                | ChangePolicy
-        engine.partition=2                           |                                | can't change
+        engine.partition=2                           |                                | cannot change
         cluster.members=a=0@10.0.0.1:9000            |                                | 'everbook replace'
         """, quoteCharacter = '"')
     void shouldLetRollingKeysDifferAndNameTheWayOfAllOthers(final String here, final String there, final String way) {

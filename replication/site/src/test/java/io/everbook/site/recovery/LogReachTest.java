@@ -38,7 +38,7 @@ class LogReachTest {
         position = 100;
         recorded = 120;
         assertThatThrownBy(() -> reach.onLeader(121, true)).isInstanceOf(AgentTerminationException.class)
-            .hasMessageContaining("ends at position 120").hasMessageContaining("begins at 121")
+            .hasMessageContaining("ends at position 120").hasMessageContaining("up to position 121")
             .hasMessageContaining("--seed-from PEER");
     }
 
@@ -49,7 +49,7 @@ class LogReachTest {
         recorded = 100;
         reach.onLeader(40, false);
         assertThatThrownBy(() -> reach.onLeader(100, false)).isInstanceOf(AgentTerminationException.class)
-            .hasMessageContaining("ends at position 50").hasMessageContaining("begins at 100");
+            .hasMessageContaining("ends at position 50").hasMessageContaining("up to position 100");
         reach.onLeader(100, true);
     }
 }

@@ -72,7 +72,7 @@ class KnownSitesTest {
     void shouldNameADamagedFile() throws IOException {
         Files.writeString(directory.resolve("sites"), "3 a=0@10.0.");
 
-        assertThatThrownBy(this::config).hasMessageContaining("sites is no list of sites");
+        assertThatThrownBy(this::config).hasMessageContaining("sites is not a valid list of sites");
     }
 
     @Test

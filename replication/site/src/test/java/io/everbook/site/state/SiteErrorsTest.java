@@ -65,7 +65,7 @@ class SiteErrorsTest {
         }
 
         assertThat(halts).containsExactly(1, 1);
-        assertThat(printed.toString()).contains("FATAL ", "the log can't be read", "--seed-from");
+        assertThat(printed.toString()).contains("FATAL ", "the log cannot be read", "--seed-from");
     }
 
     @Test
@@ -74,7 +74,7 @@ class SiteErrorsTest {
         errors.onError(at("io.aeron.archive.ReplaySession", "no connection established for replayChannel=aeron:ipc"));
 
         assertThat(halts).containsExactly(1);
-        assertThat(printed.toString()).contains("FATAL ", "the log can't be read", "--seed-from");
+        assertThat(printed.toString()).contains("FATAL ", "the log cannot be read", "--seed-from");
     }
 
     @Test
@@ -121,7 +121,7 @@ class SiteErrorsTest {
             "Cluster log must be contiguous for joining image: expectedPosition=96 joinPosition=1056"));
 
         assertThat(halts).containsExactly(1);
-        assertThat(printed.toString()).contains("FATAL ", "Start it again", "expectedPosition=96");
+        assertThat(printed.toString()).contains("FATAL ", "Restart the site", "expectedPosition=96");
     }
 
     @Test
@@ -133,7 +133,7 @@ class SiteErrorsTest {
 
         assertThat(halts).containsExactly(1);
         assertThat(printed.toString())
-            .containsPattern("FATAL .*the log can't be recorded.*Mend what is named here.*Read-only");
+            .containsPattern("FATAL .*the log cannot be recorded.*Fix the following disk error.*Read-only");
     }
 
     @Test
@@ -144,7 +144,7 @@ class SiteErrorsTest {
         errors.onError(error);
 
         assertThat(halts).containsExactly(1);
-        assertThat(printed.toString()).contains("FATAL ", "Make room", "usableSpace=262144").doesNotContain("damaged");
+        assertThat(printed.toString()).contains("FATAL ", "Free disk", "usableSpace=262144").doesNotContain("damaged");
     }
 
     @Test

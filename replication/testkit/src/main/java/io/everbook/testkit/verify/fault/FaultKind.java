@@ -76,7 +76,7 @@ public enum FaultKind {
     /** A site's disk can't be written any more. */
     DISK_READ_ONLY(Where.SITE, DiskFault::readOnly, DiskFault.EXPECTED),
     /** A site's disk is lost. */
-    DISK_LOST(Where.SITE, DiskFault::lost, "FATAL can't seed from .*"),
+    DISK_LOST(Where.SITE, DiskFault::lost, "FATAL (cannot|can't) seed from .*"),
     /** A site's disk is slow. */
     SLOW_DISK(Where.SITE, SlowDiskFault::of),
     /** Others' programs take a site's processors and its disk. */

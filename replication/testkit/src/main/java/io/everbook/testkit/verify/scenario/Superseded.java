@@ -73,7 +73,8 @@ final class Superseded implements RunScript {
         final CompletableFuture<JsonObject> other = world.operator.type(rival, "promote --reason=split");
         final JsonObject report =
             world.operator.done(world.operator.type(heir, "promote --reason=split --keep-trading"));
-        stage.check(Invariant.I6, String.valueOf(world.operator.await(other).get("refused")).contains("has the right"),
+        stage.check(Invariant.I6,
+            String.valueOf(world.operator.await(other).get("refused")).contains("holds the promotion right"),
             () -> "the standby without the promotion right did not refuse for that reason: " + other.join());
         world.answeredMs(report);
         stage.measured("acknowledged, lost and told", world.lostAsReported(report));
