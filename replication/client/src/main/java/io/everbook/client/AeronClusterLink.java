@@ -27,7 +27,7 @@ final class AeronClusterLink implements ClusterLink {
     private final ClientConfig config;
     private final Credentials credentials;
     private boolean wanted;
-    private int shunned = LeaderSearch.NOBODY;
+    private int shunned = LeaderSearch.NO_MEMBER;
     private LeaderSearch search;
     private ClusterConnection connection;
     private Listener listener;
@@ -65,7 +65,7 @@ final class AeronClusterLink implements ClusterLink {
             final List<SiteAddress> movedTo = holder.sites().takeMovedTo();
             search = movedTo.isEmpty() ? searchAll(aeron) : follow(aeron, movedTo);
             search.shun(shunned);
-            shunned = LeaderSearch.NOBODY;
+            shunned = LeaderSearch.NO_MEMBER;
         } catch (final RuntimeException ex) {
             return failed(ex.getMessage());
         }

@@ -31,7 +31,7 @@ final class AeronInquiryLink implements InquiryLink {
     private final ClientConfig config;
     private final int requestStream;
     private final FragmentAssembler assembler = new FragmentAssembler((b, o, l, h) -> onFragment(b, o, l));
-    private final List<Way> ways = new ArrayList<>();
+    private final List<Route> routes = new ArrayList<>();
     private List<SiteAddress> sites;
     private long subscriptionId = Aeron.NULL_VALUE;
     private Subscription subscription;
@@ -40,12 +40,12 @@ final class AeronInquiryLink implements InquiryLink {
     private Listener listener;
 
     /** The publication to one site. */
-    private final class Way implements AutoCloseable {
+    private final class Route implements AutoCloseable {
         private final SiteAddress site;
         private long registration = Aeron.NULL_VALUE;
         private ExclusivePublication publication;
 
-        Way(final SiteAddress site) {
+        Route(final SiteAddress site) {
             this.site = site;
         }
 
@@ -93,17 +93,17 @@ final class AeronInquiryLink implements InquiryLink {
     private void address() {
         sites = holder.sites().all();
         for (int i = 0; i < sites.size(); i++) {
-            if (i == ways.size()) {
-                ways.add(new Way(sites.get(i)));
-            } else if (!ways.get(i).site.equals(sites.get(i))) {
-                ways.set(i, new Way(sites.get(i))).close();
+            if (i == routes.size()) {
+                routes.add(new Route(sites.get(i)));
+            } else if (!routes.get(i).site.equals(sites.get(i))) {
+                routes.set(i, new Route(sites.get(i))).close();
             }
         }
     }
 
     @Override
     public int sites() {
-        return ways.size();
+        return routes.size();
     }
 
     @Override
@@ -113,7 +113,7 @@ final class AeronInquiryLink implements InquiryLink {
 
     @Override
     public boolean send(final int site, final DirectBuffer buffer, final int offset, final int length) {
-        return ways.get(site).send(buffer, offset, length);
+        return routes.get(site).send(buffer, offset, length);
     }
 
     @Override
@@ -139,8 +139,8 @@ final class AeronInquiryLink implements InquiryLink {
         if (null == responseChannel) {
             awaitSubscription();
         }
-        for (int site = 0; site < ways.size(); site++) {
-            ways.get(site).poll();
+        for (int site = 0; site < routes.size(); site++) {
+            routes.get(site).poll();
         }
         return null == subscription ? 0 : subscription.poll(assembler, FRAGMENT_LIMIT);
     }
@@ -152,7 +152,7 @@ final class AeronInquiryLink implements InquiryLink {
         if (null != aeron) {
             subscriptionId = aeron.asyncAddSubscription(
                 "aeron:udp?endpoint=" + config.localAddress() + ":0|alias=everbook-answers", responseStream());
-            ways.forEach(Way::open);
+            routes.forEach(Route::open);
         }
     }
 
@@ -165,7 +165,7 @@ final class AeronInquiryLink implements InquiryLink {
     }
 
     private void reset() {
-        ways.forEach(Way::close);
+        routes.forEach(Route::close);
         CloseHelper.quietClose(subscription);
         subscription = null;
         responseChannel = null;

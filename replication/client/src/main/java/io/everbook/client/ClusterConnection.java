@@ -31,7 +31,7 @@ final class ClusterConnection implements EgressListener, AutoCloseable {
     private final Ingress ingress;
     private final FragmentHandler decoder;
     private ClusterLink.Listener listener;
-    private Image speaker;
+    private Image sender;
     /** Null until a message from the first leader has arrived. */
     private Image leader;
     private boolean isWaiting;
@@ -85,7 +85,7 @@ final class ClusterConnection implements EgressListener, AutoCloseable {
     }
 
     private void onFragment(final DirectBuffer buffer, final int offset, final int length, final Header header) {
-        speaker = (Image) header.context();
+        sender = (Image) header.context();
         decoder.onFragment(buffer, offset, length, header);
     }
 
@@ -97,8 +97,8 @@ final class ClusterConnection implements EgressListener, AutoCloseable {
         final int offset,
         final int length,
         final Header header) {
-        leader = null != leader ? leader : speaker;
-        listener.onMessage(buffer, offset, sites.hear(buffer, offset, length));
+        leader = null != leader ? leader : sender;
+        listener.onMessage(buffer, offset, sites.inspect(buffer, offset, length));
     }
 
     @Override
@@ -122,7 +122,7 @@ final class ClusterConnection implements EgressListener, AutoCloseable {
         final long leadershipTermId,
         final int leaderMemberId,
         final String ingressEndpoints) {
-        leader = speaker;
+        leader = sender;
         assembler.clear();
         ingress.turnTo(SiteAddress.ingressOf(leaderMemberId, ingressEndpoints), leadershipTermId);
         await(cluster.context().messageTimeoutNs());
@@ -132,7 +132,7 @@ final class ClusterConnection implements EgressListener, AutoCloseable {
     @Override
     public void close() {
         if (null == end) {
-            ingress.sayGoodbye();
+            ingress.requestClose();
         }
         CloseHelper.closeAll(ingress, cluster);
     }

@@ -88,15 +88,15 @@ final class EventStream {
         }
     }
 
-    boolean hasHole() {
+    boolean hasGap() {
         return fills && 0 != next && next <= known;
     }
 
-    long holeTo() {
+    long gapTo() {
         return 0 == heldLength ? known : heldFirst - 1;
     }
 
-    long holeToSequence() {
+    long gapToSequence() {
         return 0 == heldLength ? knownSequence : heldPreviousSequence;
     }
 

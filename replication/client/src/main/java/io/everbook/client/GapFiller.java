@@ -27,7 +27,7 @@ final class GapFiller implements EgressAdapter.Handler {
     private final EventReplayRequestEncoder request = new EventReplayRequestEncoder();
     private final ReturnAddressEncoder known = new ReturnAddressEncoder();
     private final EgressAdapter adapter = new EgressAdapter(this);
-    private final InquiryLink.Listener onAnswer = adapter::onMessages;
+    private final InquiryLink.Listener onResponse = adapter::onMessages;
     private final InquiryLink link;
     private final EventStream events;
     private final ClientObserver observer;
@@ -50,7 +50,7 @@ final class GapFiller implements EgressAdapter.Handler {
     private int site;
     private int generation;
     private int failures;
-    private int silences;
+    private int timeoutCount;
     private long deletedBy;
     private long firstDeletedNs;
     private long lastDeletedNs;
@@ -116,9 +116,9 @@ final class GapFiller implements EgressAdapter.Handler {
 
     int poll(final long now) {
         nowNs = now;
-        int work = link.poll(onAnswer);
-        if (events.hasHole()) {
-            work += pollHole();
+        int work = link.poll(onResponse);
+        if (events.hasGap()) {
+            work += pollGap();
         } else if (open) {
             onClosed();
             work++;
@@ -126,7 +126,7 @@ final class GapFiller implements EgressAdapter.Handler {
         return work;
     }
 
-    private int pollHole() {
+    private int pollGap() {
         if (!open) {
             onOpened();
         }
@@ -139,7 +139,7 @@ final class GapFiller implements EgressAdapter.Handler {
     private void onOpened() {
         open = true;
         openedAt = events.next();
-        openedTo = events.holeTo();
+        openedTo = events.gapTo();
         nextAskNs = nowNs;
         onProgress();
         counters.increment(ClientCounter.HOLES_FOUND);
@@ -147,7 +147,7 @@ final class GapFiller implements EgressAdapter.Handler {
 
     private void onProgress() {
         failures = 0;
-        silences = 0;
+        timeoutCount = 0;
         deletedBy = 0;
         backoff.reset();
     }
@@ -165,15 +165,15 @@ final class GapFiller implements EgressAdapter.Handler {
             progressedTo = events.next();
             progressNs = nowNs;
             onProgress();
-        } else if (nowNs - progressNs >= patienceNs()) {
-            silences++;
+        } else if (nowNs - progressNs >= timeoutNs()) {
+            timeoutCount++;
             onFailed("timed out");
         }
     }
 
     /** Returns the replay timeout. It doubles after each round of timeouts, to allow for distant or busy sites. */
-    private long patienceNs() {
-        return timeouts.replayTimeoutNs() << Math.min(silences / link.sites(), MOST_DOUBLINGS);
+    private long timeoutNs() {
+        return timeouts.replayTimeoutNs() << Math.min(timeoutCount / link.sites(), MOST_DOUBLINGS);
     }
 
     private int ask() {
@@ -181,7 +181,7 @@ final class GapFiller implements EgressAdapter.Handler {
         if (null == channel || 0 == logonSequence) {
             return 0;
         }
-        openedTo = Math.max(openedTo, events.holeTo());
+        openedTo = Math.max(openedTo, events.gapTo());
         correlationId++;
         if (link.send(site, buffer, 0, encode(channel))) {
             onAsked();
@@ -196,8 +196,8 @@ final class GapFiller implements EgressAdapter.Handler {
         request.wrapAndApplyHeader(buffer, 0, messageHeader)
             .correlationId(correlationId)
             .fromEvent(events.next())
-            .toEvent(events.holeTo())
-            .toSequence(events.holeToSequence())
+            .toEvent(events.gapTo())
+            .toSequence(events.gapToSequence())
             .logonSequence(logonSequence)
             .session(session)
             .responseStream(link.responseStream())
@@ -213,7 +213,7 @@ final class GapFiller implements EgressAdapter.Handler {
         progressedTo = askedFrom;
         progressNs = nowNs;
         counters.increment(ClientCounter.REPLAYS_ASKED);
-        observer.onReplayAsked(link.member(site), askedFrom, events.holeTo());
+        observer.onReplayAsked(link.member(site), askedFrom, events.gapTo());
     }
 
     private void onFailed(final String reason) {

@@ -25,7 +25,7 @@ final class Ingress implements AutoCloseable {
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
     private final UnsafeBuffer message = headerOf(SessionMessageHeaderEncoder.BLOCK_LENGTH);
     private final UnsafeBuffer keepAlive = headerOf(SessionKeepAliveEncoder.BLOCK_LENGTH);
-    private final UnsafeBuffer goodbye = headerOf(SessionCloseRequestEncoder.BLOCK_LENGTH);
+    private final UnsafeBuffer closeRequest = headerOf(SessionCloseRequestEncoder.BLOCK_LENGTH);
     private final Aeron aeron;
     private final ConnectionToken token;
     private final long connection;
@@ -45,7 +45,7 @@ final class Ingress implements AutoCloseable {
         connection = cluster.clusterSessionId();
         stream = cluster.context().ingressStreamId();
         current = new IngressStream(aeron, cluster.ingressPublication());
-        speakIn(cluster.leadershipTermId());
+        encodeHeaders(cluster.leadershipTermId());
     }
 
     private static UnsafeBuffer headerOf(final int blockLength) {
@@ -61,7 +61,7 @@ final class Ingress implements AutoCloseable {
     void turnTo(final String endpoint, final long term) {
         forgetStaleInvitation();
         drop();
-        speakIn(term);
+        encodeHeaders(term);
         if (null != invitation && invitation.endpoint().equals(endpoint)) {
             current = invitation.stream();
             invitation = null;
@@ -70,12 +70,12 @@ final class Ingress implements AutoCloseable {
         }
     }
 
-    private void speakIn(final long term) {
+    private void encodeHeaders(final long term) {
         new SessionMessageHeaderEncoder().wrapAndApplyHeader(message, 0, header)
             .leadershipTermId(term).clusterSessionId(connection);
         new SessionKeepAliveEncoder().wrapAndApplyHeader(keepAlive, 0, header)
             .leadershipTermId(term).clusterSessionId(connection);
-        new SessionCloseRequestEncoder().wrapAndApplyHeader(goodbye, 0, header)
+        new SessionCloseRequestEncoder().wrapAndApplyHeader(closeRequest, 0, header)
             .leadershipTermId(term).clusterSessionId(connection);
     }
 
@@ -126,8 +126,8 @@ final class Ingress implements AutoCloseable {
     }
 
     /** Asks the leader to close the connection, which would otherwise time out. */
-    void sayGoodbye() {
-        offer(goodbye, goodbye, 0, 0);
+    void requestClose() {
+        offer(closeRequest, closeRequest, 0, 0);
     }
 
     private long offer(final DirectBuffer head, final DirectBuffer body, final int offset, final int length) {

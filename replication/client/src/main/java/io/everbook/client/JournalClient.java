@@ -39,7 +39,7 @@ public final class JournalClient implements AutoCloseable {
     private RuntimeException thrown;
     private long nowNs;
     private long retryNs = NEVER;
-    private long heardNs;
+    private long receivedNs;
     private long probedNs;
     private long keptAliveNs;
     private long holdNs;
@@ -97,13 +97,13 @@ public final class JournalClient implements AutoCloseable {
      */
     private void watch() {
         final ClientTimeouts timeouts = config.timeouts();
-        if (hasMoved || nowNs - heardNs >= timeouts.testIntervalNs() + timeouts.silenceTimeoutNs()) {
+        if (hasMoved || nowNs - receivedNs >= timeouts.testIntervalNs() + timeouts.silenceTimeoutNs()) {
             link.disconnect();
             fromLink.onLost(hasMoved ? "the exchange has moved to other sites"
                 : "the leader sends no records; check that the key has the right JOURNAL");
             return;
         }
-        final boolean isQuiet = !records.isHeard() || nowNs - heardNs >= timeouts.testIntervalNs();
+        final boolean isQuiet = !records.hasReceived() || nowNs - receivedNs >= timeouts.testIntervalNs();
         if (isQuiet && nowNs - probedNs >= timeouts.answerTimeoutNs() && probes.testRequest()) {
             probedNs = nowNs;
         }
@@ -115,7 +115,7 @@ public final class JournalClient implements AutoCloseable {
 
     /** {@return whether the client has caught up: it has a leader and has delivered every record that it knows of} */
     public boolean isLevel() {
-        return link.hasLeader() && records.isHeard() && !records.hasHole();
+        return link.hasLeader() && records.hasReceived() && !records.hasGap();
     }
 
     /**
@@ -170,7 +170,7 @@ public final class JournalClient implements AutoCloseable {
 
         @Override
         public void onNewLeader(final int leader, final long term) {
-            heardNs = nowNs;
+            receivedNs = nowNs;
             holdNs = nowNs;
             copier.prefer(leader);
             listener.onLeader();
@@ -201,7 +201,7 @@ public final class JournalClient implements AutoCloseable {
 
         private void take(final int template, final DirectBuffer buffer, final int offset, final int length) {
             if (template == LiveRecordsDecoder.TEMPLATE_ID && length >= LIVE_HEADER) {
-                heardNs = nowNs;
+                receivedNs = nowNs;
                 records.onLive(live.wrapAndApplyHeader(buffer, offset, header).lastSequence(),
                     buffer, offset + LIVE_HEADER, length - LIVE_HEADER);
             } else if (template == LeaderMovingDecoder.TEMPLATE_ID) {

@@ -40,7 +40,7 @@ final class KnownAddresses {
     }
 
     /** Learns the members from an ExchangeMoved message. Returns the length of any message without such a list. */
-    int hear(final DirectBuffer buffer, final int offset, final int length) {
+    int inspect(final DirectBuffer buffer, final int offset, final int length) {
         if (length < FIXED_LENGTH + ExchangeMovedDecoder.membersHeaderLength()
             || header.wrap(buffer, offset).templateId() != ExchangeMovedDecoder.TEMPLATE_ID) {
             return length;

@@ -18,7 +18,7 @@ import java.util.function.Function;
  * attempt for every member in parallel. It uses the first connection and closes the other attempts.
  */
 final class LeaderSearch implements AutoCloseable {
-    static final int NOBODY = -1;
+    static final int NO_MEMBER = -1;
 
     private static final long ALONE_NS = 100_000_000L;
 
@@ -32,10 +32,10 @@ final class LeaderSearch implements AutoCloseable {
     private long aloneNs = ALONE_NS;
     private long repeatNs;
     private long unreachedNs;
-    private long patienceNs;
+    private long timeoutNs;
     private long limitNs;
     private long reached;
-    private int shunned = NOBODY;
+    private int shunned = NO_MEMBER;
 
     /**
      * Starts the search.
@@ -87,7 +87,7 @@ final class LeaderSearch implements AutoCloseable {
         if (attempts.isEmpty()) {
             throw failure;
         }
-        if (patienceNs > 0) {
+        if (timeoutNs > 0) {
             endIfLate();
         }
         return null;
@@ -106,7 +106,7 @@ final class LeaderSearch implements AutoCloseable {
      * twice as long.
      */
     void limit(final long nanoseconds) {
-        patienceNs = nanoseconds;
+        timeoutNs = nanoseconds;
         limitNs = nanoseconds;
     }
 
@@ -145,7 +145,7 @@ final class LeaderSearch implements AutoCloseable {
     private void endIfLate() {
         final long ageNs = clock.nanoTime() - startNs;
         final long reachedNow = attempts.stream().filter(LeaderSearch::hasReached).count();
-        limitNs = reachedNow > reached ? Math.max(limitNs, ageNs + patienceNs * 3 / 4) : limitNs;
+        limitNs = reachedNow > reached ? Math.max(limitNs, ageNs + timeoutNs * 3 / 4) : limitNs;
         reached = reachedNow;
         if (ageNs > limitNs) {
             throw new EverbookException("no leader was found: there is none, or it does not respond");
@@ -159,7 +159,7 @@ final class LeaderSearch implements AutoCloseable {
     /** Contacts all sites in parallel, and refuses the given leader. */
     void shun(final int leader) {
         shunned = leader;
-        if (leader != NOBODY) {
+        if (leader != NO_MEMBER) {
             spread();
         }
     }
@@ -174,7 +174,7 @@ final class LeaderSearch implements AutoCloseable {
 
     private void spread() {
         spread = true;
-        if (patienceNs > 0 && !hasReached(attempts.get(0))) {
+        if (timeoutNs > 0 && !hasReached(attempts.get(0))) {
             CloseHelper.quietClose(attempts.remove(0));
         }
         for (final SiteAddress member : members) {

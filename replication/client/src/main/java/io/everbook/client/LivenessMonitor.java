@@ -13,8 +13,8 @@ final class LivenessMonitor {
     private final ClientTimeouts timeouts;
     private final PendingCommands pending;
     private long polledNs;
-    private boolean stoodStill;
-    private long heardNs;
+    private boolean wasPaused;
+    private long receivedNs;
     private long askedNs;
     private boolean open;
     private long openedNs;
@@ -29,29 +29,29 @@ final class LivenessMonitor {
 
     /** Restarts all timers after a new connection, leader or logon. */
     void start(final long nowNs) {
-        heardNs = nowNs;
+        receivedNs = nowNs;
         askedNs = nowNs;
         oldestSinceNs = nowNs;
         openedNs = nowNs;
         open = false;
-        stoodStill = false;
+        wasPaused = false;
     }
 
     /** Records a poll. A long interval since the previous poll means that the client was paused. */
     void polled(final long nowNs) {
         final long gapNs = nowNs - polledNs;
         openedNs += Math.max(0, gapNs - timeouts.answerTimeoutNs());
-        stoodStill |= gapNs >= timeouts.testIntervalNs();
+        wasPaused |= gapNs >= timeouts.testIntervalNs();
         polledNs = nowNs;
     }
 
-    void heard(final long nowNs) {
-        heardNs = nowNs;
+    void received(final long nowNs) {
+        receivedNs = nowNs;
     }
 
     void asked(final long nowNs) {
         askedNs = nowNs;
-        stoodStill = false;
+        wasPaused = false;
         if (!open) {
             open = true;
             openedNs = nowNs;
@@ -66,21 +66,21 @@ final class LivenessMonitor {
         return missing;
     }
 
-    boolean isQuestionDue(final long nowNs) {
+    boolean isTestRequestDue(final long nowNs) {
         if (0 == pending.unanswered() || pending.first() != oldest) {
             oldest = pending.first();
             oldestSinceNs = nowNs;
         }
         final boolean late = nowNs - oldestSinceNs >= timeouts.answerTimeoutNs();
-        final boolean quiet = nowNs - heardNs >= timeouts.testIntervalNs();
-        return stoodStill || (late || quiet) && nowNs - askedNs >= timeouts.answerTimeoutNs();
+        final boolean quiet = nowNs - receivedNs >= timeouts.testIntervalNs();
+        return wasPaused || (late || quiet) && nowNs - askedNs >= timeouts.answerTimeoutNs();
     }
 
-    boolean isQuestionIgnored(final long nowNs) {
+    boolean isTestRequestIgnored(final long nowNs) {
         return open && isSilent(nowNs);
     }
 
     boolean isSilent(final long nowNs) {
-        return Math.min(nowNs - heardNs, nowNs - openedNs) >= timeouts.silenceTimeoutNs();
+        return Math.min(nowNs - receivedNs, nowNs - openedNs) >= timeouts.silenceTimeoutNs();
     }
 }

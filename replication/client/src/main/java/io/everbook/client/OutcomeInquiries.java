@@ -25,7 +25,7 @@ import java.util.function.Supplier;
  */
 final class OutcomeInquiries implements AutoCloseable {
     /** The maximum number of queries in flight. */
-    static final int QUESTIONS_MAX = 64;
+    static final int QUERIES_MAX = 64;
 
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final OutcomeAnswerDecoder outcomeAnswer = new OutcomeAnswerDecoder();
@@ -37,14 +37,14 @@ final class OutcomeInquiries implements AutoCloseable {
     private final TradeQueryEncoder tradeQuery = new TradeQueryEncoder();
     private final ReturnAddressEncoder address = new ReturnAddressEncoder();
     private final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer();
-    private final InquiryLink.Listener onAnswer = this::onAnswer;
-    private final PendingQuery[] questions = new PendingQuery[QUESTIONS_MAX];
+    private final InquiryLink.Listener onResponse = this::onResponse;
+    private final PendingQuery[] queries = new PendingQuery[QUERIES_MAX];
     private final ClientConfig config;
     private final Credentials credentials;
     private final Supplier<InquiryLink> links;
     private final OutcomeListener listener;
     private final long retryNs;
-    private final long patienceNs;
+    private final long timeoutNs;
     private InquiryLink link;
     private int count;
     private int lastSite;
@@ -58,15 +58,15 @@ final class OutcomeInquiries implements AutoCloseable {
         credentials = config.credentials();
         listener = config.outcomeListener();
         retryNs = config.timeouts().replayTimeoutNs();
-        patienceNs = config.timeouts().outcomeTimeoutNs();
+        timeoutNs = config.timeouts().outcomeTimeoutNs();
         correlationId = config.epochClock().nanoTime();
-        for (int i = 0; i < QUESTIONS_MAX; i++) {
-            questions[i] = new PendingQuery();
+        for (int i = 0; i < QUERIES_MAX; i++) {
+            queries[i] = new PendingQuery();
         }
     }
 
     boolean isFull() {
-        return count == QUESTIONS_MAX;
+        return count == QUERIES_MAX;
     }
 
     long askOutcome(
@@ -107,12 +107,12 @@ final class OutcomeInquiries implements AutoCloseable {
     }
 
     private MutableDirectBuffer next() {
-        return questions[count].query;
+        return queries[count].query;
     }
 
     private long begin(final int blockLength, final long now) {
         final int length = MessageHeaderEncoder.ENCODED_LENGTH + blockLength;
-        questions[count++].begin(correlationId, length, lastSite, now, patienceNs);
+        queries[count++].begin(correlationId, length, lastSite, now, timeoutNs);
         return correlationId;
     }
 
@@ -122,35 +122,35 @@ final class OutcomeInquiries implements AutoCloseable {
         if (link == null && count > 0) {
             link = links.get();
         }
-        int work = link == null ? 0 : link.poll(onAnswer);
+        int work = link == null ? 0 : link.poll(onResponse);
         for (int i = count - 1; i >= 0; i--) {
-            work += poll(questions[i], i);
+            work += poll(queries[i], i);
         }
         return work;
     }
 
-    private int poll(final PendingQuery question, final int place) {
-        if (nowNs - question.deadlineNs >= 0) {
+    private int poll(final PendingQuery pending, final int place) {
+        if (nowNs - pending.deadlineNs >= 0) {
             remove(place);
-            listener.onUnanswered(question.correlationId);
+            listener.onUnanswered(pending.correlationId);
             return 1;
         }
-        return nowNs - question.nextAskNs >= 0 ? ask(question) : 0;
+        return nowNs - pending.nextAskNs >= 0 ? ask(pending) : 0;
     }
 
-    private int ask(final PendingQuery question) {
+    private int ask(final PendingQuery pending) {
         final byte[] channel = link.responseChannel();
-        if (channel == null || !send(question, channel)) {
+        if (channel == null || !send(pending, channel)) {
             return 0;
         }
-        lastSite = question.site;
-        question.site = (question.site + 1) % link.sites();
-        question.nextAskNs = nowNs + retryNs;
+        lastSite = pending.site;
+        pending.site = (pending.site + 1) % link.sites();
+        pending.nextAskNs = nowNs + retryNs;
         return 1;
     }
 
     /** Sends the query to its current site, or to the next site that can be reached. */
-    private boolean send(final PendingQuery question, final byte[] channel) {
+    private boolean send(final PendingQuery pending, final byte[] channel) {
         final byte[] proof = credentials.forRequest(channel);
         address.wrapAndApplyHeader(buffer, 0, messageHeader)
             .responseStream(link.responseStream())
@@ -158,28 +158,28 @@ final class OutcomeInquiries implements AutoCloseable {
             .putResponseChannel(channel, 0, channel.length)
             .putCredentials(proof, 0, proof.length);
         final int length = MessageHeaderEncoder.ENCODED_LENGTH + address.encodedLength();
-        buffer.putBytes(length, question.query, 0, question.length);
+        buffer.putBytes(length, pending.query, 0, pending.length);
         for (int i = 0; i < link.sites(); i++) {
-            if (link.send(question.site, buffer, 0, length + question.length)) {
+            if (link.send(pending.site, buffer, 0, length + pending.length)) {
                 return true;
             }
-            question.site = (question.site + 1) % link.sites();
+            pending.site = (pending.site + 1) % link.sites();
         }
         return false;
     }
 
-    private void onAnswer(final DirectBuffer message, final int offset, final int length) {
+    private void onResponse(final DirectBuffer message, final int offset, final int length) {
         if (length < MessageHeaderDecoder.ENCODED_LENGTH) {
             return;
         }
         header.wrap(message, offset);
         if (header.schemaId() == MessageHeaderDecoder.SCHEMA_ID
             && length >= MessageHeaderDecoder.ENCODED_LENGTH + header.blockLength()) {
-            onAnswer(header.templateId(), message, offset);
+            onResponse(header.templateId(), message, offset);
         }
     }
 
-    private void onAnswer(final int template, final DirectBuffer message, final int offset) {
+    private void onResponse(final int template, final DirectBuffer message, final int offset) {
         switch (template) {
             case OutcomeAnswerDecoder.TEMPLATE_ID -> {
                 outcomeAnswer.wrapAndApplyHeader(message, offset, header);
@@ -206,8 +206,8 @@ final class OutcomeInquiries implements AutoCloseable {
     /** Returns whether a response completes its query. LAGGING does not while there is time to try another site. */
     private boolean isLast(final long id, final QueryResult result) {
         for (int i = 0; i < count; i++) {
-            if (questions[i].correlationId == id) {
-                final boolean lags = result == QueryResult.LAGGING && nowNs - questions[i].deadlineNs + retryNs < 0;
+            if (queries[i].correlationId == id) {
+                final boolean lags = result == QueryResult.LAGGING && nowNs - queries[i].deadlineNs + retryNs < 0;
                 if (!lags) {
                     remove(i);
                 }
@@ -218,9 +218,9 @@ final class OutcomeInquiries implements AutoCloseable {
     }
 
     private void remove(final int place) {
-        final PendingQuery removed = questions[place];
-        questions[place] = questions[--count];
-        questions[count] = removed;
+        final PendingQuery removed = queries[place];
+        queries[place] = queries[--count];
+        queries[count] = removed;
     }
 
     @Override

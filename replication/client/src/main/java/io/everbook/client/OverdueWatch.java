@@ -17,18 +17,18 @@ final class OverdueWatch {
     }
 
     int poll(final long nowNs) {
-        int told = 0;
+        int reported = 0;
         for (next = Math.max(next, pending.first()); next < pending.next(); next++) {
             if (pending.holds(next)) {
                 final long waitedNs = nowNs - pending.submittedNs(next);
                 if (waitedNs < timeoutNs) {
-                    return told;
+                    return reported;
                 }
                 observer.onOverdue(next, waitedNs);
-                told++;
+                reported++;
             }
         }
-        return told;
+        return reported;
     }
 
     CommandFate fate(final long number) {

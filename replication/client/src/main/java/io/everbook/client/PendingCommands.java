@@ -165,7 +165,7 @@ final class PendingCommands {
     }
 
     /** Skips the number at the cursor, which another process used. */
-    void passOver() {
+    void skip() {
         cursor++;
     }
 

@@ -15,11 +15,11 @@ final class PendingQuery {
     long nextAskNs;
     int site;
 
-    void begin(final long id, final int queryLength, final int firstSite, final long nowNs, final long patienceNs) {
+    void begin(final long id, final int queryLength, final int firstSite, final long nowNs, final long timeoutNs) {
         correlationId = id;
         length = queryLength;
         site = firstSite;
         nextAskNs = nowNs;
-        deadlineNs = nowNs + patienceNs;
+        deadlineNs = nowNs + timeoutNs;
     }
 }

@@ -23,7 +23,7 @@ final class RecordCopier implements AutoCloseable {
     private final ExpandableArrayBuffer request = new ExpandableArrayBuffer();
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final SiteCopyPartDecoder part = new SiteCopyPartDecoder();
-    private final InquiryLink.Listener onAnswer = this::onAnswer;
+    private final InquiryLink.Listener onResponse = this::onResponse;
     private final ClientConfig config;
     private final Credentials credentials;
     private final InquiryLink link;
@@ -40,7 +40,7 @@ final class RecordCopier implements AutoCloseable {
     private long progressNs;
     private int site;
     private int snapshotSite;
-    private int silences;
+    private int timeoutCount;
 
     RecordCopier(
         final ClientConfig config,
@@ -67,17 +67,17 @@ final class RecordCopier implements AutoCloseable {
 
     int poll(final long now) {
         nowNs = now;
-        final int work = link.poll(onAnswer);
+        final int work = link.poll(onResponse);
         if (thrown != null) {
             throw thrown;
         }
-        if (!isAsked && records.isHeard() && records.hasHole() && link.responseChannel() != null) {
+        if (!isAsked && records.hasReceived() && records.hasGap() && link.responseChannel() != null) {
             ask();
-        } else if (isAsked && now - progressNs >= patienceNs()) {
+        } else if (isAsked && now - progressNs >= timeoutNs()) {
             isAsked = false;
             progressNs = now;
             link.renew(); // a late response would compete with the next one
-            if (++silences % link.sites() == 0) {
+            if (++timeoutCount % link.sites() == 0) {
                 listener.onTrouble("no site responds to the request for records");
             }
             site = isResuming() ? site : (site + 1) % link.sites();
@@ -86,13 +86,13 @@ final class RecordCopier implements AutoCloseable {
     }
 
     /** Returns the request timeout. It doubles after each timeout, to allow for distant or busy sites. */
-    private long patienceNs() {
-        return 2 * config.timeouts().replayTimeoutNs() << Math.min(silences, MOST_DOUBLINGS);
+    private long timeoutNs() {
+        return 2 * config.timeouts().replayTimeoutNs() << Math.min(timeoutCount, MOST_DOUBLINGS);
     }
 
     /** Another site may not have the same snapshot, so the site that has sent a part of it gets several attempts. */
     private boolean isResuming() {
-        return !hasBegun && snapshot.length() > 0 && silences < MOST_DOUBLINGS;
+        return !hasBegun && snapshot.length() > 0 && timeoutCount < MOST_DOUBLINGS;
     }
 
     private void ask() {
@@ -106,8 +106,8 @@ final class RecordCopier implements AutoCloseable {
         final SiteCopyRequestEncoder encoder = new SiteCopyRequestEncoder()
             .wrapAndApplyHeader(request, 0, new MessageHeaderEncoder())
             .correlationId(++correlationId)
-            .fromSequence(hasBegun ? records.holeFrom() : ~snapshot.length())
-            .toSequence(hasBegun ? records.holeTo() : snapshot.maxSequence())
+            .fromSequence(hasBegun ? records.gapFrom() : ~snapshot.length())
+            .toSequence(hasBegun ? records.gapTo() : snapshot.maxSequence())
             .responseStream(link.responseStream())
             .putResponseChannel(channel, 0, channel.length)
             .putCredentials(proof, 0, proof.length);
@@ -119,7 +119,7 @@ final class RecordCopier implements AutoCloseable {
         if (!isAsked && nowNs - progressNs < config.timeouts().replayTimeoutNs()) {
             return;
         }
-        silences += !isAsked && isResuming() ? 1 : 0;
+        timeoutCount += !isAsked && isResuming() ? 1 : 0;
         site = isAsked ? site : (site + 1) % link.sites();
         progressNs = nowNs;
         received = 0;
@@ -127,7 +127,7 @@ final class RecordCopier implements AutoCloseable {
     }
 
     /** Saves an exception from the listener for the poll to throw, because Aeron would swallow it. */
-    private void onAnswer(final DirectBuffer buffer, final int offset, final int length) {
+    private void onResponse(final DirectBuffer buffer, final int offset, final int length) {
         if (thrown == null && isAsked && length >= PART_HEADER
             && header.wrap(buffer, offset).templateId() == SiteCopyPartDecoder.TEMPLATE_ID
             && part.wrapAndApplyHeader(buffer, offset, header).correlationId() == correlationId) {
@@ -159,7 +159,7 @@ final class RecordCopier implements AutoCloseable {
             return; // this site is lagging, so the next is tried after the timeout
         }
         isAsked = !isLast;
-        silences = 0;
+        timeoutCount = 0;
         progressNs = config.nanoClock().nanoTime();
     }
 

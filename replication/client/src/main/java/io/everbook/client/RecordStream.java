@@ -29,7 +29,7 @@ final class RecordStream {
         this.listener = listener;
     }
 
-    boolean isHeard() {
+    boolean hasReceived() {
         return known > 0;
     }
 
@@ -41,15 +41,15 @@ final class RecordStream {
         next = sequence;
     }
 
-    boolean hasHole() {
+    boolean hasGap() {
         return next <= known;
     }
 
-    long holeFrom() {
+    long gapFrom() {
         return Math.max(1, next);
     }
 
-    long holeTo() {
+    long gapTo() {
         return heldLength == 0 || next == 0 ? Long.MAX_VALUE : heldFirst - 1;
     }
 
@@ -57,8 +57,8 @@ final class RecordStream {
         known = Math.max(known, lastSequence);
         for (int at = offset, size; (size = lengthAt(buffer, at, offset + length)) > 0; at += size) {
             if (header.sequence() == next) {
-                tell(buffer, at, size);
-                tellHeld();
+                deliver(buffer, at, size);
+                deliverHeld();
             } else if (header.sequence() > next) {
                 hold(buffer, at, size);
             } else if (header.epoch() > lastEpoch || header.timeNs() > lastTimeNs) {
@@ -78,9 +78,9 @@ final class RecordStream {
         heldLength += length;
     }
 
-    private void tellHeld() {
+    private void deliverHeld() {
         if (heldLength > 0 && heldFirst <= next) {
-            tellWhole(held, heldLength);
+            deliverComplete(held, heldLength);
             heldLength = 0;
         }
     }
@@ -94,15 +94,15 @@ final class RecordStream {
     void onCopied(final DirectBuffer buffer, final int offset, final int length) {
         copied.putBytes(copiedLength, buffer, offset, length);
         copiedLength += length;
-        final int told = tellWhole(copied, copiedLength);
-        if (told > 0) {
-            copied.putBytes(0, copied, told, copiedLength - told);
-            copiedLength -= told;
+        final int delivered = deliverComplete(copied, copiedLength);
+        if (delivered > 0) {
+            copied.putBytes(0, copied, delivered, copiedLength - delivered);
+            copiedLength -= delivered;
         }
-        tellHeld();
+        deliverHeld();
     }
 
-    private int tellWhole(final DirectBuffer buffer, final int end) {
+    private int deliverComplete(final DirectBuffer buffer, final int end) {
         int at = 0;
         for (int size; (size = lengthAt(buffer, at, end)) > 0; at += size) {
             if (next > 0 && header.sequence() > next) {
@@ -110,13 +110,13 @@ final class RecordStream {
                     "the sites have deleted the records from sequence " + next + " on before they could be read");
             }
             if (header.sequence() >= next) {
-                tell(buffer, at, size);
+                deliver(buffer, at, size);
             }
         }
         return at;
     }
 
-    private void tell(final DirectBuffer buffer, final int offset, final int length) {
+    private void deliver(final DirectBuffer buffer, final int offset, final int length) {
         next = header.sequence() + 1;
         lastEpoch = header.epoch();
         lastTimeNs = header.timeNs();

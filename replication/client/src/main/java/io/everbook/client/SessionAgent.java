@@ -32,7 +32,7 @@ final class SessionAgent implements ClusterLink.Listener, EgressAdapter.Handler 
     private final SessionPublisher publisher;
     private final PendingCommands pending;
     private final EventStream events;
-    private final GapFiller holes;
+    private final GapFiller gapFiller;
     private final EgressAdapter egress = new EgressAdapter(this);
     private final SessionLogon logon;
     private final LogonTimer logonTimer;
@@ -72,7 +72,7 @@ final class SessionAgent implements ClusterLink.Listener, EgressAdapter.Handler 
         timeouts = config.timeouts();
         observer = config.observer();
         events = new EventStream(config, policy.fills(), listener, pending, counters);
-        holes = new GapFiller(config, inquiries, events, counters);
+        gapFiller = new GapFiller(config, inquiries, events, counters);
         logon = new SessionLogon(config, policy, pending, events, listener);
         logonTimer = new LogonTimer(timeouts);
         watch = new LivenessMonitor(timeouts, pending);
@@ -115,7 +115,7 @@ final class SessionAgent implements ClusterLink.Listener, EgressAdapter.Handler 
             dropConnection();
         }
         if (!state.isFinal()) {
-            work += holes.poll(now);
+            work += gapFiller.poll(now);
             work += pollState();
             lookForDeleted();
         }
@@ -131,8 +131,8 @@ final class SessionAgent implements ClusterLink.Listener, EgressAdapter.Handler 
 
     /** Handles deleted records. Retention can also delete the record of the session's current logon. */
     private void lookForDeleted() {
-        if (holes.isDeleted() && isListening()) {
-            if (holes.renews()) {
+        if (gapFiller.isDeleted() && isListening()) {
+            if (gapFiller.renews()) {
                 drop("the sites have deleted the record of this logon or the records of the missed events");
             } else {
                 end(ClientState.DIVERGED, "the sites have deleted the records of missed events from " + events.next()
@@ -183,12 +183,12 @@ final class SessionAgent implements ClusterLink.Listener, EgressAdapter.Handler 
             state(ClientState.AWAITING_LEADER, nowNs, "the leader was lost");
             return 1;
         }
-        if (watch.isQuestionIgnored(nowNs)) {
+        if (watch.isTestRequestIgnored(nowNs)) {
             giveUp("no response to the test request");
             return 1;
         }
         keepAlive();
-        return send() + (watch.isQuestionDue(nowNs) ? ask() : 0);
+        return send() + (watch.isTestRequestDue(nowNs) ? ask() : 0);
     }
 
     private void keepAlive() {
@@ -216,7 +216,7 @@ final class SessionAgent implements ClusterLink.Listener, EgressAdapter.Handler 
                 onSent(sent);
                 work += sent;
             } else {
-                pending.passOver();
+                pending.skip();
             }
         }
         return work;
@@ -327,7 +327,7 @@ final class SessionAgent implements ClusterLink.Listener, EgressAdapter.Handler 
 
     @Override
     public void onMessage(final DirectBuffer buffer, final int offset, final int length) {
-        watch.heard(nowNs);
+        watch.received(nowNs);
         egress.onMessages(buffer, offset, length);
     }
 
@@ -349,15 +349,15 @@ final class SessionAgent implements ClusterLink.Listener, EgressAdapter.Handler 
             link.shun(leader);
             drop("the site's generation is superseded by one already seen");
         } else if (ClientState.LOGGING_ON == state) {
-            onAnswer(event);
+            onResponse(event);
         } else if (isGenerationKnown) {
             events.reached(event.lastEventNumber(), event.lastEventSequence());
         }
     }
 
-    private void onAnswer(final LogonAcceptedDecoder event) {
+    private void onResponse(final LogonAcceptedDecoder event) {
         final boolean isNewGeneration = logon.isOfAnotherGeneration(event);
-        switch (logon.onAnswer(event)) {
+        switch (logon.onResponse(event)) {
             case OUTDATED -> counters.increment(ClientCounter.LOGON_REPEATS);
             case BEHIND -> end(ClientState.DIVERGED, logon.whyBehind());
             case USABLE -> onLoggedOn(event, isNewGeneration);
@@ -368,7 +368,7 @@ final class SessionAgent implements ClusterLink.Listener, EgressAdapter.Handler 
     private void onLoggedOn(final LogonAcceptedDecoder event, final boolean isNewGeneration) {
         if (isNewGeneration) {
             refusedSequence = 0;
-            holes.forget();
+            gapFiller.forget();
         }
         isGenerationKnown = true;
         counters.increment(ClientCounter.LOGONS);
@@ -378,7 +378,7 @@ final class SessionAgent implements ClusterLink.Listener, EgressAdapter.Handler 
         state(ClientState.LOGGED_ON, nowNs, "logged on");
         observer.onLogonAnswered(logon.answer(), pending.first(), pending.last());
         logon.recover();
-        holes.onLogon(logon.answer().sequence(), leader, logon.generation());
+        gapFiller.onLogon(logon.answer().sequence(), leader, logon.generation());
         listener.onBlock(event.buffer(), event.offset());
     }
 

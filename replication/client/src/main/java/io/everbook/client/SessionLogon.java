@@ -70,11 +70,11 @@ final class SessionLogon {
         if (event.generation() == sharedGeneration()) {
             restatedAt = event.header().sequence();
             restated = new Loss(config.session(), event.lastSequence(), event.lastCommandNumber() + 1,
-                Math.max(0, pending.first() - 1), event.lastEventNumber() + 1, lastEventTold());
+                Math.max(0, pending.first() - 1), event.lastEventNumber() + 1, lastEventDelivered());
         }
     }
 
-    private long lastEventTold() {
+    private long lastEventDelivered() {
         return events.deliveredSequence() > 0 ? events.next() - 1 : Math.max(0, resumeFromEvent - 1);
     }
 
@@ -106,7 +106,7 @@ final class SessionLogon {
         return true;
     }
 
-    Verdict onAnswer(final LogonAcceptedDecoder event) {
+    Verdict onResponse(final LogonAcceptedDecoder event) {
         if (null != ancestry.conflict()) {
             return Verdict.BEHIND;
         }

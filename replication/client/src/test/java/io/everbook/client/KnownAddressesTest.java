@@ -20,7 +20,7 @@ class KnownAddressesTest {
     void shouldKeepEverySiteAtItsPlace() {
         final String members = "c=2@10.0.0.3:9000; a=0@10.0.0.9:9000";
 
-        assertThat(known.hear(buffer, 8, moved(members))).isEqualTo(FIXED_LENGTH);
+        assertThat(known.inspect(buffer, 8, moved(members))).isEqualTo(FIXED_LENGTH);
 
         assertThat(known.all()).isEqualTo(sites("a=0@10.0.0.9:9000; b=1@10.0.0.2:9000; c=2@10.0.0.3:9000"));
         assertThat(known.takeMovedTo()).isEqualTo(sites(members));
@@ -31,9 +31,9 @@ class KnownAddressesTest {
     void shouldLearnNothingOfWhatIsCutOrUnreadable() {
         final List<SiteAddress> before = known.all();
 
-        assertThat(known.hear(buffer, 8, moved("c=2@example.org:9000"))).isEqualTo(FIXED_LENGTH);
-        assertThat(known.hear(buffer, 8, moved("c=2@10.0.0.3:9000") - 1)).isEqualTo(FIXED_LENGTH);
-        assertThat(known.hear(buffer, 8, FIXED_LENGTH)).isEqualTo(FIXED_LENGTH);
+        assertThat(known.inspect(buffer, 8, moved("c=2@example.org:9000"))).isEqualTo(FIXED_LENGTH);
+        assertThat(known.inspect(buffer, 8, moved("c=2@10.0.0.3:9000") - 1)).isEqualTo(FIXED_LENGTH);
+        assertThat(known.inspect(buffer, 8, FIXED_LENGTH)).isEqualTo(FIXED_LENGTH);
 
         assertThat(known.all()).isSameAs(before);
         assertThat(known.takeMovedTo()).isEmpty();

@@ -104,7 +104,7 @@ class OutcomeInquiriesTest {
     @Test
     void shouldBoundTheQuestionsUnderWay() {
         final ScriptedClient client = ScriptedClient.loggedOn();
-        for (int i = 0; i < OutcomeInquiries.QUESTIONS_MAX; i++) {
+        for (int i = 0; i < OutcomeInquiries.QUERIES_MAX; i++) {
             assertThat(client.client.askOutcome(i + 1)).isPositive();
         }
         assertThat(client.client.askOutcome(1)).isEqualTo(TradingSession.WINDOW_FULL);
@@ -112,7 +112,7 @@ class OutcomeInquiriesTest {
         assertThat(client.client.askOrder(1)).isEqualTo(TradingSession.WINDOW_FULL);
         client.client.poll();
         client.client.poll();
-        assertThat(client.outcomes.asked).hasSize(OutcomeInquiries.QUESTIONS_MAX)
+        assertThat(client.outcomes.asked).hasSize(OutcomeInquiries.QUERIES_MAX)
             .as("what may be sent again can't be told to be never sequenced")
             .allMatch(asked -> asked.logonSequence() == 0 && asked.requiredSequence() > 0);
         assertThat(client.client.askOutcome(1)).isPositive();

@@ -25,15 +25,15 @@ class RecordStreamTest implements JournalListener {
         live(7, 8);
         stream.onCopied(records(3, 5), 0, LENGTH + 9);
         stream.onCopied(records(3, 5), LENGTH + 9, 2 * LENGTH - 9);
-        assertThat(List.of(stream.holeFrom(), stream.holeTo())).containsExactly(6L, 6L);
+        assertThat(List.of(stream.gapFrom(), stream.gapTo())).containsExactly(6L, 6L);
 
         stream.onCopied(records(6, 7), 0, 2 * LENGTH);
         live(8, 9);
         assertThat(told).containsExactly(3L, 4L, 5L, 6L, 7L, 8L, 9L);
-        assertThat(stream.hasHole()).isFalse();
+        assertThat(stream.hasGap()).isFalse();
 
         stream.onLive(10, records(0, 0), 0, 0);
-        assertThat(stream.hasHole()).as("a record too long to come live").isTrue();
+        assertThat(stream.hasGap()).as("a record too long to come live").isTrue();
         assertThatThrownBy(() -> stream.onCopied(records(12, 12), 0, LENGTH)).hasMessageContaining("from sequence 10");
     }
 

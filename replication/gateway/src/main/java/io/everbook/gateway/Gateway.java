@@ -50,8 +50,8 @@ public final class Gateway implements AutoCloseable {
         GatewayConfig.require(config.sites != null, "no sites are configured");
         config.engine.requirePolicies();
         final AtomicReference<ClusterExchangeLink> link = new AtomicReference<>();
-        return new Gateway(config, config.engine.partition(), venue -> {
-            link.set(new ClusterExchangeLink(venue, link.get() == null ? config.sites : link.get().successorConfig(),
+        return new Gateway(config, config.engine.partition(), view -> {
+            link.set(new ClusterExchangeLink(view, link.get() == null ? config.sites : link.get().successorConfig(),
                 config.engine, config.directory, config.messages));
             return link.get();
         });
@@ -69,7 +69,7 @@ public final class Gateway implements AutoCloseable {
      */
     public static Gateway launch(final GatewayConfig config, final EmbeddedExchange exchange) {
         return new Gateway(config, exchange.config().engine().partition(),
-            venue -> new EmbeddedExchangeLink(venue, exchange, config.messages));
+            view -> new EmbeddedExchangeLink(view, exchange, config.messages));
     }
 
     private void run(final GatewayConfig config, final int partition, final Function<ExchangeView, ExchangeLink> link) {

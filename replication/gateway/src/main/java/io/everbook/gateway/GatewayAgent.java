@@ -45,13 +45,13 @@ final class GatewayAgent implements AutoCloseable {
     private final ManualIoEventLoop loop = new ManualIoEventLoop(Thread.currentThread(), NioIoHandler.newFactory());
     private final IdleStrategy idle = new BackoffIdleStrategy(0, 4, 10_000, 20_000);
     private final CompletableFuture<Void> ready;
-    private final List<ProtocolServer> doors = new ArrayList<>();
+    private final List<ProtocolServer> servers = new ArrayList<>();
     private final GatewayConfig config;
-    private final ExchangeView venue;
+    private final ExchangeView exchange;
     private FileChannel lock;
     private ExchangeLink link;
     private CheckpointWriter checkpoints;
-    private RequestCorrelator desk;
+    private RequestCorrelator correlator;
     private Listeners ports;
     private FixAcceptor fix;
     /**
@@ -60,15 +60,15 @@ final class GatewayAgent implements AutoCloseable {
     private Channel fixServer;
     private int fixPort;
     private int jsonPort;
-    private String obstacle = "the gateway is starting";
+    private String notReady = "the gateway is starting";
     private long servedNs;
     private long tickedNs = System.nanoTime() - TICK_NS;
-    private volatile GatewayStatus status = new GatewayStatus(obstacle, 0, 0, 0, 0, 0);
+    private volatile GatewayStatus status = new GatewayStatus(notReady, 0, 0, 0, 0, 0);
 
     GatewayAgent(final GatewayConfig config, final int partition, final CompletableFuture<Void> ready) {
         this.config = config;
         this.ready = ready;
-        venue = new ExchangeView(config.symbols, partition);
+        exchange = new ExchangeView(config.symbols, partition);
     }
 
     /** An agent that replaces a previous one keeps its ports, which the system may have chosen. */
@@ -78,25 +78,25 @@ final class GatewayAgent implements AutoCloseable {
         ports = new Listeners(
             loop, config.certificate == null ? null : Listeners.tls(config.certificate, config.privateKey),
             config.maxConnections, config.maxConnectionsOfAddress);
-        link = links.apply(venue);
-        desk = new RequestCorrelator(venue, link);
-        final GatewayContext lobby = new GatewayContext(
-            venue, desk, new CustomerAuthenticator(venue, config.keys, loop), () -> obstacle,
+        link = links.apply(exchange);
+        correlator = new RequestCorrelator(exchange, link);
+        final GatewayContext gateway = new GatewayContext(
+            exchange, correlator, new CustomerAuthenticator(exchange, config.keys, loop), () -> notReady,
             text -> config.messages.accept(text));
         if (config.fix != null) {
-            fix = new FixAcceptor(lobby, link.remarks(), config.fixSettings(), config.directory, config.spoolMb);
+            fix = new FixAcceptor(gateway, link.remarks(), config.fixSettings(), config.directory, config.spoolMb);
             fixPort = open(config.fix, previousFixPort, fix);
             fixServer.close();
         }
         if (config.json != null) {
             jsonPort =
-                open(config.json, previousJsonPort, new JsonServer(lobby, config.weightLimit, config.orderLimit));
+                open(config.json, previousJsonPort, new JsonServer(gateway, config.weightLimit, config.orderLimit));
         }
-        venue.add(desk);
-        final Recovery recovery = new Recovery(venue, config.directory, config.messages);
+        exchange.add(correlator);
+        final Recovery recovery = new Recovery(exchange, config.directory, config.messages);
         link.start(recovery);
         checkpoints = new CheckpointWriter(
-            venue, recovery, config.directory, fix == null ? () -> { } : fix::sync, config.messages);
+            exchange, recovery, config.directory, fix == null ? () -> { } : fix::sync, config.messages);
     }
 
     private void lockDirectory() {
@@ -109,14 +109,14 @@ final class GatewayAgent implements AutoCloseable {
         }
     }
 
-    private int open(final InetSocketAddress address, final int previousPort, final ProtocolServer door) {
-        doors.add(door);
-        venue.add(door);
-        return listen(previousPort == 0 ? address : new InetSocketAddress(address.getAddress(), previousPort), door);
+    private int open(final InetSocketAddress address, final int previousPort, final ProtocolServer server) {
+        servers.add(server);
+        exchange.add(server);
+        return listen(previousPort == 0 ? address : new InetSocketAddress(address.getAddress(), previousPort), server);
     }
 
-    private int listen(final InetSocketAddress address, final ProtocolServer door) {
-        final ChannelFuture bound = ports.open(address, door);
+    private int listen(final InetSocketAddress address, final ProtocolServer server) {
+        final ChannelFuture bound = ports.open(address, server);
         while (!bound.isDone()) {
             loop.runNow();
         }
@@ -124,7 +124,7 @@ final class GatewayAgent implements AutoCloseable {
             throw new EverbookException("cannot listen on " + address.getHostString() + ":" + address.getPort() + ": "
                 + bound.cause().getMessage(), bound.cause());
         }
-        fixServer = door == fix ? bound.channel() : fixServer;
+        fixServer = server == fix ? bound.channel() : fixServer;
         return ((InetSocketAddress) bound.channel().localAddress()).getPort();
     }
 
@@ -134,15 +134,15 @@ final class GatewayAgent implements AutoCloseable {
      */
     void cycle() {
         int work = link.poll();
-        for (final ProtocolServer door : doors) {
-            work += door.flush();
+        for (final ProtocolServer server : servers) {
+            work += server.flush();
         }
         final long nowNs = System.nanoTime();
         if (nowNs - tickedNs >= TICK_NS) {
             tickedNs = nowNs;
             tick(nowNs);
         }
-        if (work == 0 && desk.waiting() == 0 && !config.spins) {
+        if (work == 0 && correlator.waiting() == 0 && !config.spins) {
             loop.run(SLEEP_NS);
             idle.reset();
         } else if (!config.spins) {
@@ -153,38 +153,38 @@ final class GatewayAgent implements AutoCloseable {
     }
 
     private void tick(final long nowNs) {
-        final String now = desk.obstacle();
+        final String now = correlator.notReady();
         if (now == null) {
-            if (obstacle != null) {
-                venue.onCaughtUp();
+            if (notReady != null) {
+                exchange.onCaughtUp();
             }
             servedNs = nowNs;
-            obstacle = null;
+            notReady = null;
             if (fix != null && !fixServer.isOpen()) {
                 listen(new InetSocketAddress(config.fix.getAddress(), fixPort), fix);
             }
-        } else if (obstacle != null || nowNs - servedNs >= OUTAGE_NS && !link.isCatchingUp()) {
+        } else if (notReady != null || nowNs - servedNs >= OUTAGE_NS && !link.isCatchingUp()) {
             stopServing(now);
         }
-        doors.forEach(door -> door.tick(nowNs));
-        status = new GatewayStatus(obstacle == null ? "" : obstacle, venue.sequence(), ports.connections(),
-            ports.refused(), desk.waiting(), desk.decided());
-        if (obstacle == null) {
+        servers.forEach(server -> server.tick(nowNs));
+        status = new GatewayStatus(notReady == null ? "" : notReady, exchange.sequence(), ports.connections(),
+            ports.refused(), correlator.waiting(), correlator.decided());
+        if (notReady == null) {
             ready.complete(null);
             checkpoints.poll(nowNs);
         }
     }
 
     private void stopServing(final String reason) {
-        final boolean served = obstacle == null;
-        if (!reason.equals(obstacle) && (served || link.isLevel())) {
+        final boolean served = notReady == null;
+        if (!reason.equals(notReady) && (served || link.isCaughtUp())) {
             config.messages.accept(reason);
         }
-        obstacle = reason;
+        notReady = reason;
         if (served) {
             Optional.ofNullable(fixServer).ifPresent(Channel::close);
-            desk.abandon(reason);
-            doors.forEach(door -> door.dismiss(reason));
+            correlator.abandon(reason);
+            servers.forEach(server -> server.disconnect(reason));
         }
     }
 
@@ -202,12 +202,12 @@ final class GatewayAgent implements AutoCloseable {
 
     @Override
     public void close() {
-        obstacle = "the gateway has shut down";
-        status = new GatewayStatus(obstacle, venue.sequence(), 0, 0, 0, 0);
-        if (desk != null) {
-            desk.abandon(obstacle);
+        notReady = "the gateway has shut down";
+        status = new GatewayStatus(notReady, exchange.sequence(), 0, 0, 0, 0);
+        if (correlator != null) {
+            correlator.abandon(notReady);
         }
-        doors.forEach(door -> door.dismiss(obstacle));
+        servers.forEach(server -> server.disconnect(notReady));
         CloseHelper.close(ports);
         loop.shutdownGracefully(0, 0, TimeUnit.SECONDS);
         while (!loop.isTerminated()) {

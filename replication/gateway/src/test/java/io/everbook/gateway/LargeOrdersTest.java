@@ -81,7 +81,8 @@ class LargeOrdersTest extends GatewayFixture {
 
         venue.settle();
 
-        assertThat(venue.seat(ANN).order("big").executed()).isBetween(SandboxMarket.LOT, 11_000 * SandboxMarket.LOT);
+        assertThat(venue.orderCache(ANN).order("big").executed())
+            .isBetween(SandboxMarket.LOT, 11_000 * SandboxMarket.LOT);
         assertThat(venue.market(venue.symbols().of(1)).side(Side.BUY)).isEmpty();
     }
 

@@ -90,7 +90,7 @@ class AeronInquiryLinkTest {
 
     private void moveTo(final String members) {
         final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer();
-        holder.sites().hear(buffer, 0, new ExchangeMovedEncoder().wrapAndApplyHeader(buffer, 0,
+        holder.sites().inspect(buffer, 0, new ExchangeMovedEncoder().wrapAndApplyHeader(buffer, 0,
             new MessageHeaderEncoder()).putMembers(members.getBytes(UTF_8), 0, members.length()).limit());
     }
 

@@ -61,14 +61,14 @@ record CheckpointFile(Path path, Header header) {
     }
 
     /** Reads the parts that the exchange view has registered, and the engine unless the configuration is null. */
-    Content read(final ExchangeView venue, final EngineConfig config) throws IOException {
+    Content read(final ExchangeView exchange, final EngineConfig config) throws IOException {
         final Map<String, Object> parts = new HashMap<>();
         MatchingEngine engine = null;
         try (ZipInputStream zip = input(path)) {
             for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
-                for (final StatePart<?> part : venue.parts()) {
+                for (final StatePart<?> part : exchange.parts()) {
                     if (entry.getName().equals(part.name() + JSON)) {
-                        parts.put(part.name(), read(zip, part.type(), venue::named));
+                        parts.put(part.name(), read(zip, part.type(), exchange::named));
                     }
                 }
                 if (config != null && entry.getName().equals(ENGINE)) {

@@ -21,7 +21,7 @@ public final class CheckpointWriter implements AutoCloseable {
     /** The pause after a checkpoint, as a multiple of the time that it took. */
     private static final int PAUSE_FACTOR = 10;
 
-    private final ExchangeView venue;
+    private final ExchangeView exchange;
     private final Recovery recovery;
     private final CheckpointDirectory directory;
     private final Runnable sync;
@@ -32,9 +32,9 @@ public final class CheckpointWriter implements AutoCloseable {
 
     /** The sync action makes durable the files to which a checkpoint refers. It runs on the writing thread. */
     public CheckpointWriter(
-        final ExchangeView venue, final Recovery recovery, final Path directory, final Runnable sync,
+        final ExchangeView exchange, final Recovery recovery, final Path directory, final Runnable sync,
         final Consumer<String> warnings) {
-        this.venue = venue;
+        this.exchange = exchange;
         this.recovery = recovery;
         this.directory = new CheckpointDirectory(directory);
         this.sync = sync;
@@ -50,21 +50,21 @@ public final class CheckpointWriter implements AutoCloseable {
     }
 
     private long newRecords() {
-        return venue.sequence() - Math.max(takenSequence, recovery.resumedSequence());
+        return exchange.sequence() - Math.max(takenSequence, recovery.resumedSequence());
     }
 
     private void take() {
         takenNs = System.nanoTime();
-        if (newRecords() <= 0 || !venue.canSave()) {
+        if (newRecords() <= 0 || !exchange.canSave()) {
             return;
         }
-        takenSequence = venue.sequence();
+        takenSequence = exchange.sequence();
         final long startNs = takenNs;
         final CheckpointFile.Header header =
-            new CheckpointFile.Header(CheckpointFile.FORMAT, takenSequence, venue.chain(), recovery.settings());
+            new CheckpointFile.Header(CheckpointFile.FORMAT, takenSequence, exchange.chain(), recovery.settings());
         final Map<String, Object> parts = new LinkedHashMap<>();
-        venue.parts().forEach(part -> parts.put(part.name(), part.save().get()));
-        final EngineImage engine = new EngineImage(venue.engine());
+        exchange.parts().forEach(part -> parts.put(part.name(), part.save().get()));
+        final EngineImage engine = new EngineImage(exchange.engine());
         final List<Path> outdated = recovery.takeRejected();
         notBeforeNs = CompletableFuture.supplyAsync(() -> {
             try {

@@ -25,15 +25,15 @@ import java.util.function.Consumer;
 public final class Recovery {
     private final Deque<CheckpointFile> candidates = new ArrayDeque<>();
     private final List<Path> rejected = new ArrayList<>();
-    private final ExchangeView venue;
+    private final ExchangeView exchange;
     private final Consumer<String> warnings;
     private String settings;
     private boolean hasSalvaged;
     private long resumedSequence;
 
     /** Finds the checkpoints in a gateway's directory. */
-    public Recovery(final ExchangeView venue, final Path directory, final Consumer<String> warnings) {
-        this.venue = venue;
+    public Recovery(final ExchangeView exchange, final Path directory, final Consumer<String> warnings) {
+        this.exchange = exchange;
         this.warnings = warnings;
         try {
             new CheckpointDirectory(directory).list().forEach(this::add);
@@ -74,7 +74,7 @@ public final class Recovery {
             throw new EverbookException("cannot delete an outdated checkpoint: " + ex, ex);
         }
         begin(content.engine(), config);
-        venue.parts().forEach(part -> part.restoreFrom(content.parts()));
+        exchange.parts().forEach(part -> part.restoreFrom(content.parts()));
         resumedSequence = file.header().sequence();
         return true;
     }
@@ -83,8 +83,8 @@ public final class Recovery {
         final boolean isUsable = fits && config.canonical().equals(file.header().settings());
         try {
             if (isUsable || !hasSalvaged) {
-                final CheckpointFile.Content content = file.read(venue, isUsable ? config : null);
-                if (content.engine() != null && content.parts().size() == venue.parts().size()) {
+                final CheckpointFile.Content content = file.read(exchange, isUsable ? config : null);
+                if (content.engine() != null && content.parts().size() == exchange.parts().size()) {
                     return content;
                 }
                 salvage(content);
@@ -100,7 +100,7 @@ public final class Recovery {
     private void salvage(final CheckpointFile.Content content) {
         if (!hasSalvaged) {
             hasSalvaged = true;
-            venue.parts().forEach(part -> part.salvageFrom(content.parts()));
+            exchange.parts().forEach(part -> part.salvageFrom(content.parts()));
         }
     }
 
@@ -112,7 +112,7 @@ public final class Recovery {
     /** Starts the exchange view with an engine, when no candidate is left. */
     public void begin(final MatchingEngine engine, final EngineConfig config) {
         settings = config.canonical();
-        venue.begin(engine);
+        exchange.begin(engine);
     }
 
     String settings() {

@@ -16,7 +16,7 @@ final class BookSubscription {
     private static final List<Side> SIDES = List.of(Side.BUY, Side.SELL);
 
     private final Terms terms;
-    private final ExchangeView venue;
+    private final ExchangeView exchange;
     private final Market market;
     private boolean awaitsSnapshot = true;
     private long snapshotSequence;
@@ -26,10 +26,10 @@ final class BookSubscription {
     record Terms(String id, String types, int depth, boolean isIncremental) {
     }
 
-    BookSubscription(final Terms terms, final ExchangeView venue, final Symbol symbol) {
+    BookSubscription(final Terms terms, final ExchangeView exchange, final Symbol symbol) {
         this.terms = terms;
-        this.venue = venue;
-        market = venue.market(symbol);
+        this.exchange = exchange;
+        market = exchange.market(symbol);
     }
 
     static char entryType(final Side side) {
@@ -74,7 +74,7 @@ final class BookSubscription {
 
     /** Encodes the book as it is now. Increments continue from here. */
     String takeSnapshot() {
-        final Symbol symbol = venue.symbols().of(instrument());
+        final Symbol symbol = exchange.symbols().of(instrument());
         final Body body =
             new Body().add(Tags.MD_REQ_ID, id()).add(Tags.SYMBOL, symbol.name()).add(Tags.NO_MD_ENTRIES, levels());
         for (final Side side : SIDES) {
@@ -88,14 +88,14 @@ final class BookSubscription {
     }
 
     void addChange(final Body body, final Side side, final long price, final Market.Level level, final boolean isNew) {
-        final Symbol symbol = venue.symbols().of(instrument());
+        final Symbol symbol = exchange.symbols().of(instrument());
         body.add(Tags.MD_UPDATE_ACTION, level == null ? '2' : isNew ? '0' : '1')
             .add(Tags.MD_ENTRY_TYPE, entryType(side)).add(Tags.SYMBOL, symbol.name());
         addLevel(body, symbol, price, level);
     }
 
     void addTrade(final Body body, final Market.Trade trade) {
-        final Symbol symbol = venue.symbols().of(instrument());
+        final Symbol symbol = exchange.symbols().of(instrument());
         body.add(Tags.MD_UPDATE_ACTION, '0').add(Tags.MD_ENTRY_TYPE, TRADE).add(Tags.MD_ENTRY_ID, trade.id())
             .add(Tags.SYMBOL, symbol.name()).add(Tags.MD_ENTRY_PX, symbol.price(), trade.price())
             .add(Tags.MD_ENTRY_SIZE, symbol.quantity(), trade.quantity());

@@ -22,7 +22,7 @@ final class CancelOnDisconnect implements RequestCallback {
     private static final int RENEWALS = 4;
 
     private final FixConnection connection;
-    private final GatewayContext lobby;
+    private final GatewayContext gateway;
     private final Lease lease;
     private final int session;
     private final BooleanSupplier holdsSession;
@@ -32,10 +32,10 @@ final class CancelOnDisconnect implements RequestCallback {
     private int undecided;
 
     CancelOnDisconnect(
-        final FixConnection connection, final GatewayContext lobby, final Lease lease, final int session,
+        final FixConnection connection, final GatewayContext gateway, final Lease lease, final int session,
         final BooleanSupplier holdsSession) {
         this.connection = connection;
-        this.lobby = lobby;
+        this.gateway = gateway;
         this.session = session;
         this.holdsSession = holdsSession;
         this.lease = lease;
@@ -43,7 +43,7 @@ final class CancelOnDisconnect implements RequestCallback {
 
     /** Applies the shorter of the client's grace and the operator's, or else clears an earlier connection's switch. */
     void start(final long requestedNs, final long nowNs) {
-        final VenueView.SessionTerms terms = lobby.venue().view().session(session);
+        final VenueView.SessionTerms terms = gateway.exchange().view().session(session);
         final long imposedNs = terms.graceNs() < 0 ? Long.MAX_VALUE : Math.max(GRACE_MIN_NS, terms.graceNs());
         final long shorterNs = Math.min(imposedNs, requestedNs == 0 ? Long.MAX_VALUE : requestedNs);
         graceNs = shorterNs > Long.MAX_VALUE / 2 ? 0 : shorterNs;
@@ -58,7 +58,7 @@ final class CancelOnDisconnect implements RequestCallback {
             lease.renewWithin(graceNs / RENEWALS, nowNs);
         }
         final boolean isCovered =
-            tie != null && lease.covers(tie) && tie.dueNs() == lobby.venue().view().switchDueNs(session);
+            tie != null && lease.covers(tie) && tie.dueNs() == gateway.exchange().view().switchDueNs(session);
         if (graceNs > 0 && !isCovered && nowNs - setNs >= graceNs / RENEWALS) {
             set(nowNs);
         }
@@ -66,7 +66,7 @@ final class CancelOnDisconnect implements RequestCallback {
 
     /** Sets the switch ahead of a request if it has fired, because the client may leave before the next tick. */
     void beforeRequest() {
-        if (graceNs > 0 && undecided == 0 && lobby.venue().view().switchDueNs(session) == 0) {
+        if (graceNs > 0 && undecided == 0 && gateway.exchange().view().switchDueNs(session) == 0) {
             set(System.nanoTime());
         }
     }
@@ -78,7 +78,8 @@ final class CancelOnDisconnect implements RequestCallback {
     private void set(final long nowNs) {
         setNs = nowNs;
         undecided++;
-        lobby.desk().submit(session, new SetDeadMansSwitch().timeoutNs(timeoutNs()), new Memo(), holdsSession, this);
+        gateway.correlator().submit(session, new SetDeadMansSwitch().timeoutNs(timeoutNs()), new Memo(), holdsSession,
+            this);
     }
 
     private long timeoutNs() {
@@ -88,10 +89,10 @@ final class CancelOnDisconnect implements RequestCallback {
     @Override
     public void onDecided(final Decision decision) {
         undecided--;
-        if (decision.answer().reason() == Reason.NONE) {
+        if (decision.result().reason() == Reason.NONE) {
             lease.forget(tie);
             tie = graceNs == 0 || !connection.isOpen() ? null
-                : lease.tie(session, lobby.venue().view().switchDueNs(session), timeoutNs(), connection::isOpen);
+                : lease.tie(session, gateway.exchange().view().switchDueNs(session), timeoutNs(), connection::isOpen);
         }
     }
 

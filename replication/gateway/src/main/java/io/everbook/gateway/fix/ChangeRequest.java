@@ -30,14 +30,14 @@ import static io.everbook.gateway.fix.RequestRefusal.require;
 final class ChangeRequest extends RequestFields {
     private static final long NONE = OrderTerms.NONE;
 
-    private final SessionOrderCache seat;
+    private final SessionOrderCache orderCache;
     private final Order order;
 
     /** The session's earlier commands for the order must have been decided. */
-    ChangeRequest(final Symbols symbols, final SessionOrderCache seat, final Message message) {
+    ChangeRequest(final Symbols symbols, final SessionOrderCache orderCache, final Message message) {
         super(symbols, message);
-        this.seat = seat;
-        order = seat.named(orderId(), text(Tags.ORIG_CL_ORD_ID));
+        this.orderCache = orderCache;
+        order = orderCache.named(orderId(), text(Tags.ORIG_CL_ORD_ID));
     }
 
     /** An unknown order is left to the engine, because another gateway may just have entered it. */
@@ -74,11 +74,11 @@ final class ChangeRequest extends RequestFields {
     }
 
     private void checkIdentity() {
-        require(!seat.contradicts(orderId(), text(Tags.ORIG_CL_ORD_ID)), OTHER,
+        require(!orderCache.contradicts(orderId(), text(Tags.ORIG_CL_ORD_ID)), OTHER,
             "OrderID (37) and OrigClOrdID (41) name different orders");
         require(symbol().id() == order.symbol().id(), OTHER, "Symbol (55) differs from the order's");
         require(side() == order.terms().side(), OTHER, "Side (54) differs from the order's");
-        final Order sameName = seat.order(text(Tags.CL_ORD_ID));
+        final Order sameName = orderCache.order(text(Tags.CL_ORD_ID));
         require(sameName == null || sameName.id() == order.id(), DUPLICATE, Reason.DUPLICATE_CLIENT_ORDER_ID.name());
         require(orderId() != 0 || !order.isLive() || order.terms().hasName(text(Tags.ORIG_CL_ORD_ID)),
             sameName == null ? OTHER : DUPLICATE, "OrigClOrdID (41) is not the order's last accepted ClOrdID");

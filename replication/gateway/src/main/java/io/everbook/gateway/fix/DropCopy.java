@@ -22,7 +22,7 @@ final class DropCopy implements Service {
     private Service current;
 
     DropCopy(
-        final FixConnection connection, final GatewayContext lobby, final GatewayRemarks remarks,
+        final FixConnection connection, final GatewayContext gateway, final GatewayRemarks remarks,
         final DropCopyOutboxes copies, final int participant, final Message logon) {
         final Supplier<TransientDropCopy> switchToTemporary = () -> {
             final TransientDropCopy temporary = new TransientDropCopy(connection, copies, participant);
@@ -32,15 +32,16 @@ final class DropCopy implements Service {
         final boolean isTemporary = !remarks.isAvailable()
             || "Y".equals(logon.getOptionalString(TEMPORARY_NUMBERS).orElse(""))
             || PersistentService.resets(logon) && "0".equals(logon.getOptionalString(Tags.AFTER_EXEC_ID).orElse(""))
-            || ReportReplay.DROP_COPY.refusal(logon, copies.of(participant), lobby.venue()) != null;
+            || ReportReplay.DROP_COPY.refusal(logon, copies.of(participant), gateway.exchange()) != null;
         current = isTemporary ? switchToTemporary.get()
-            : new PersistentDropCopy(connection, lobby, remarks, copies, participant, switchToTemporary);
+            : new PersistentDropCopy(connection, gateway, remarks, copies, participant, switchToTemporary);
     }
 
     /** Returns the drop copy's body for a stored message. An ExecutionReport names its session. */
-    static String bodyOf(final StoredMessage row) {
-        return row.type() != '8' ? row.body()
-            : Parties.withParty(row.body(), row.session(), CLIENT_ID).add(Tags.COPY_MSG_INDICATOR, 'Y').toString();
+    static String bodyOf(final StoredMessage stored) {
+        return stored.type() != '8' ? stored.body()
+            : Parties.withParty(stored.body(), stored.session(), CLIENT_ID).add(Tags.COPY_MSG_INDICATOR, 'Y')
+                .toString();
     }
 
     @Override
@@ -59,8 +60,8 @@ final class DropCopy implements Service {
     }
 
     @Override
-    public void say(final char type, final Message message, final int nextIncoming) {
-        current.say(type, message, nextIncoming);
+    public void originate(final char type, final Message message, final int nextIncoming) {
+        current.originate(type, message, nextIncoming);
     }
 
     @Override
@@ -79,8 +80,8 @@ final class DropCopy implements Service {
     }
 
     @Override
-    public boolean isSpeaking() {
-        return current.isSpeaking();
+    public boolean hasUnsentAdmin() {
+        return current.hasUnsentAdmin();
     }
 
     @Override

@@ -26,8 +26,8 @@ final class DropCopyOutboxes {
     private static final int RESETS = 9083;
 
     private final Map<Integer, Position> positions = new HashMap<>();
-    private final ExchangeView venue;
-    private final ResendStore spool;
+    private final ExchangeView exchange;
+    private final ResendStore store;
     private final Outboxes outboxes;
     private long lastExecutionId;
 
@@ -38,11 +38,11 @@ final class DropCopyOutboxes {
     record State(Map<Integer, Position> positions, long lastExecutionId) {
     }
 
-    DropCopyOutboxes(final ExchangeView venue, final ResendStore spool, final Outboxes outboxes) {
-        this.venue = venue;
-        this.spool = spool;
+    DropCopyOutboxes(final ExchangeView exchange, final ResendStore store, final Outboxes outboxes) {
+        this.exchange = exchange;
+        this.store = store;
         this.outboxes = outboxes;
-        venue.checkpointed("dropCopies", State.class, this::save, this::restore);
+        exchange.checkpointed("dropCopies", State.class, this::save, this::restore);
     }
 
     private State save() {
@@ -54,20 +54,20 @@ final class DropCopyOutboxes {
         lastExecutionId = state.lastExecutionId();
     }
 
-    ResendStore spool() {
-        return spool;
+    ResendStore store() {
+        return store;
     }
 
     /** Returns the ExecID after which the resend store has every report. */
     long keptAfter() {
-        while (spool.begin() < spool.end()) {
-            if (spool.holds(spool.begin())) {
-                final StoredMessage oldest = spool.read(spool.begin());
-                return spool.begin() == 0 ? venue.firstExecutionId() - 1
+        while (store.begin() < store.end()) {
+            if (store.holds(store.begin())) {
+                final StoredMessage oldest = store.read(store.begin());
+                return store.begin() == 0 ? exchange.firstExecutionId() - 1
                     : oldest.executionId() - (oldest.isCopied() ? 1 : 0);
             }
         }
-        return spool.begin() == 0 ? venue.firstExecutionId() - 1 : lastExecutionId;
+        return store.begin() == 0 ? exchange.firstExecutionId() - 1 : lastExecutionId;
     }
 
     Outbox of(final int participant) {
@@ -94,22 +94,22 @@ final class DropCopyOutboxes {
     }
 
     /** Called with each message of a trading session. */
-    void onRow(final StoredMessage row) {
-        lastExecutionId = row.executionId();
-        if (row.isCopied() && !positions.isEmpty()) {
-            copy(row, row.participant());
-            if (row.participant() != Genesis.OPERATOR_PARTICIPANT) {
-                copy(row, Genesis.OPERATOR_PARTICIPANT);
+    void onStored(final StoredMessage stored) {
+        lastExecutionId = stored.executionId();
+        if (stored.isCopied() && !positions.isEmpty()) {
+            copy(stored, stored.participant());
+            if (stored.participant() != Genesis.OPERATOR_PARTICIPANT) {
+                copy(stored, Genesis.OPERATOR_PARTICIPANT);
             }
         }
     }
 
-    private void copy(final StoredMessage row, final int participant) {
+    private void copy(final StoredMessage stored, final int participant) {
         if (positions.containsKey(participant)) {
             final Outbox outbox = of(participant);
             outbox.add(
-                new StoredMessage(outbox.last(), row.executionId(), row.timeMs(), row.participant(), row.session(),
-                row.type(), false, DropCopy.bodyOf(row)));
+                new StoredMessage(outbox.last(), stored.executionId(), stored.timeMs(), stored.participant(),
+                    stored.session(), stored.type(), false, DropCopy.bodyOf(stored)));
         }
     }
 
@@ -155,14 +155,14 @@ final class DropCopyOutboxes {
         final String type = memo.get(Memo.MSG_TYPE);
         expectIncoming(outbox, memo);
         if (type != null) {
-            final ExecutionReportEncoder.Report message = Outboxes.said(type.charAt(0), memo, outbox);
-            final long id = Math.max(lastExecutionId, venue.firstExecutionId() - 1);
+            final ExecutionReportEncoder.Report message = Outboxes.originated(type.charAt(0), memo, outbox);
+            final long id = Math.max(lastExecutionId, exchange.firstExecutionId() - 1);
             final long timeMs = TimeUnit.NANOSECONDS.toMillis(record.timeNs());
             outbox.add(
                 new StoredMessage(outbox.last(), id, timeMs, 0, 0, message.type(), false, message.body().toString()));
             outbox.lostBelow(0);
             if (memo.get(ReportReplay.AFTER) != null) {
-                ReportReplay.DROP_COPY.apply(memo, id, timeMs, outbox, venue);
+                ReportReplay.DROP_COPY.apply(memo, id, timeMs, outbox, exchange);
             }
         }
     }

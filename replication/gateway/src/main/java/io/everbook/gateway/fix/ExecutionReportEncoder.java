@@ -45,14 +45,14 @@ final class ExecutionReportEncoder {
     private static final int MARKET_OPTION = 8;
     private static final int PARTIAL_DECLINE = 5;
 
-    private final ExchangeView venue;
+    private final ExchangeView exchange;
 
     /** A message, and whether drop copies show it. */
     record Report(char type, boolean isCopied, Body body) {
     }
 
-    ExecutionReportEncoder(final ExchangeView venue) {
-        this.venue = venue;
+    ExecutionReportEncoder(final ExchangeView exchange) {
+        this.exchange = exchange;
     }
 
     /** The request is the memo of the command that the execution responds to; null if it is unsolicited. */
@@ -127,7 +127,7 @@ final class ExecutionReportEncoder {
 
     /** Whether the order was pieced together from one event, so that its terms are unknown. */
     private boolean isForgotten(final Order order) {
-        return order.enteredNs() == 0 && venue.seat(order.session()).order(order.id()) == null;
+        return order.enteredNs() == 0 && exchange.orderCache(order.session()).order(order.id()) == null;
     }
 
     private static Body routed(final Memo request, final Order order) {
@@ -136,53 +136,54 @@ final class ExecutionReportEncoder {
     }
 
     /** Returns the response that follows the executions of a record; null if there is none. */
-    Report answer(final CommandResult answer, final long timeNs) {
-        final RequestRefusal refusal = answer.reason() == Reason.NONE ? null : new RequestRefusal(answer.reason());
-        return switch (answer.template()) {
-            case RemarkDecoder.TEMPLATE_ID -> remark(answer, timeNs);
-            case MassCancelDecoder.TEMPLATE_ID -> MassReports.massCancel(answer, answer.cancelled(), refusal, timeNs);
-            case MassQuoteDecoder.TEMPLATE_ID -> MassReports.quoteAcknowledgement(answer, refusal);
+    Report response(final CommandResult result, final long timeNs) {
+        final RequestRefusal refusal = result.reason() == Reason.NONE ? null : new RequestRefusal(result.reason());
+        return switch (result.template()) {
+            case RemarkDecoder.TEMPLATE_ID -> remark(result, timeNs);
+            case MassCancelDecoder.TEMPLATE_ID -> MassReports.massCancel(result, result.cancelled(), refusal, timeNs);
+            case MassQuoteDecoder.TEMPLATE_ID -> MassReports.quoteAcknowledgement(result, refusal);
             case NewOrderDecoder.TEMPLATE_ID, NewSpecialOrderDecoder.TEMPLATE_ID, NewOrderListDecoder.TEMPLATE_ID,
-                CancelReplaceDecoder.TEMPLATE_ID -> refusal == null ? null : rejectedByEngine(answer, refusal, timeNs);
+                CancelReplaceDecoder.TEMPLATE_ID -> refusal == null ? null : rejectedByEngine(result, refusal, timeNs);
             case CancelOrderDecoder.TEMPLATE_ID, AmendOrderDecoder.TEMPLATE_ID, AmendSpecialOrderDecoder.TEMPLATE_ID ->
                 refusal == null ? null
-                    : cancelReject(answer, answer.template() == CancelOrderDecoder.TEMPLATE_ID, refusal, timeNs);
+                    : cancelReject(result, result.template() == CancelOrderDecoder.TEMPLATE_ID, refusal, timeNs);
             default -> null;
         };
     }
 
     /** A Remark stands for a status request, a request that the gateway refused, or the end of a mass request. */
-    private Report remark(final CommandResult answer, final long timeNs) {
-        final Memo memo = answer.memo();
+    private Report remark(final CommandResult result, final long timeNs) {
+        final Memo memo = result.memo();
         final String type = String.valueOf(memo.get(Memo.MSG_TYPE));
         final long code = memo.number(Tags.ORD_REJ_REASON);
         final RequestRefusal refusal = new RequestRefusal(code > 0 && code <= UNKNOWN_ACCOUNT ? (int) code : OTHER,
             Objects.requireNonNullElse(memo.get(Memo.TEXT), "refused"));
         return switch (type) {
             case "D" ->
-                rejected(answer, memo, venue.seat(answer.session()).order(memo.get(Memo.CL_ORD_ID)), refusal, timeNs);
-            case "F", "G" -> cancelReject(answer, "F".equals(type), refusal, timeNs);
+                rejected(result, memo, exchange.orderCache(result.session()).order(memo.get(Memo.CL_ORD_ID)), refusal,
+                    timeNs);
+            case "F", "G" -> cancelReject(result, "F".equals(type), refusal, timeNs);
             case "q" -> MassReports.massCancel(
-                answer, memo.number(Memo.CANCELLED), memo.get(Memo.CANCELLED) == null ? refusal : null, timeNs);
-            case "i", "Z" -> MassReports.quoteAcknowledgement(answer, code == 0 ? null : refusal);
-            case "H" -> code == 0 ? status(venue.seat(answer.session()), memo, timeNs)
+                result, memo.number(Memo.CANCELLED), memo.get(Memo.CANCELLED) == null ? refusal : null, timeNs);
+            case "i", "Z" -> MassReports.quoteAcknowledgement(result, code == 0 ? null : refusal);
+            case "H" -> code == 0 ? status(exchange.orderCache(result.session()), memo, timeNs)
                 : statusReject(memo, code == UNKNOWN_SYMBOL ? 2 : 0, refusal.getMessage());
             default -> null;
         };
     }
 
-    private Report status(final SessionOrderCache seat, final Memo memo, final long timeNs) {
+    private Report status(final SessionOrderCache orderCache, final Memo memo, final long timeNs) {
         final long id = memo.number(Memo.ORDER_ID);
         final String name = memo.get(Memo.CL_ORD_ID);
-        final Order order = seat.named(id, name);
+        final Order order = orderCache.named(id, name);
         final Body body;
-        if (seat.contradicts(id, name)) {
+        if (orderCache.contradicts(id, name)) {
             return statusReject(memo, 0, "OrderID (37) and ClOrdID (11) name different orders");
         } else if (order != null) {
-            body = status(seat, order, memo, timeNs);
+            body = status(orderCache, order, memo, timeNs);
         } else if (id == 0 && memo.get(MASS_STATUS_REQ_ID) != null) {
             body = noOrder(memo, 0, 'I', timeNs).add(Tags.TEXT, "no live order matches");
-        } else if (seat.hasForgotten()) {
+        } else if (orderCache.hasForgotten()) {
             return statusReject(memo, 0, FORGOTTEN);
         } else {
             body = noOrder(memo, 0, 'I', timeNs).add(Tags.ORD_REJ_REASON, UNKNOWN_ORDER)
@@ -193,11 +194,12 @@ final class ExecutionReportEncoder {
     }
 
     /** ClOrdID is the newer and OrigClOrdID the older of the order's name and the one in the request. */
-    private Body status(final SessionOrderCache seat, final Order order, final Memo memo, final long timeNs) {
+    private Body status(final SessionOrderCache orderCache, final Order order, final Memo memo, final long timeNs) {
         final String asked = memo.get(Memo.CL_ORD_ID);
         final String own = spelled(OrderReport.name(order), asked);
-        final String other = order.equals(seat.named(0, asked)) && !own.equals(asked) ? asked : null;
-        final boolean isOfCancel = other != null && seat.order(other) == null && order.ended() == EndReason.REQUESTED;
+        final String other = order.equals(orderCache.named(0, asked)) && !own.equals(asked) ? asked : null;
+        final boolean isOfCancel =
+            other != null && orderCache.order(other) == null && order.ended() == EndReason.REQUESTED;
         return order(order, memo, isOfCancel ? other : own, "0", 'I', timeNs)
             .add(Tags.ORIG_CL_ORD_ID, isOfCancel ? own : other);
     }
@@ -216,34 +218,34 @@ final class ExecutionReportEncoder {
             .add(BUSINESS_REJECT_REF_ID, id).add(Tags.BUSINESS_REJECT_REASON, code).add(Tags.TEXT, text));
     }
 
-    private Report rejectedByEngine(final CommandResult answer, final RequestRefusal refusal, final long timeNs) {
-        final Memo memo = answer.memo();
-        final SessionOrderCache seat = venue.seat(answer.session());
+    private Report rejectedByEngine(final CommandResult result, final RequestRefusal refusal, final long timeNs) {
+        final Memo memo = result.memo();
+        final SessionOrderCache orderCache = exchange.orderCache(result.session());
         final boolean isDuplicate = refusal.code() == DUPLICATE;
         if (isDuplicate && memo.get(Tags.POSS_RESEND) != null) {
-            return answer.order() == null || seat.order(answer.name()) != null ? status(seat, memo, timeNs)
-                : new Report('8', false, order(answer.order(), memo, null, "0", 'I', timeNs));
+            return result.order() == null || orderCache.order(result.name()) != null ? status(orderCache, memo, timeNs)
+                : new Report('8', false, order(result.order(), memo, null, "0", 'I', timeNs));
         }
-        final Symbol symbol = venue.symbols().of(answer.instrument());
-        final CommandResult.Entry entry = answer.entry();
-        final Memo request = new Memo().add(Memo.CL_ORD_ID, answer.name()).add(Memo.SYMBOL, symbol.name())
+        final Symbol symbol = exchange.symbols().of(result.instrument());
+        final CommandResult.Entry entry = result.entry();
+        final Memo request = new Memo().add(Memo.CL_ORD_ID, result.name()).add(Memo.SYMBOL, symbol.name())
             .add(Memo.SIDE, String.valueOf(OrderReport.side(entry.side())))
             .add(Tags.ORDER_QTY, symbol.quantity().format(entry.quantity()))
             .add(Tags.ACCOUNT, OrderReport.account(entry.account())).add(Memo.ROUTING, memo.get(Memo.ROUTING))
             .add(Memo.PARTIES, memo.get(Memo.PARTIES));
-        final Order named = seat.order(answer.name());
-        final boolean isSingle = answer.template() != NewOrderListDecoder.TEMPLATE_ID;
-        final Order existing = named == null ? isDuplicate && isSingle ? answer.order() : null
+        final Order named = orderCache.order(result.name());
+        final boolean isSingle = result.template() != NewOrderListDecoder.TEMPLATE_ID;
+        final Order existing = named == null ? isDuplicate && isSingle ? result.order() : null
             : isDuplicate || named.isLive() ? named : null;
-        return rejected(answer, request, existing, refusal, timeNs);
+        return rejected(result, request, existing, refusal, timeNs);
     }
 
     /** If an existing order has the ClOrdID, the report shows that order's state, which the rejection leaves alone. */
     private Report rejected(
-        final CommandResult answer, final Memo request, final Order existing, final RequestRefusal refusal,
+        final CommandResult result, final Memo request, final Order existing, final RequestRefusal refusal,
         final long timeNs) {
-        final Body body = existing == null ? noOrder(request, answer.id(), '8', timeNs)
-            : order(existing, request, request.get(Memo.CL_ORD_ID), Long.toString(answer.id()), '8', timeNs);
+        final Body body = existing == null ? noOrder(request, result.id(), '8', timeNs)
+            : order(existing, request, request.get(Memo.CL_ORD_ID), Long.toString(result.id()), '8', timeNs);
         return new Report(
             '8', true, body.add(Tags.ORD_REJ_REASON, refusal.code()).add(Tags.TEXT, refusal.getMessage()));
     }
@@ -263,10 +265,10 @@ final class ExecutionReportEncoder {
 
     /** OrigClOrdID is the order's last accepted ClOrdID, whichever the request used. */
     private Report cancelReject(
-        final CommandResult answer, final boolean isCancel, final RequestRefusal refusal, final long timeNs) {
-        final Memo memo = answer.memo();
-        final Order order = answer.order();
-        final String named = answer.name().isEmpty() ? NO_ORDER : answer.name();
+        final CommandResult result, final boolean isCancel, final RequestRefusal refusal, final long timeNs) {
+        final Memo memo = result.memo();
+        final Order order = result.order();
+        final String named = result.name().isEmpty() ? NO_ORDER : result.name();
         final Body body = routed(memo, order).add(Tags.ORDER_ID, order == null ? NO_ORDER : Long.toString(order.id()))
             .add(Tags.CL_ORD_ID, Objects.requireNonNullElse(memo.get(Memo.CL_ORD_ID), named))
             .add(Tags.ORIG_CL_ORD_ID, order != null ? spelled(OrderReport.name(order), memo.get(Memo.ORIG_CL_ORD_ID))
@@ -277,7 +279,7 @@ final class ExecutionReportEncoder {
         if (refusal.code() != UNKNOWN_ORDER) {
             body.add(Tags.CXL_REJ_REASON, refusal.code() == DUPLICATE ? DUPLICATE : OTHER)
                 .add(Tags.TEXT, refusal.getMessage());
-        } else if (order == null && venue.seat(answer.session()).hasForgotten()) {
+        } else if (order == null && exchange.orderCache(result.session()).hasForgotten()) {
             body.add(Tags.CXL_REJ_REASON, OTHER).add(Tags.TEXT, FORGOTTEN);
         } else {
             final boolean isTooLate = order != null && !order.isLive();

@@ -31,25 +31,25 @@ public final class FixAcceptor implements ProtocolServer, AutoCloseable {
     private final List<FixConnection> copies = new ArrayList<>();
     private final List<MarketData> watchers = new CopyOnWriteArrayList<>();
     private final Deque<FixConnection> awake = new ArrayDeque<>();
-    private final GatewayContext lobby;
+    private final GatewayContext gateway;
     private final FixSettings settings;
     private final MessageParser parser = new MessageParser();
     private final ThrottledLog log;
-    private final ResendStore spool;
+    private final ResendStore store;
     private final Outboxes outboxes;
     private final Logons logons;
     private long copiedEnd;
 
     /** Creates an acceptor that stores up to {@code spoolMb} megabytes of messages in the directory. */
     public FixAcceptor(
-        final GatewayContext lobby, final GatewayRemarks remarks, final FixSettings settings, final Path directory,
+        final GatewayContext gateway, final GatewayRemarks remarks, final FixSettings settings, final Path directory,
         final int spoolMb) {
-        this.lobby = lobby;
+        this.gateway = gateway;
         this.settings = settings;
-        log = new ThrottledLog(lobby.messages(), System.nanoTime());
-        spool = new ResendStore(directory, spoolMb);
-        outboxes = new Outboxes(lobby.venue(), spool);
-        logons = new Logons(lobby, settings, outboxes, remarks);
+        log = new ThrottledLog(gateway.messages(), System.nanoTime());
+        store = new ResendStore(directory, spoolMb);
+        outboxes = new Outboxes(gateway.exchange(), store);
+        logons = new Logons(gateway, settings, outboxes, remarks);
     }
 
     FixSettings settings() {
@@ -64,7 +64,7 @@ public final class FixAcceptor implements ProtocolServer, AutoCloseable {
         return logons;
     }
 
-    void complain(final String what) {
+    void warn(final String what) {
         log.warn(what);
     }
 
@@ -95,8 +95,8 @@ public final class FixAcceptor implements ProtocolServer, AutoCloseable {
 
     @Override
     public int flush() {
-        if (copiedEnd != spool.end()) {
-            copiedEnd = spool.end();
+        if (copiedEnd != store.end()) {
+            copiedEnd = store.end();
             copies.forEach(FixConnection::wake);
         }
         final int count = awake.size();
@@ -110,7 +110,7 @@ public final class FixAcceptor implements ProtocolServer, AutoCloseable {
     public void tick(final long nowNs) {
         log.tick(nowNs);
         for (final FixConnection connection : List.copyOf(connections)) {
-            if (connection.key() != null && connection.isOpen() && !lobby.customers().holds(connection.key())) {
+            if (connection.key() != null && connection.isOpen() && !gateway.customers().holds(connection.key())) {
                 connection.logOut("the key is revoked or has expired");
             }
             connection.tick(nowNs);
@@ -118,7 +118,7 @@ public final class FixAcceptor implements ProtocolServer, AutoCloseable {
     }
 
     @Override
-    public void dismiss(final String reason) {
+    public void disconnect(final String reason) {
         List.copyOf(connections).forEach(FixConnection::close);
     }
 
@@ -150,7 +150,7 @@ public final class FixAcceptor implements ProtocolServer, AutoCloseable {
 
     /** Makes the stored messages durable. May be called on any thread. */
     public void sync() {
-        spool.sync();
+        store.sync();
     }
 
     @Override
@@ -176,6 +176,6 @@ public final class FixAcceptor implements ProtocolServer, AutoCloseable {
 
     @Override
     public void close() {
-        spool.close();
+        store.close();
     }
 }

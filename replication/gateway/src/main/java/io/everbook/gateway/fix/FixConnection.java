@@ -28,12 +28,12 @@ final class FixConnection extends SimpleChannelInboundHandler<FixFrameDecoder.Fr
 
     /** Messages that arrived before the Logon response was written. */
     private final Deque<FixFrameDecoder.Frame> held = new ArrayDeque<>();
-    private final FixAcceptor door;
+    private final FixAcceptor acceptor;
     private final Channel channel;
     private State state = State.CONNECTED;
     private long sinceNs = System.nanoTime();
     private InboundMessage logon;
-    private FixMessageWriter wire;
+    private FixMessageWriter writer;
     private Service service;
     private SessionLayer layer;
     private ParticipantKey key;
@@ -63,8 +63,8 @@ final class FixConnection extends SimpleChannelInboundHandler<FixFrameDecoder.Fr
         }
     }
 
-    FixConnection(final FixAcceptor door, final Channel channel) {
-        this.door = door;
+    FixConnection(final FixAcceptor acceptor, final Channel channel) {
+        this.acceptor = acceptor;
         this.channel = channel;
     }
 
@@ -72,8 +72,8 @@ final class FixConnection extends SimpleChannelInboundHandler<FixFrameDecoder.Fr
         return channel;
     }
 
-    FixMessageWriter wire() {
-        return wire;
+    FixMessageWriter writer() {
+        return writer;
     }
 
     /** Returns null unless the connection is logged on. */
@@ -101,7 +101,7 @@ final class FixConnection extends SimpleChannelInboundHandler<FixFrameDecoder.Fr
     /** Whether a request is a retransmission that is too old to be executed. Both times are by the client's clock. */
     boolean isStale(final Message request) throws FieldNotFound {
         final Message.Header header = request.getHeader();
-        final Duration maxAge = door.settings().maxResendAge();
+        final Duration maxAge = acceptor.settings().maxResendAge();
         return !maxAge.isZero() && header.isSetField(Tags.ORIG_SENDING_TIME) && maxAge.compareTo(Duration.between(
             header.getUtcTimeStamp(Tags.ORIG_SENDING_TIME), header.getUtcTimeStamp(Tags.SENDING_TIME))) < 0;
     }
@@ -142,11 +142,11 @@ final class FixConnection extends SimpleChannelInboundHandler<FixFrameDecoder.Fr
     protected void channelRead0(final ChannelHandlerContext context, final FixFrameDecoder.Frame frame) {
         if (state == State.CONNECTED) {
             advance(State.AUTHENTICATING);
-            logon = door.parser().parse(frame);
-            wire = new FixMessageWriter(channel, logon, door.settings().hasMicroseconds(), this::onWritten);
-            door.logons().take(this, logon);
+            logon = acceptor.parser().parse(frame);
+            writer = new FixMessageWriter(channel, logon, acceptor.settings().hasMicroseconds(), this::onWritten);
+            acceptor.logons().take(this, logon);
         } else if (state == State.LOGGING_OUT) {
-            layer.onMessageAfterLogout(door.parser().parse(frame));
+            layer.onMessageAfterLogout(acceptor.parser().parse(frame));
         } else if (isOpen()) {
             held.addLast(frame);
             processHeld();
@@ -155,7 +155,7 @@ final class FixConnection extends SimpleChannelInboundHandler<FixFrameDecoder.Fr
 
     private void processHeld() {
         while (state == State.ACTIVE && !held.isEmpty()) {
-            layer.onMessage(door.parser().parse(held.removeFirst()));
+            layer.onMessage(acceptor.parser().parse(held.removeFirst()));
         }
         updateReading();
     }
@@ -171,17 +171,17 @@ final class FixConnection extends SimpleChannelInboundHandler<FixFrameDecoder.Fr
             } else if (isOpen()) {
                 layer = new SessionLayer(this, chosen, logon, expected, System.nanoTime());
                 layer.acceptLogon(logon);
-                door.onLoggedOn(this);
+                acceptor.onLoggedOn(this);
             }
         });
     }
 
     /** Sends a message with the service's next sequence number. */
-    void say(final char type, final Map<Integer, String> fields) {
+    void originate(final char type, final Map<Integer, String> fields) {
         if (isOpen()) {
             final Message message = new Message();
             fields.forEach(message::setString);
-            service.say(type, message, layer.nextIncoming());
+            service.originate(type, message, layer.nextIncoming());
         }
     }
 
@@ -189,7 +189,7 @@ final class FixConnection extends SimpleChannelInboundHandler<FixFrameDecoder.Fr
     void logOut(final String reason) {
         if (state == State.ACTIVE) {
             warn("logged out: " + reason);
-            say(MsgTypes.LOGOUT, Map.of(Tags.TEXT, reason));
+            originate(MsgTypes.LOGOUT, Map.of(Tags.TEXT, reason));
             advance(State.LOGGING_OUT);
         } else if (isOpen()) {
             refuse(reason);
@@ -213,7 +213,7 @@ final class FixConnection extends SimpleChannelInboundHandler<FixFrameDecoder.Fr
         if (isOpen()) {
             warn((layer == null ? "logon refused: " : "disconnected: ") + reason);
             if (layer == null && explainsRefusal) {
-                wire.send(MsgTypes.LOGOUT, 1, new Body().add(Tags.TEXT, Memo.printable(reason)).toString());
+                writer.send(MsgTypes.LOGOUT, 1, new Body().add(Tags.TEXT, Memo.printable(reason)).toString());
             }
         }
         close();
@@ -222,8 +222,8 @@ final class FixConnection extends SimpleChannelInboundHandler<FixFrameDecoder.Fr
     /** Closes at once, without a message. */
     void close() {
         advance(State.CLOSED);
-        if (wire != null) {
-            wire.flush();
+        if (writer != null) {
+            writer.flush();
         }
         channel.close();
     }
@@ -231,7 +231,7 @@ final class FixConnection extends SimpleChannelInboundHandler<FixFrameDecoder.Fr
     void warn(final String text) {
         final String names = logon == null || logon.isGarbled() ? ""
             : logon.get(Tags.SENDER_COMP_ID) + "->" + logon.get(Tags.TARGET_COMP_ID) + " ";
-        door.complain("FIX " + Memo.printable(names) + "from " + address() + ": " + Memo.printable(text));
+        acceptor.warn("FIX " + Memo.printable(names) + "from " + address() + ": " + Memo.printable(text));
     }
 
     private void onWritten() {
@@ -245,22 +245,22 @@ final class FixConnection extends SimpleChannelInboundHandler<FixFrameDecoder.Fr
     void wake() {
         if (!isAwake) {
             isAwake = true;
-            door.wake(this);
+            acceptor.wake(this);
         }
     }
 
     void flush() {
         final boolean hasMore = layer != null && channel.isActive() && service.pump();
         isAwake = false;
-        wire.flush();
-        if (state == State.LOGGING_ON && wire.logonNumber() > 0) {
+        writer.flush();
+        if (state == State.LOGGING_ON && writer.logonNumber() > 0) {
             advance(State.ACTIVE);
             layer.onLogonWritten();
             processHeld();
             wake();
         } else if (hasMore) {
             wake();
-        } else if (state == State.CLOSING && !service.isSpeaking()) {
+        } else if (state == State.CLOSING && !service.hasUnsentAdmin()) {
             channel.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(ChannelFutureListener.CLOSE);
         }
     }
@@ -270,7 +270,7 @@ final class FixConnection extends SimpleChannelInboundHandler<FixFrameDecoder.Fr
             refuse("not logged on within " + state.timeoutS + " s");
         } else if (service() != null) {
             service.tick(nowNs);
-            if (!serviceReads && !wire.isSlow()) {
+            if (!serviceReads && !writer.isSlow()) {
                 // The client's messages wait in the socket because of the gateway.
                 layer.timer().onReceived();
             }
@@ -282,7 +282,7 @@ final class FixConnection extends SimpleChannelInboundHandler<FixFrameDecoder.Fr
 
     @Override
     public void channelWritabilityChanged(final ChannelHandlerContext context) {
-        if (wire != null) {
+        if (writer != null) {
             wake();
         }
     }
@@ -290,7 +290,7 @@ final class FixConnection extends SimpleChannelInboundHandler<FixFrameDecoder.Fr
     @Override
     public void exceptionCaught(final ChannelHandlerContext context, final Throwable cause) {
         if (!(cause instanceof IOException || cause instanceof DecoderException)) {
-            door.complain("a FIX connection was closed because of " + cause);
+            acceptor.warn("a FIX connection was closed because of " + cause);
         }
         close();
     }
@@ -305,6 +305,6 @@ final class FixConnection extends SimpleChannelInboundHandler<FixFrameDecoder.Fr
         if (layer != null) {
             layer.discardQueued();
         }
-        door.onClosed(this);
+        acceptor.onClosed(this);
     }
 }

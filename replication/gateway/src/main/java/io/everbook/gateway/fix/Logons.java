@@ -28,15 +28,16 @@ final class Logons {
 
     /** The newest order entry connection of each session. A closed one may still have requests to submit. */
     private final Map<Integer, FixConnection> trading = new HashMap<>();
-    private final GatewayContext lobby;
+    private final GatewayContext gateway;
     private final FixSettings settings;
     private final Outboxes outboxes;
     private final GatewayRemarks remarks;
     private final Lease lease;
 
     Logons(
-        final GatewayContext lobby, final FixSettings settings, final Outboxes outboxes, final GatewayRemarks remarks) {
-        this.lobby = lobby;
+        final GatewayContext gateway, final FixSettings settings, final Outboxes outboxes,
+        final GatewayRemarks remarks) {
+        this.gateway = gateway;
         this.settings = settings;
         this.outboxes = outboxes;
         this.remarks = remarks;
@@ -62,11 +63,11 @@ final class Logons {
         } else {
             // A Logout is safe if the client expects number 1, which is never a report, or if it receives no reports.
             connection.explainsRefusal(isMarketData || logon.isResetLogon() && logon.sequenceNumber() == 1);
-            final String fault = Optional.ofNullable(fault(logon)).orElseGet(lobby.obstacle());
+            final String fault = Optional.ofNullable(fault(logon)).orElseGet(gateway.notReady());
             if (fault != null) {
                 connection.refuse(fault);
             } else if (isMarketData) {
-                start(connection, logon, new MarketData(connection, lobby.venue()), null, null);
+                start(connection, logon, new MarketData(connection, gateway.exchange()), null, null);
             } else {
                 authenticate(connection, logon, trades, id);
             }
@@ -100,19 +101,19 @@ final class Logons {
             connection.refuse("tag " + (name.isEmpty() ? Tags.USERNAME : Tags.PASSWORD) + " is missing");
             return;
         }
-        final ParticipantKey key = trades ? lobby.customers().trader(id, name) : lobby.customers().reader(id, name);
-        lobby.customers().verify(key, connection.address(), proof(logon), refusal -> {
+        final ParticipantKey key = trades ? gateway.customers().trader(id, name) : gateway.customers().reader(id, name);
+        gateway.customers().verify(key, connection.address(), proof(logon), refusal -> {
             if (refusal != null) {
                 connection.refuse(refusal.text());
             } else if (connection.isOpen() && trades) {
-                start(connection, logon, new OrderEntry(connection, lobby, lease, outboxes.of(id), id), key,
+                start(connection, logon, new OrderEntry(connection, gateway, lease, outboxes.of(id), id), key,
                     trading.get(id));
                 if (connection.isOpen()) {
                     Optional.ofNullable(trading.put(id, connection)).ifPresent(FixConnection::replace);
                 }
             } else if (connection.isOpen()) {
                 start(connection, logon,
-                    new DropCopy(connection, lobby, remarks, outboxes.copies(), id, logon.fields()),
+                    new DropCopy(connection, gateway, remarks, outboxes.copies(), id, logon.fields()),
                     key, null);
             }
         });

@@ -34,27 +34,27 @@ final class LossReports {
 
     /** The last messages of a checkpoint that could not be resumed, by outbox and MsgSeqNum. */
     private final Map<Integer, NavigableMap<Long, StoredMessage>> salvaged = new HashMap<>();
-    private final ExchangeView venue;
-    private final ResendStore spool;
+    private final ExchangeView exchange;
+    private final ResendStore store;
 
-    LossReports(final ExchangeView venue, final ResendStore spool) {
-        this.venue = venue;
-        this.spool = spool;
+    LossReports(final ExchangeView exchange, final ResendStore store) {
+        this.exchange = exchange;
+        this.store = store;
     }
 
     /** Reads the messages that may turn out to be void, before the resend store is overwritten. */
     void salvage(final Outboxes.State state) {
-        spool.restore(state.spool());
+        store.restore(state.spool());
         state.outboxes().forEach((key, outbox) -> {
             long position = outbox.isNumbered() ? outbox.last() : -1;
             for (long number = outbox.count() - outbox.first();
-                number > 0 && position >= spool.end() - SALVAGED_BYTES && spool.holds(position); number--) {
-                final StoredMessage row = spool.read(position);
-                salvaged.computeIfAbsent(key, same -> new TreeMap<>()).put(number, row);
-                position = row.type() == NEWS ? -1 : row.previous();
+                number > 0 && position >= store.end() - SALVAGED_BYTES && store.holds(position); number--) {
+                final StoredMessage stored = store.read(position);
+                salvaged.computeIfAbsent(key, same -> new TreeMap<>()).put(number, stored);
+                position = stored.type() == NEWS ? -1 : stored.previous();
             }
         });
-        spool.clear();
+        store.clear();
     }
 
     void discardSalvaged() {
@@ -73,16 +73,17 @@ final class LossReports {
             corrections.forEach(body -> outbox.add(new StoredMessage(outbox.last(), loss.lastVoidId() + 1, timeMs, 0, 0,
                 body == null ? '0' : '8', false, Objects.toString(body, ""))));
             outbox.add(new StoredMessage(outbox.last(), loss.lastVoidId() + 1, timeMs, 0, 0, NEWS, false, news));
-            if (!venue.isComplete()) {
+            if (!exchange.isComplete()) {
                 outbox.forgetNumbers();
             }
         });
         // Drop copies without persistent numbers read the resend store directly.
-        spool.append(new StoredMessage(-1, loss.lastVoidId() + 1, timeMs, 0, 0, NEWS, true, news));
+        store.append(new StoredMessage(-1, loss.lastVoidId() + 1, timeMs, 0, 0, NEWS, true, news));
         long id = loss.lastVoidId() + CORRECTION_IDS;
-        for (final int session : venue.sessions()) {
+        for (final int session : exchange.sessions()) {
             for (final Order order
-                : venue.seat(session).liveOrders().stream().sorted(Comparator.comparingLong(Order::id)).toList()) {
+                : exchange.orderCache(session).liveOrders().stream().sorted(Comparator.comparingLong(Order::id))
+                    .toList()) {
                 outboxes.add(session, ++id, timeMs, new ExecutionReportEncoder.Report(
                     '8', true, reports.restatement(order, Long.toString(id), "RESTATED", loss.timeNs())));
             }
@@ -92,13 +93,13 @@ final class LossReports {
     /** Returns one entry for each void number, the newest first. An entry is null if there is nothing to send. */
     private List<String> corrections(final LostRecords loss, final int key, final Outbox outbox) {
         final long firstVoid = outbox.numberOf(outbox.count());
-        final ReportCorrections builder = new ReportCorrections(venue, loss);
+        final ReportCorrections builder = new ReportCorrections(exchange, loss);
         final List<String> corrections = new ArrayList<>();
         salvaged.getOrDefault(key, new TreeMap<>()).subMap(firstVoid, firstVoid + Outbox.GAP / 2)
-            .forEach((number, row) -> {
-                if (loss.isVoid(row.executionId())) {
+            .forEach((number, stored) -> {
+                if (loss.isVoid(stored.executionId())) {
                     corrections.addAll(Collections.nCopies((int) (number - firstVoid) - corrections.size(), null));
-                    corrections.add(builder.of(row));
+                    corrections.add(builder.of(stored));
                 }
             });
         Collections.reverse(corrections);

@@ -33,15 +33,15 @@ final class MarketData extends TransientService implements ExchangeViewListener 
     private final Map<String, List<BookSubscription>> byRequest = new HashMap<>();
     private final Int2ObjectHashMap<List<BookSubscription>> byInstrument = new Int2ObjectHashMap<>();
     private final MarketDataQueue queue = new MarketDataQueue(this::send);
-    private final ExchangeView venue;
+    private final ExchangeView exchange;
     private final TradingStatus status;
     private final OutputMeter meter;
     private int bytesInCycle;
 
-    MarketData(final FixConnection connection, final ExchangeView venue) {
+    MarketData(final FixConnection connection, final ExchangeView exchange) {
         super(connection);
-        this.venue = venue;
-        status = new TradingStatus(venue, this::enqueue);
+        this.exchange = exchange;
+        status = new TradingStatus(exchange, this::enqueue);
         meter = new OutputMeter(connection.channel());
     }
 
@@ -62,7 +62,8 @@ final class MarketData extends TransientService implements ExchangeViewListener 
         final char kind = request.getChar(Tags.SUBSCRIPTION_REQUEST_TYPE);
         final String types = String.join("", values(request, Tags.NO_MD_ENTRY_TYPES, Tags.MD_ENTRY_TYPE));
         final List<Symbol> symbols =
-            values(request, Tags.NO_RELATED_SYM, Tags.SYMBOL).stream().map(venue.symbols()::find).distinct().toList();
+            values(request, Tags.NO_RELATED_SYM, Tags.SYMBOL).stream().map(exchange.symbols()::find).distinct()
+                .toList();
         final int depth = request.getInt(Tags.MARKET_DEPTH);
         if (kind == '2') {
             unsubscribe(id);
@@ -96,7 +97,7 @@ final class MarketData extends TransientService implements ExchangeViewListener 
     }
 
     private void subscribe(final BookSubscription.Terms terms, final Symbol symbol, final boolean wantsUpdates) {
-        final BookSubscription subscription = new BookSubscription(terms, venue, symbol);
+        final BookSubscription subscription = new BookSubscription(terms, exchange, symbol);
         queue.addSnapshot(subscription);
         if (wantsUpdates) {
             byRequest.computeIfAbsent(terms.id(), id -> new ArrayList<>()).add(subscription);
@@ -153,19 +154,19 @@ final class MarketData extends TransientService implements ExchangeViewListener 
         final String id = Memo.printable(request.getString(Tags.SECURITY_REQ_ID));
         final int type = request.getInt(Tags.SECURITY_LIST_REQUEST_TYPE);
         if (type == 4 || type == 0 && !request.isSetField(Tags.SYMBOL)) {
-            queue.addList('y', venue.symbols().all().size(), () -> securityList(id, true, venue.symbols().all()));
+            queue.addList('y', exchange.symbols().all().size(), () -> securityList(id, true, exchange.symbols().all()));
         } else {
-            final Symbol named = type == 0 ? venue.symbols().find(request.getString(Tags.SYMBOL)) : null;
+            final Symbol named = type == 0 ? exchange.symbols().find(request.getString(Tags.SYMBOL)) : null;
             queue.addMessage('y', securityList(id, type == 0, named == null ? List.of() : List.of(named)));
         }
     }
 
     private String securityList(final String id, final boolean isSupported, final List<Symbol> symbols) {
-        final Body body = new Body().add(Tags.SECURITY_REQ_ID, id).add(Tags.SECURITY_RESPONSE_ID, venue.sequence())
+        final Body body = new Body().add(Tags.SECURITY_REQ_ID, id).add(Tags.SECURITY_RESPONSE_ID, exchange.sequence())
             .add(Tags.SECURITY_REQUEST_RESULT, !isSupported ? 1 : symbols.isEmpty() ? 2 : 0)
             .add(Tags.NO_RELATED_SYM, symbols.isEmpty() ? null : Integer.toString(symbols.size()));
         for (final Symbol symbol : symbols) {
-            final VenueView.Listing listing = venue.view().instrument(symbol.id());
+            final VenueView.Listing listing = exchange.view().instrument(symbol.id());
             body.add(Tags.SYMBOL, symbol.name()).add(Tags.CURRENCY, symbol.quote())
                 .add(Tags.ROUND_LOT, symbol.quantity(), listing.lotSize())
                 .add(Tags.MIN_TRADE_VOL, symbol.quantity(), Math.max(listing.lotSize(), listing.minQuantity()))
@@ -208,14 +209,14 @@ final class MarketData extends TransientService implements ExchangeViewListener 
     }
 
     private void drain() {
-        while (connection.isOpen() && !connection.wire().isSlow() && bytesInCycle < BYTES_PER_CYCLE) {
+        while (connection.isOpen() && !connection.writer().isSlow() && bytesInCycle < BYTES_PER_CYCLE) {
             final int length = queue.sendNext(meter.hasRoomForLargeMessage());
             if (length == 0) {
                 return;
             }
             bytesInCycle += length;
             if (length >= BYTES_PER_CYCLE) {
-                connection.wire().flush(); // the meter must count it before the next subscriber's turn
+                connection.writer().flush(); // the meter must count it before the next subscriber's turn
             }
         }
     }

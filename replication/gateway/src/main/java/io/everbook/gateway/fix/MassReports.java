@@ -29,20 +29,20 @@ final class MassReports {
 
     /** Returns null unless the record ends an OrderMassCancelRequest. */
     static ExecutionReportEncoder.Report massCancel(
-        final CommandResult answer, final long cancelled, final RequestRefusal refusal, final long timeNs) {
-        final Memo memo = answer.memo();
+        final CommandResult result, final long cancelled, final RequestRefusal refusal, final long timeNs) {
+        final Memo memo = result.memo();
         final long type = memo.number(Tags.MASS_CANCEL_REQUEST_TYPE);
         if (type < 1 || type > 7) {
             return null;
         }
         final Body body = Parties.routed(memo.get(Memo.ROUTING)).add(Tags.CL_ORD_ID, memo.get(Memo.CL_ORD_ID))
-            .add(Tags.ORDER_ID, answer.id()).add(Tags.MASS_CANCEL_REQUEST_TYPE, type)
-            .add(Tags.MASS_CANCEL_RESPONSE, refusal == null && answer.remaining() == 0 ? type : 0)
+            .add(Tags.ORDER_ID, result.id()).add(Tags.MASS_CANCEL_REQUEST_TYPE, type)
+            .add(Tags.MASS_CANCEL_RESPONSE, refusal == null && result.remaining() == 0 ? type : 0)
             .add(Tags.SYMBOL, type == 1 ? memo.get(Memo.SYMBOL) : null).timeNs(Tags.TRANSACT_TIME, timeNs);
         if (refusal == null) {
             // Orders remain only in records of earlier releases, which sent a single command.
             body.add(Tags.TOTAL_AFFECTED_ORDERS, Math.min(cancelled, Integer.MAX_VALUE))
-                .add(Tags.TEXT, answer.remaining() > 0 ? answer.remainingText() : null);
+                .add(Tags.TEXT, result.remaining() > 0 ? result.remainingText() : null);
         } else {
             // FIX 4.4 defines tag 532 as one character, so validating engines refuse 99 (other).
             final String code = refusal.code() == UNKNOWN_SYMBOL ? "1" : refusal.code() == UNSUPPORTED ? "0" : null;
@@ -53,10 +53,10 @@ final class MassReports {
 
     /** Returns null unless the record ends a MassQuote or QuoteCancel that failed or wants an acknowledgement. */
     static ExecutionReportEncoder.Report quoteAcknowledgement(
-        final CommandResult answer, final RequestRefusal refusal) {
-        final Memo memo = answer.memo();
+        final CommandResult result, final RequestRefusal refusal) {
+        final Memo memo = result.memo();
         final boolean isWanted = memo.get(QUOTE_RESPONSE_LEVEL) == null
-            || memo.number(QUOTE_RESPONSE_LEVEL) == 2 || refusal != null || answer.remaining() > 0;
+            || memo.number(QUOTE_RESPONSE_LEVEL) == 2 || refusal != null || result.remaining() > 0;
         if (memo.get(Memo.QUOTE_ID) == null || !isWanted) {
             return null;
         }
@@ -65,9 +65,9 @@ final class MassReports {
             body.add(QUOTE_STATUS, REJECTED)
                 .add(QUOTE_REJECT_REASON, refusal.code() <= LIMIT_EXCEEDED ? refusal.code() : OTHER)
                 .add(Tags.TEXT, refusal.getMessage());
-        } else if (answer.remaining() > 0) {
+        } else if (result.remaining() > 0) {
             body.add(QUOTE_STATUS, REMOVED_FROM_MARKET).add(Tags.TEXT,
-                "MARKET_MAKER_PROTECTION: the last " + answer.remaining() + " of the entries were not processed");
+                "MARKET_MAKER_PROTECTION: the last " + result.remaining() + " of the entries were not processed");
         } else {
             // QuoteStatus has the same numbers as QuoteCancelType, and 0 for an accepted quote.
             body.add(QUOTE_STATUS, Math.min(memo.number(QUOTE_CANCEL_TYPE), CANCELED_ALL));

@@ -33,14 +33,14 @@ final class OrderEntry extends PersistentService implements RequestCallback {
     private int undecided;
 
     OrderEntry(
-        final FixConnection connection, final GatewayContext lobby, final Lease lease, final Outbox outbox,
+        final FixConnection connection, final GatewayContext gateway, final Lease lease, final Outbox outbox,
         final int session) {
-        super(connection, lobby, outbox);
+        super(connection, gateway, outbox);
         this.session = session;
         holdsSession = () -> outbox.holder() == greeting && !connection.isReplaced();
-        queue = new RequestQueue(lobby.desk(), session, holdsSession, this);
-        status = TradingStatus.journaled(lobby.venue(), connection);
-        cancelOnDisconnect = new CancelOnDisconnect(connection, lobby, lease, session, holdsSession);
+        queue = new RequestQueue(gateway.correlator(), session, holdsSession, this);
+        status = TradingStatus.journaled(gateway.exchange(), connection);
+        cancelOnDisconnect = new CancelOnDisconnect(connection, gateway, lease, session, holdsSession);
     }
 
     @Override
@@ -56,14 +56,14 @@ final class OrderEntry extends PersistentService implements RequestCallback {
                 + " (141)");
             return;
         }
-        final String refusal = ReportReplay.ORDER_ENTRY.refusal(logon, outbox, lobby.venue());
+        final String refusal = ReportReplay.ORDER_ENTRY.refusal(logon, outbox, gateway.exchange());
         if (refusal != null) {
             connection.refuse(refusal);
             return;
         }
         final Memo memo = new Memo().add(Outboxes.GREETING, 1)
             .add(Outboxes.LOGON_NUMBER, resets(logon) ? null : number);
-        greeting = lobby.desk().submit(session, new Remark(), memo, connection::isOpen,
+        greeting = gateway.correlator().submit(session, new Remark(), memo, connection::isOpen,
             new RequestCallback() {
                 @Override
                 public void onDecided(final Decision decision) {
@@ -82,7 +82,7 @@ final class OrderEntry extends PersistentService implements RequestCallback {
             connection.refuse("MsgSeqNum too low, expecting " + outbox.nextIncoming());
         } else if (connection.isOpen()) {
             outbox.reader(this);
-            replayAfter = ReportReplay.ORDER_ENTRY.after(logon, outbox, lobby.venue());
+            replayAfter = ReportReplay.ORDER_ENTRY.after(logon, outbox, gateway.exchange());
             cancelOnDisconnect.start(askedGraceNs, System.nanoTime());
             nextIncoming.accept(outbox.isNumbered() ? outbox.nextIncoming() : 1);
         }
@@ -99,7 +99,7 @@ final class OrderEntry extends PersistentService implements RequestCallback {
     }
 
     @Override
-    public void say(final char type, final Message message, final int nextIncoming) {
+    public void originate(final char type, final Message message, final int nextIncoming) {
         final Memo memo = describe(message, numbered(type, nextIncoming)).add(ReportReplay.AFTER, replayAfter);
         replayAfter = null;
         submit(new Remark(), memo, new RequestCallback() {
@@ -121,8 +121,9 @@ final class OrderEntry extends PersistentService implements RequestCallback {
 
     private Memo numbered(final char type, final int nextIncoming) {
         final Memo memo = memoOf(type, nextIncoming);
-        return !outbox.isNumbered() ? memo : memo.add(Outboxes.LAST_EVENT, lobby.venue().seat(session).lastEvent())
-            .add(Outboxes.NEXT_NUMBER, outbox.numberOf(outbox.count()));
+        return !outbox.isNumbered() ? memo
+            : memo.add(Outboxes.LAST_EVENT, gateway.exchange().orderCache(session).lastEvent())
+                .add(Outboxes.NEXT_NUMBER, outbox.numberOf(outbox.count()));
     }
 
     @Override
@@ -135,7 +136,7 @@ final class OrderEntry extends PersistentService implements RequestCallback {
     }
 
     private void onOrderRequest(final char type, final Message request) throws FieldNotFound, UnsupportedMessageType {
-        final OrderRequest step = new OrderRequest(lobby.venue(), session, queue, type, request,
+        final OrderRequest step = new OrderRequest(gateway.exchange(), session, queue, type, request,
             numbered(OrderRequest.memoType(type), request.getHeader().getInt(Tags.MSG_SEQ_NUM) + 1));
         if (request.getHeader().getInt(Tags.MSG_SEQ_NUM) < outbox.lostBelow()) {
             step.refuseIfTrading(ReportCorrections.LOST);
@@ -148,9 +149,9 @@ final class OrderEntry extends PersistentService implements RequestCallback {
     }
 
     /** A command that marks messages as received must not overtake a request that waits. */
-    private void submit(final Command<?> command, final Memo memo, final RequestCallback asker) {
+    private void submit(final Command<?> command, final Memo memo, final RequestCallback callback) {
         countUndecided();
-        queue.inTurn(() -> lobby.desk().submit(session, command, memo, holdsSession, asker));
+        queue.inTurn(() -> gateway.correlator().submit(session, command, memo, holdsSession, callback));
     }
 
     private void countUndecided() {
@@ -175,7 +176,7 @@ final class OrderEntry extends PersistentService implements RequestCallback {
     }
 
     @Override
-    public boolean isSpeaking() {
+    public boolean hasUnsentAdmin() {
         return undecided > 0 || reader.isBehind();
     }
 

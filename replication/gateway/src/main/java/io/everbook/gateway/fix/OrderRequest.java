@@ -46,8 +46,8 @@ final class OrderRequest implements BooleanSupplier {
     private static final int REMARK_ROOM = 420;
     private static final int ECHO_MAX = 64;
 
-    private final ExchangeView venue;
-    private final SessionOrderCache seat;
+    private final ExchangeView exchange;
+    private final SessionOrderCache orderCache;
     private final RequestQueue queue;
     private final char type;
     private final Message message;
@@ -61,15 +61,15 @@ final class OrderRequest implements BooleanSupplier {
 
     /** The memo has the message's sequence number and its {@link #memoType}. */
     OrderRequest(
-        final ExchangeView venue, final int session, final RequestQueue queue, final char type, final Message message,
-        final Memo memo) throws FieldNotFound, UnsupportedMessageType {
-        this.venue = venue;
+        final ExchangeView exchange, final int session, final RequestQueue queue, final char type,
+        final Message message, final Memo memo) throws FieldNotFound, UnsupportedMessageType {
+        this.exchange = exchange;
         this.queue = queue;
         this.type = type;
         this.message = message;
         this.memo = memo;
-        seat = venue.seat(session);
-        fields = new RequestFields(venue.symbols(), message);
+        orderCache = exchange.orderCache(session);
+        fields = new RequestFields(exchange.symbols(), message);
         switch (type) {
             case 'D' -> memo.add(Memo.CL_ORD_ID, name(Tags.CL_ORD_ID)).add(Tags.POSS_RESEND, isResent() ? "Y" : null);
             case 'F', 'G' ->
@@ -111,24 +111,24 @@ final class OrderRequest implements BooleanSupplier {
             case 'D' -> enter();
             case 'F', 'G' -> !queue.isAnyUndecided(keys()) && change();
             case 'q' -> cancelAll(this::massCancel)
-                && remark(memo.add(Memo.CANCELLED, seat.massCancelled()).add(Memo.TEXT, "completed"));
+                && remark(memo.add(Memo.CANCELLED, orderCache.massCancelled()).add(Memo.TEXT, "completed"));
             case 'i' -> quote();
             case 'Z' -> queue.undecided() == 0
-                && cancelAll(() -> new QuoteRequest(venue.symbols(), message).cancels(seat)) && remark(memo);
+                && cancelAll(() -> new QuoteRequest(exchange.symbols(), message).cancels(orderCache)) && remark(memo);
             case MASS_STATUS -> (statusIds != null || queue.undecided() == 0) && massStatus();
             default -> remark(memo);
         };
     }
 
     private boolean enter() {
-        require(!isResent() || seat.order(fields.text(Tags.CL_ORD_ID)) != null
-            || !seat.mayHaveForgotten(fields.timeNs(Tags.TRANSACT_TIME)), RequestRefusal.STALE,
+        require(!isResent() || orderCache.order(fields.text(Tags.CL_ORD_ID)) != null
+            || !orderCache.mayHaveForgotten(fields.timeNs(Tags.TRANSACT_TIME)), RequestRefusal.STALE,
             "this resent order is too old to be checked for a duplicate; the original may have traded");
-        return submit(new NewOrderRequest(venue.symbols(), message).command());
+        return submit(new NewOrderRequest(exchange.symbols(), message).command());
     }
 
     private boolean change() {
-        final ChangeRequest request = new ChangeRequest(venue.symbols(), seat, message);
+        final ChangeRequest request = new ChangeRequest(exchange.symbols(), orderCache, message);
         return submit(type == 'F' ? request.cancel() : request.replace());
     }
 
@@ -142,7 +142,7 @@ final class OrderRequest implements BooleanSupplier {
         final Memo brief = new Memo();
         IntStream.of(Memo.MSG_TYPE, Outboxes.NEXT_INCOMING, Memo.QUOTE_ID, QUOTE_RESPONSE_LEVEL)
             .forEach(tag -> brief.add(tag, memo.get(tag)));
-        queue.finish(new QuoteRequest(venue.symbols(), message).quotes(), brief, List.of());
+        queue.finish(new QuoteRequest(exchange.symbols(), message).quotes(), brief, List.of());
         return true;
     }
 
@@ -166,17 +166,17 @@ final class OrderRequest implements BooleanSupplier {
             isCancelling = true;
             final String request = memo.get(Outboxes.NEXT_INCOMING) + ' ' + fields.text(Tags.CL_ORD_ID);
             queue.submit(cancels.getFirst(), new Memo().add(Memo.PART_OF, request), List.of(),
-                decision -> onCancelled(decision.answer()));
+                decision -> onCancelled(decision.result()));
         }
         return cancels.isEmpty();
     }
 
-    private void onCancelled(final CommandResult answer) {
+    private void onCancelled(final CommandResult result) {
         isCancelling = false;
-        if (answer.reason() == Reason.NONE && answer.remaining() == 0) {
+        if (result.reason() == Reason.NONE && result.remaining() == 0) {
             cancels.removeFirst();
-        } else if (answer.reason() != Reason.NONE && answer.reason() != Reason.BUSY) {
-            refusal = new RequestRefusal(answer.reason());
+        } else if (result.reason() != Reason.NONE && result.reason() != Reason.BUSY) {
+            refusal = new RequestRefusal(result.reason());
         }
     }
 
@@ -185,7 +185,7 @@ final class OrderRequest implements BooleanSupplier {
             final int instrument = scope(MASS_STATUS_REQ_TYPE, "MassStatusReqType");
             final int account = fields.account();
             final Side side = fields.has(Tags.SIDE) ? fields.side() : null;
-            statusIds = seat.liveOrders().stream()
+            statusIds = orderCache.liveOrders().stream()
                 .filter(order -> instrument == 0 || order.symbol().id() == instrument)
                 .filter(order -> account == 0 || order.terms().instructions().account() == account)
                 .filter(order -> side == null || order.terms().side() == side).mapToLong(Order::id).toArray();
@@ -234,7 +234,7 @@ final class OrderRequest implements BooleanSupplier {
             return type == 'D' ? List.of(fields.text(Tags.CL_ORD_ID)) : List.of();
         }
         final String original = fields.text(Tags.ORIG_CL_ORD_ID);
-        final Order order = seat.named(fields.orderId(), original);
+        final Order order = orderCache.named(fields.orderId(), original);
         return List.of(fields.text(Tags.CL_ORD_ID), original, order == null ? original : order.id());
     }
 

@@ -23,7 +23,7 @@ final class Outbox {
     /** The position of the last message of each finished piece, by the index after that message. */
     private final NavigableMap<Long, Long> pieces = new TreeMap<>();
     private final List<Gap> gaps = new ArrayList<>();
-    private final ResendStore spool;
+    private final ResendStore store;
     private long count;
     private long last = -1;
     private long first;
@@ -46,14 +46,14 @@ final class Outbox {
 
     /** The connection that serves the session here. */
     interface Reader {
-        void onRow(long index, StoredMessage row);
+        void onStored(long index, StoredMessage stored);
 
         /** Called when the client has logged on through another connection, at this gateway or another. */
         void onSuperseded();
     }
 
-    Outbox(final ResendStore spool) {
-        this.spool = spool;
+    Outbox(final ResendStore store) {
+        this.store = store;
     }
 
     State save() {
@@ -85,8 +85,8 @@ final class Outbox {
     }
 
     /** Returns null if the message is no longer kept. */
-    StoredMessage rowAt(final long position) {
-        return spool.holds(position) ? spool.read(position) : null;
+    StoredMessage messageAt(final long position) {
+        return store.holds(position) ? store.read(position) : null;
     }
 
     /** Returns the MsgSeqNum of the client's first Logon after a loss; the maximum until then, and 0 without a loss. */
@@ -185,20 +185,20 @@ final class Outbox {
         reader = reader == leaving ? null : reader;
     }
 
-    void add(final StoredMessage row) {
-        last = spool.append(row);
+    void add(final StoredMessage stored) {
+        last = store.append(stored);
         if (++count % PIECE == 0) {
             finishPiece();
         }
         if (reader != null) {
-            reader.onRow(count - 1, row);
+            reader.onStored(count - 1, stored);
         }
     }
 
     /** Pieces that the resend store no longer keeps are merged into one. */
     private void finishPiece() {
         pieces.put(count, last);
-        while (pieces.size() > 1 && pieces.higherEntry(pieces.firstKey()).getValue() < spool.begin()) {
+        while (pieces.size() > 1 && pieces.higherEntry(pieces.firstKey()).getValue() < store.begin()) {
             pieces.pollFirstEntry();
         }
     }
@@ -212,12 +212,12 @@ final class Outbox {
      * The messages from an index to the end of its piece; the first of them are left out if they are no longer kept.
      */
     Deque<StoredMessage> piece(final long index) {
-        final Deque<StoredMessage> rows = new ArrayDeque<>();
+        final Deque<StoredMessage> messages = new ArrayDeque<>();
         long position = pieces.getOrDefault(endOfPiece(index), last);
-        for (long left = endOfPiece(index) - index; left > 0 && spool.holds(position); left--) {
-            rows.addFirst(spool.read(position));
-            position = rows.getFirst().previous();
+        for (long left = endOfPiece(index) - index; left > 0 && store.holds(position); left--) {
+            messages.addFirst(store.read(position));
+            position = messages.getFirst().previous();
         }
-        return rows;
+        return messages;
     }
 }

@@ -11,16 +11,16 @@ final class OutboxReader {
     private static final long NOT_BEGUN = -1;
 
     private final Outbox outbox;
-    private final FixMessageWriter wire;
+    private final FixMessageWriter writer;
     private long next = NOT_BEGUN;
     private long nextAgain;
     private long endAgain;
     private long firstForgotten;
     private long lastForgotten;
 
-    OutboxReader(final Outbox outbox, final FixMessageWriter wire) {
+    OutboxReader(final Outbox outbox, final FixMessageWriter writer) {
         this.outbox = outbox;
-        this.wire = wire;
+        this.writer = writer;
     }
 
     /** Starts at the newest message, unless the reader has already started. */
@@ -43,11 +43,11 @@ final class OutboxReader {
     }
 
     /** Offers a newly generated message, and returns whether it was sent. */
-    boolean takes(final long index, final StoredMessage row) {
-        if (index != next || nextAgain < endAgain || !wire.hasRoom()) {
+    boolean takes(final long index, final StoredMessage stored) {
+        if (index != next || nextAgain < endAgain || !writer.hasRoom()) {
             return false;
         }
-        wire.send(row.type(), outbox.numberOf(next++), row.body());
+        writer.send(stored.type(), outbox.numberOf(next++), stored.body());
         return true;
     }
 
@@ -55,21 +55,21 @@ final class OutboxReader {
         final long first = outbox.indexOf(Math.max(1, from));
         final long end = to == 0 ? next : Math.min(next, outbox.indexOf(to) + 1);
         if (next != NOT_BEGUN && first < end) {
-            final boolean isUnderWay = nextAgain < endAgain;
-            nextAgain = isUnderWay ? Math.min(nextAgain, first) : first;
-            endAgain = isUnderWay ? Math.max(endAgain, end) : end;
+            final boolean isInProgress = nextAgain < endAgain;
+            nextAgain = isInProgress ? Math.min(nextAgain, first) : first;
+            endAgain = isInProgress ? Math.max(endAgain, end) : end;
         }
     }
 
     /** Sends one piece. Returns true if another is waiting and the connection has room for it. */
     boolean pump() {
         nextAgain = Math.max(nextAgain, outbox.indexOf(1));
-        if (wire.hasRoom() && nextAgain < endAgain) {
+        if (writer.hasRoom() && nextAgain < endAgain) {
             nextAgain = send(nextAgain, endAgain, true);
-        } else if (wire.hasRoom() && isBehind()) {
+        } else if (writer.hasRoom() && isBehind()) {
             next = send(Math.max(next, outbox.indexOf(1)), outbox.count(), false);
         }
-        return !wire.isSlow() && (nextAgain < endAgain || isBehind());
+        return !writer.isSlow() && (nextAgain < endAgain || isBehind());
     }
 
     /** Returns the index after the last message sent. */
@@ -79,18 +79,18 @@ final class OutboxReader {
             return outbox.afterGap(from);
         }
         final long end = Math.min(limit, outbox.endOfPiece(Math.max(0, from)));
-        final Deque<StoredMessage> rows = outbox.piece(Math.max(0, from));
-        long index = Math.min(end, outbox.endOfPiece(Math.max(0, from)) - rows.size());
+        final Deque<StoredMessage> messages = outbox.piece(Math.max(0, from));
+        long index = Math.min(end, outbox.endOfPiece(Math.max(0, from)) - messages.size());
         if (index > from) {
             firstForgotten = firstForgotten == 0 ? outbox.numberOf(from) : firstForgotten;
             lastForgotten = outbox.numberOf(index - 1);
         }
         long unfilled = from;
         for (; index < end; index++) {
-            final StoredMessage row = rows.removeFirst();
-            if (!isAgain || !row.isAdmin()) {
+            final StoredMessage stored = messages.removeFirst();
+            if (!isAgain || !stored.isAdmin()) {
                 fill(unfilled, index);
-                send(row, outbox.numberOf(index), isAgain);
+                send(stored, outbox.numberOf(index), isAgain);
                 unfilled = index + 1;
             }
         }
@@ -98,17 +98,17 @@ final class OutboxReader {
         return end;
     }
 
-    private void send(final StoredMessage row, final long number, final boolean isAgain) {
+    private void send(final StoredMessage stored, final long number, final boolean isAgain) {
         if (isAgain) {
-            wire.resend(row.type(), number, row.body(), row.timeMs());
+            writer.resend(stored.type(), number, stored.body(), stored.timeMs());
         } else {
-            wire.send(row.type(), number, row.body());
+            writer.send(stored.type(), number, stored.body());
         }
     }
 
     private void fill(final long from, final long end) {
         if (from < end) {
-            wire.gapFill(outbox.numberOf(from), outbox.numberOf(end));
+            writer.gapFill(outbox.numberOf(from), outbox.numberOf(end));
         }
     }
 

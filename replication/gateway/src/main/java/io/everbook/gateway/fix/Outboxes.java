@@ -27,20 +27,20 @@ final class Outboxes {
     /** In a memo: the number of the message that followed that event. */
     static final int NEXT_NUMBER = 9003;
     /** In a memo: the sequence numbers are reset, so its message has MsgSeqNum 1. */
-    static final int ANEW = 9004;
+    static final int RESETS = 9004;
     /** In a memo: the next MsgSeqNum expected from the client. */
     static final int NEXT_INCOMING = 9005;
     /** In a greeting: the MsgSeqNum of its Logon. If that is too low by now, the session is not taken over. */
     static final int LOGON_NUMBER = 9030;
     /** The fields of the messages that a gateway originates itself, in the order in which they are sent. */
-    static final int[] SAID = {50, 57, 142, 143, 115, 116, 144, 128, 129, 145,
+    static final int[] ORIGINATED_TAGS = {50, 57, 142, 143, 115, 116, 144, 128, 129, 145,
         98, 108, 141, 789, 112, 7, 16, 45, 371, 372, 373, 379, 380, 324, 55, 326, 335, 336, 340, 567, 325, Tags.TEXT};
 
-    private static final String SAID_TYPES = "01235Aj";
+    private static final String ORIGINATED_TYPES = "01235Aj";
 
     private final Int2ObjectHashMap<Outbox> outboxes = new Int2ObjectHashMap<>();
-    private final ExchangeView venue;
-    private final ResendStore spool;
+    private final ExchangeView exchange;
+    private final ResendStore store;
     private final ExecutionReportEncoder reports;
     private final LossReports losses;
     private final DropCopyOutboxes copies;
@@ -48,23 +48,23 @@ final class Outboxes {
     record State(ResendStore.State spool, Map<Integer, Outbox.State> outboxes) {
     }
 
-    Outboxes(final ExchangeView venue, final ResendStore spool) {
-        this.venue = venue;
-        this.spool = spool;
-        reports = new ExecutionReportEncoder(venue);
-        losses = new LossReports(venue, spool);
-        copies = new DropCopyOutboxes(venue, spool, this);
-        venue.checkpointed(new StatePart<>("fix", State.class, this::save, this::restore, losses::salvage));
+    Outboxes(final ExchangeView exchange, final ResendStore store) {
+        this.exchange = exchange;
+        this.store = store;
+        reports = new ExecutionReportEncoder(exchange);
+        losses = new LossReports(exchange, store);
+        copies = new DropCopyOutboxes(exchange, store, this);
+        exchange.checkpointed(new StatePart<>("fix", State.class, this::save, this::restore, losses::salvage));
     }
 
     private State save() {
         final Map<Integer, Outbox.State> saved = new HashMap<>();
         outboxes.forEach((key, outbox) -> saved.put(key, outbox.save()));
-        return new State(spool.save(), saved);
+        return new State(store.save(), saved);
     }
 
     private void restore(final State state) {
-        spool.restore(state.spool());
+        store.restore(state.spool());
         state.outboxes().forEach((key, saved) -> of(key).restore(saved));
     }
 
@@ -88,36 +88,36 @@ final class Outboxes {
     }
 
     Outbox of(final int session) {
-        return outboxes.computeIfAbsent(session, (IntFunction<Outbox>) id -> new Outbox(spool));
+        return outboxes.computeIfAbsent(session, (IntFunction<Outbox>) id -> new Outbox(store));
     }
 
     void onDecision(final Decision decision) {
-        final CommandResult answer = decision.answer();
+        final CommandResult result = decision.result();
         final long timeMs = TimeUnit.NANOSECONDS.toMillis(decision.timeNs());
-        if (answer != null) {
-            count(of(answer.session()), answer);
+        if (result != null) {
+            count(of(result.session()), result);
         }
         for (final Execution execution : decision.executions()) {
             add(execution.order().session(), execution.id(), timeMs, new ExecutionReportEncoder.Report(
-                '8', true, reports.execution(execution, execution.isAnswer() ? answer.memo() : null,
+                '8', true, reports.execution(execution, execution.isAnswer() ? result.memo() : null,
                     decision.timeNs())));
         }
-        if (answer != null) {
-            final String type = answer.memo().get(Memo.MSG_TYPE);
-            final boolean isSaid = (type != null && type.length() == 1 && SAID_TYPES.contains(type)
-                || TradingStatus.isIn(answer.memo())) && answer.template() == RemarkDecoder.TEMPLATE_ID;
-            add(answer.session(), answer.id(), timeMs,
-                isSaid ? said(type.charAt(0), answer.memo(), of(answer.session()))
-                    : reports.answer(answer, decision.timeNs()));
-            if (isSaid && answer.memo().get(ReportReplay.AFTER) != null) {
-                ReportReplay.ORDER_ENTRY.apply(answer.memo(), answer.id(), timeMs, of(answer.session()), venue);
+        if (result != null) {
+            final String type = result.memo().get(Memo.MSG_TYPE);
+            final boolean isOriginated = (type != null && type.length() == 1 && ORIGINATED_TYPES.contains(type)
+                || TradingStatus.isIn(result.memo())) && result.template() == RemarkDecoder.TEMPLATE_ID;
+            add(result.session(), result.id(), timeMs,
+                isOriginated ? originated(type.charAt(0), result.memo(), of(result.session()))
+                    : reports.response(result, decision.timeNs()));
+            if (isOriginated && result.memo().get(ReportReplay.AFTER) != null) {
+                ReportReplay.ORDER_ENTRY.apply(result.memo(), result.id(), timeMs, of(result.session()), exchange);
             }
         }
     }
 
     /** A gateway that started after a session's first Logon learns its sequence numbers from other gateways' memos. */
-    private static void count(final Outbox outbox, final CommandResult answer) {
-        final Memo memo = answer.memo();
+    private static void count(final Outbox outbox, final CommandResult result) {
+        final Memo memo = result.memo();
         final long nextIncoming = memo.number(NEXT_INCOMING);
         if (nextIncoming == 0) {
             final long logon = memo.number(LOGON_NUMBER);
@@ -130,18 +130,18 @@ final class Outboxes {
             return;
         }
         outbox.nextIncoming((int) Math.min(nextIncoming, Integer.MAX_VALUE));
-        if (!outbox.isNumbered() && memo.number(NEXT_NUMBER) > 0 && memo.number(LAST_EVENT) == answer.eventsBefore()) {
+        if (!outbox.isNumbered() && memo.number(NEXT_NUMBER) > 0 && memo.number(LAST_EVENT) == result.eventsBefore()) {
             outbox.number(memo.number(NEXT_NUMBER));
         }
     }
 
-    static ExecutionReportEncoder.Report said(final char type, final Memo memo, final Outbox outbox) {
-        if (memo.number(ANEW) != 0) {
+    static ExecutionReportEncoder.Report originated(final char type, final Memo memo, final Outbox outbox) {
+        if (memo.number(RESETS) != 0) {
             outbox.number(1);
             outbox.lostBelow(0);
         }
         final Body body = new Body();
-        for (final int tag : SAID) {
+        for (final int tag : ORIGINATED_TAGS) {
             body.add(tag, memo.get(tag));
         }
         return new ExecutionReportEncoder.Report(type, false, body);
@@ -150,11 +150,11 @@ final class Outboxes {
     void add(final int session, final long executionId, final long timeMs, final ExecutionReportEncoder.Report report) {
         if (report != null) {
             final Outbox outbox = of(session);
-            final StoredMessage row =
-                new StoredMessage(outbox.last(), executionId, timeMs, venue.seat(session).participant(), session,
-                report.type(), report.isCopied(), report.body().toString());
-            outbox.add(row);
-            copies.onRow(row);
+            final StoredMessage stored =
+                new StoredMessage(outbox.last(), executionId, timeMs, exchange.orderCache(session).participant(),
+                    session, report.type(), report.isCopied(), report.body().toString());
+            outbox.add(stored);
+            copies.onStored(stored);
         }
     }
 }

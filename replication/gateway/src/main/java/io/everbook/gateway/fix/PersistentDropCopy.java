@@ -37,9 +37,9 @@ final class PersistentDropCopy extends PersistentService {
 
     /** The fallback switches the connection to temporary numbers. */
     PersistentDropCopy(
-        final FixConnection connection, final GatewayContext lobby, final GatewayRemarks remarks,
+        final FixConnection connection, final GatewayContext gateway, final GatewayRemarks remarks,
         final DropCopyOutboxes copies, final int participant, final Supplier<TransientDropCopy> fallback) {
-        super(connection, lobby, copies.of(participant));
+        super(connection, gateway, copies.of(participant));
         this.copies = copies;
         this.participant = participant;
         this.fallback = fallback;
@@ -58,14 +58,14 @@ final class PersistentDropCopy extends PersistentService {
                 fallback.get().open(logon, nextIncoming);
             } else if (connection.isOpen()) {
                 outbox.reader(this);
-                replayAfter = ReportReplay.DROP_COPY.after(logon, outbox, lobby.venue());
+                replayAfter = ReportReplay.DROP_COPY.after(logon, outbox, gateway.exchange());
                 nextIncoming.accept(Math.max(1, nextIncoming()));
             }
         });
     }
 
     @Override
-    public void say(final char type, final Message message, final int nextIncoming) {
+    public void originate(final char type, final Message message, final int nextIncoming) {
         final Memo memo = describe(message, memoOf(type, nextIncoming)).add(ReportReplay.AFTER, replayAfter);
         replayAfter = null;
         enqueue(new Queued(type, message, memo));
@@ -126,7 +126,7 @@ final class PersistentDropCopy extends PersistentService {
             temporary.resume(reader.next());
         }
         queued.stream().filter(each -> each.message() != null)
-            .forEach(each -> temporary.say(each.type(), each.message(), 0));
+            .forEach(each -> temporary.originate(each.type(), each.message(), 0));
         connection.reads(true);
         connection.wake();
     }
@@ -137,7 +137,7 @@ final class PersistentDropCopy extends PersistentService {
     }
 
     @Override
-    public boolean isSpeaking() {
+    public boolean hasUnsentAdmin() {
         return !queued.isEmpty() || reader.isBehind();
     }
 }

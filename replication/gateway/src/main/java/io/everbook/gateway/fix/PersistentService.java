@@ -12,16 +12,16 @@ import java.util.Map;
  */
 abstract class PersistentService implements Service, Outbox.Reader {
     final FixConnection connection;
-    final GatewayContext lobby;
+    final GatewayContext gateway;
     final Outbox outbox;
     final OutboxReader reader;
     private boolean hasReset;
 
-    PersistentService(final FixConnection connection, final GatewayContext lobby, final Outbox outbox) {
+    PersistentService(final FixConnection connection, final GatewayContext gateway, final Outbox outbox) {
         this.connection = connection;
-        this.lobby = lobby;
+        this.gateway = gateway;
         this.outbox = outbox;
-        reader = new OutboxReader(outbox, connection.wire());
+        reader = new OutboxReader(outbox, connection.writer());
     }
 
     static boolean resets(final Message logon) {
@@ -38,12 +38,12 @@ abstract class PersistentService implements Service, Outbox.Reader {
 
     /** Adds the fields of a session-level message to its memo. */
     final Memo describe(final Message message, final Memo memo) {
-        for (final int tag : Outboxes.SAID) {
+        for (final int tag : Outboxes.ORIGINATED_TAGS) {
             memo.add(tag, message.getOptionalString(tag).orElse(null));
         }
         if (!outbox.isNumbered() && !hasReset || message.isSetField(Tags.RESET_SEQ_NUM_FLAG)) {
             hasReset = true;
-            memo.add(Outboxes.ANEW, 1);
+            memo.add(Outboxes.RESETS, 1);
         }
         return memo;
     }
@@ -58,12 +58,12 @@ abstract class PersistentService implements Service, Outbox.Reader {
         if (outbox.isNumbered()) {
             return outbox.numberOf(outbox.count());
         }
-        return lobby.venue().knowsAll() && !outbox.isForgotten() ? 1 : 0;
+        return gateway.exchange().knowsAll() && !outbox.isForgotten() ? 1 : 0;
     }
 
     @Override
-    public void onRow(final long index, final StoredMessage row) {
-        if (!reader.takes(index, row)) {
+    public void onStored(final long index, final StoredMessage stored) {
+        if (!reader.takes(index, stored)) {
             connection.wake();
         }
     }
@@ -83,7 +83,8 @@ abstract class PersistentService implements Service, Outbox.Reader {
         final boolean hasMore = reader.pump();
         final String forgotten = reader.forgotten();
         if (forgotten != null) {
-            connection.say('j', Map.of(Tags.REF_MSG_TYPE, "2", Tags.BUSINESS_REJECT_REASON, "0", Tags.TEXT, forgotten));
+            connection.originate('j',
+                Map.of(Tags.REF_MSG_TYPE, "2", Tags.BUSINESS_REJECT_REASON, "0", Tags.TEXT, forgotten));
         }
         return hasMore;
     }

@@ -67,12 +67,12 @@ final class QuoteRequest extends RequestFields {
     }
 
     /** Empty quotes for the named instruments, or for all in which the session has an order. */
-    List<Command<?>> cancels(final SessionOrderCache seat) {
+    List<Command<?>> cancels(final SessionOrderCache orderCache) {
         final boolean isForAll = "4".equals(text(QUOTE_CANCEL_TYPE));
         final List<RequestFields> entries = groups(NO_QUOTE_ENTRIES);
         require(isForAll || "1".equals(text(QUOTE_CANCEL_TYPE)) && !entries.isEmpty(), UNSUPPORTED,
             "QuoteCancelType (298) must be 4, or 1 with at least one Symbol (55)");
-        final List<Integer> instruments = (isForAll ? seat.liveOrders().stream().map(Order::symbol)
+        final List<Integer> instruments = (isForAll ? orderCache.liveOrders().stream().map(Order::symbol)
             : entries.stream().map(RequestFields::symbol)).map(Symbol::id).distinct().toList();
         final List<Command<?>> commands = new ArrayList<>();
         for (int from = 0; from < instruments.size(); from += MassQuote.MAX_QUOTES) {

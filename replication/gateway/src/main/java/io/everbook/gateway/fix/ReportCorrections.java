@@ -18,41 +18,41 @@ final class ReportCorrections {
     static final String LOST = "LOST";
 
     private final Map<String, String> averagePrices = new HashMap<>();
-    private final ExchangeView venue;
+    private final ExchangeView exchange;
     private final LostRecords loss;
 
-    ReportCorrections(final ExchangeView venue, final LostRecords loss) {
-        this.venue = venue;
+    ReportCorrections(final ExchangeView exchange, final LostRecords loss) {
+        this.exchange = exchange;
         this.loss = loss;
     }
 
     /**
      * Takes the void messages, the oldest first. Returns the body of the correction, or null if the message needs none.
      */
-    String of(final StoredMessage row) {
-        final String body = row.body();
-        final String execType = row.type() == '8' ? field(body, Tags.EXEC_TYPE) : "";
+    String of(final StoredMessage stored) {
+        final String body = stored.body();
+        final String execType = stored.type() == '8' ? field(body, Tags.EXEC_TYPE) : "";
         if (!"0".equals(execType) && !"F".equals(execType)) {
             return null;
         }
         final Map<Integer, Object> changes = new LinkedHashMap<>();
-        changes.put(Tags.EXEC_ID, loss.lastVoidId() + 1 + row.executionId() - loss.firstVoidId());
+        changes.put(Tags.EXEC_ID, loss.lastVoidId() + 1 + stored.executionId() - loss.firstVoidId());
         changes.put(Tags.TEXT, LOST);
         if ("F".equals(execType)) {
-            cancelTrade(row, changes);
+            cancelTrade(stored, changes);
         } else {
             changes.putAll(Map.of(Tags.EXEC_TYPE, '4', Tags.ORD_STATUS, '4', Tags.LEAVES_QTY, 0));
         }
         return with(body, changes);
     }
 
-    private void cancelTrade(final StoredMessage row, final Map<Integer, Object> changes) {
-        final String body = row.body();
+    private void cancelTrade(final StoredMessage stored, final Map<Integer, Object> changes) {
+        final String body = stored.body();
         final String orderId = field(body, Tags.ORDER_ID);
-        final Order kept = venue.seat(row.session()).order(Long.parseLong(orderId));
+        final Order kept = exchange.orderCache(stored.session()).order(Long.parseLong(orderId));
         final BigDecimal quantity = new BigDecimal(field(body, Tags.LAST_QTY));
         final BigDecimal executed = new BigDecimal(field(body, Tags.CUM_QTY)).subtract(quantity);
-        changes.putAll(Map.of(Tags.EXEC_TYPE, 'H', Tags.EXEC_REF_ID, row.executionId(),
+        changes.putAll(Map.of(Tags.EXEC_TYPE, 'H', Tags.EXEC_REF_ID, stored.executionId(),
             Tags.ORD_STATUS, executed.signum() == 0 ? '0' : '1', Tags.CUM_QTY, executed.toPlainString(),
             Tags.LEAVES_QTY, new BigDecimal(field(body, Tags.LEAVES_QTY)).add(quantity).toPlainString(),
             Tags.AVG_PX, Objects.requireNonNullElse(averagePrices.put(orderId, field(body, Tags.AVG_PX)),

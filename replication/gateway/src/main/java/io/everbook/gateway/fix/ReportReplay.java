@@ -27,7 +27,7 @@ enum ReportReplay {
     private static final String POSS_RESEND = new Body().add(Tags.POSS_RESEND, 'Y').toString();
 
     /** Returns why the Logon's AfterExecID cannot be served, or null if it can or the Logon has none. */
-    String refusal(final Message logon, final Outbox outbox, final ExchangeView venue) {
+    String refusal(final Message logon, final Outbox outbox, final ExchangeView exchange) {
         final String after = logon.getOptionalString(Tags.AFTER_EXEC_ID).orElse(null);
         if (after == null || !PersistentService.resets(logon)) {
             return null;
@@ -36,7 +36,7 @@ enum ReportReplay {
             return "AfterExecID (9017) must be an ExecID or 0";
         }
         final int limit = limit(outbox, System.currentTimeMillis());
-        if (reportsAfter(Long.parseLong(after), outbox, venue, limit) != null) {
+        if (reportsAfter(Long.parseLong(after), outbox, exchange, limit) != null) {
             return null;
         }
         return limit < MAX_MESSAGES ? "reports were repeated less than 10 s ago; log on again later"
@@ -48,50 +48,50 @@ enum ReportReplay {
     }
 
     /** Returns the ExecID for the memo, or null. A session that has missed a loss gets its reports without asking. */
-    String after(final Message logon, final Outbox outbox, final ExchangeView venue) {
+    String after(final Message logon, final Outbox outbox, final ExchangeView exchange) {
         if (!PersistentService.resets(logon)) {
             return null;
         }
         if (logon.isSetField(Tags.AFTER_EXEC_ID) || outbox.lostBelow() != Long.MAX_VALUE || !outbox.isNumbered()) {
             return logon.getOptionalString(Tags.AFTER_EXEC_ID).orElse(null);
         }
-        final long lastVoidId = venue.losses().get(venue.losses().size() - 1).lastVoidId();
-        return reportsAfter(lastVoidId, outbox, venue, MAX_MESSAGES) == null ? null : Long.toString(lastVoidId);
+        final long lastVoidId = exchange.losses().get(exchange.losses().size() - 1).lastVoidId();
+        return reportsAfter(lastVoidId, outbox, exchange, MAX_MESSAGES) == null ? null : Long.toString(lastVoidId);
     }
 
     /** Adds the repeated reports. The limit leaves room for messages that arrived since the Logon was checked. */
-    void apply(final Memo logon, final long id, final long timeMs, final Outbox outbox, final ExchangeView venue) {
+    void apply(final Memo logon, final long id, final long timeMs, final Outbox outbox, final ExchangeView exchange) {
         final Deque<StoredMessage> reports =
-            reportsAfter(logon.number(AFTER), outbox, venue, 2 * limit(outbox, timeMs));
+            reportsAfter(logon.number(AFTER), outbox, exchange, 2 * limit(outbox, timeMs));
         outbox.replayedMs(timeMs);
         if (reports == null) {
             outbox.forgetNumbers();
             outbox.hold(0);
             return;
         }
-        reports.forEach(row -> outbox.add(new StoredMessage(outbox.last(), id, timeMs, row.participant(), row.session(),
-            row.type(), false, POSS_RESEND + row.body())));
+        reports.forEach(stored -> outbox.add(new StoredMessage(outbox.last(), id, timeMs, stored.participant(),
+            stored.session(), stored.type(), false, POSS_RESEND + stored.body())));
     }
 
     /** Returns null unless all of them are stored within the limit. */
     private Deque<StoredMessage> reportsAfter(
-        final long after, final Outbox outbox, final ExchangeView venue, final int limit) {
+        final long after, final Outbox outbox, final ExchangeView exchange, final int limit) {
         final Deque<StoredMessage> reports = new ArrayDeque<>();
         long position = outbox.last();
         for (int left = limit; position >= 0; left--) {
-            final StoredMessage row = outbox.rowAt(position);
-            if (row == null || left < 0) {
+            final StoredMessage stored = outbox.messageAt(position);
+            if (stored == null || left < 0) {
                 return null;
             }
-            if (row.executionId() <= after) {
+            if (stored.executionId() <= after) {
                 return reports;
             }
-            final boolean isReport = this == DROP_COPY ? row.session() != 0 : row.isCopied();
-            if ((isReport || row.type() == LossReports.NEWS) && !row.body().startsWith(POSS_RESEND)) {
-                reports.addFirst(row);
+            final boolean isReport = this == DROP_COPY ? stored.session() != 0 : stored.isCopied();
+            if ((isReport || stored.type() == LossReports.NEWS) && !stored.body().startsWith(POSS_RESEND)) {
+                reports.addFirst(stored);
             }
-            position = row.previous();
+            position = stored.previous();
         }
-        return this == ORDER_ENTRY && after + 1 >= venue.firstExecutionId() ? reports : null;
+        return this == ORDER_ENTRY && after + 1 >= exchange.firstExecutionId() ? reports : null;
     }
 }

@@ -22,7 +22,7 @@ import java.util.function.Consumer;
 final class RequestQueue {
     private final Deque<BooleanSupplier> steps = new ArrayDeque<>();
     private final Map<Object, Integer> undecidedKeys = new HashMap<>();
-    private final RequestCorrelator desk;
+    private final RequestCorrelator correlator;
     private final int session;
     private final BooleanSupplier isWanted;
     private final RequestCallback owner;
@@ -31,8 +31,9 @@ final class RequestQueue {
 
     /** The owner is notified of a command that fails. Nothing is sent after that. */
     RequestQueue(
-        final RequestCorrelator desk, final int session, final BooleanSupplier isWanted, final RequestCallback owner) {
-        this.desk = desk;
+        final RequestCorrelator correlator, final int session, final BooleanSupplier isWanted,
+        final RequestCallback owner) {
+        this.correlator = correlator;
         this.session = session;
         this.isWanted = isWanted;
         this.owner = owner;
@@ -72,7 +73,7 @@ final class RequestQueue {
     void submit(final Command<?> command, final Memo memo, final List<?> keys, final Consumer<Decision> then) {
         undecided++;
         keys.forEach(key -> undecidedKeys.merge(key, 1, Integer::sum));
-        desk.submit(session, command, memo, isWanted, new RequestCallback() {
+        correlator.submit(session, command, memo, isWanted, new RequestCallback() {
             @Override
             public void onDecided(final Decision decision) {
                 undecided--;

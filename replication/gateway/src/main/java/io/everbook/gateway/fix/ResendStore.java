@@ -91,12 +91,12 @@ final class ResendStore implements AutoCloseable {
         return tailPage * PAGE + tail.position();
     }
 
-    long append(final StoredMessage row) {
-        if (tail.position() + row.length() + Short.BYTES > CONTENT) {
+    long append(final StoredMessage stored) {
+        if (tail.position() + stored.length() + Short.BYTES > CONTENT) {
             turnPage();
         }
         final long position = end();
-        row.write(tail);
+        stored.write(tail);
         return position;
     }
 
@@ -118,7 +118,7 @@ final class ResendStore implements AutoCloseable {
     }
 
     /** Returns the position itself, or the start of the next page if no message is left in this one. */
-    long rowAt(final long position) {
+    long messageAt(final long position) {
         return position < end() && at(position).getShort() == END_OF_PAGE ? (position / PAGE + 1) * PAGE : position;
     }
 

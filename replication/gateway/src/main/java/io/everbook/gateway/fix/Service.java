@@ -24,7 +24,7 @@ interface Service {
     void open(Message logon, IntConsumer nextIncoming);
 
     /** Numbers and sends a message of the session layer. All its fields, also those of the header, are in the body. */
-    void say(char type, Message message, int nextIncoming);
+    void originate(char type, Message message, int nextIncoming);
 
     void onRequest(char type, Message request) throws FieldNotFound, UnsupportedMessageType;
 
@@ -35,7 +35,7 @@ interface Service {
     boolean pump();
 
     /** Whether a message of the session layer has not been written yet. */
-    default boolean isSpeaking() {
+    default boolean hasUnsentAdmin() {
         return false;
     }
 

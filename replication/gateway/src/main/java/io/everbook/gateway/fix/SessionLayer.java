@@ -83,7 +83,7 @@ final class SessionLayer {
             gapEnd = message.sequenceNumber();
             progressNs = nowNs;
         }
-        connection.say(MsgTypes.LOGON, response);
+        connection.originate(MsgTypes.LOGON, response);
         if (message.sequenceNumber() > expected) {
             onGap(message);
         }
@@ -93,8 +93,8 @@ final class SessionLayer {
     void onLogonWritten() {
         final int requested = logon.number(NextExpectedMsgSeqNum.FIELD);
         if (requested > 0) {
-            connection.wire().mayHaveGap(false);
-            if (requested < connection.wire().logonNumber()) {
+            connection.writer().mayHaveGap(false);
+            if (requested < connection.writer().logonNumber()) {
                 resend(requested, 0);
             }
         }
@@ -103,8 +103,8 @@ final class SessionLayer {
     void tick(final long timeNs) {
         nowNs = timeNs;
         switch (timer.poll(nowNs)) {
-            case HEARTBEAT -> connection.say(MsgTypes.HEARTBEAT, Map.of());
-            case TEST_REQUEST -> connection.say(MsgTypes.TEST_REQUEST, Map.of(TestReqID.FIELD, "TEST"));
+            case HEARTBEAT -> connection.originate(MsgTypes.HEARTBEAT, Map.of());
+            case TEST_REQUEST -> connection.originate(MsgTypes.TEST_REQUEST, Map.of(TestReqID.FIELD, "TEST"));
             case DISCONNECT -> connection.refuse("the client did not respond to a TestRequest");
             default -> { }
         }
@@ -122,7 +122,7 @@ final class SessionLayer {
         hasRequestedResend |= type == MsgTypes.RESEND_REQUEST;
         if (!hasRequestedResend) {
             // An engine with a gap responds to the Logon with a ResendRequest before anything else.
-            connection.wire().mayHaveGap(false);
+            connection.writer().mayHaveGap(false);
         }
         final FieldException fatal = fatalFault(message);
         if (!message.isFix44()) {
@@ -204,7 +204,7 @@ final class SessionLayer {
             }
         } else if (type == MsgTypes.LOGOUT && fault(message) == null) {
             expected += number == expected ? 1 : 0;
-            connection.say(MsgTypes.LOGOUT, Map.of());
+            connection.originate(MsgTypes.LOGOUT, Map.of());
             connection.end();
         } else if (type == MsgTypes.LOGON && message.isResetLogon()) {
             final String fault = Logons.fault(message);
@@ -230,8 +230,8 @@ final class SessionLayer {
     }
 
     private void resend(final int from, final int to) {
-        if (to <= 0 || to >= connection.wire().logonNumber() - 1) {
-            connection.wire().mayHaveGap(false);
+        if (to <= 0 || to >= connection.writer().logonNumber() - 1) {
+            connection.writer().mayHaveGap(false);
         }
         service.onResendRequest(from, Math.max(0, to));
         connection.wake();
@@ -246,7 +246,7 @@ final class SessionLayer {
         if (expected > gapEnd || nowNs - progressNs >= timer.intervalNs()) {
             gapEnd = message.sequenceNumber();
             progressNs = nowNs;
-            connection.say(MsgTypes.RESEND_REQUEST,
+            connection.originate(MsgTypes.RESEND_REQUEST,
                 Map.of(Tags.BEGIN_SEQ_NO, Integer.toString(expected), Tags.END_SEQ_NO, "0"));
         }
     }
@@ -277,7 +277,7 @@ final class SessionLayer {
             case MsgTypes.REJECT, MsgTypes.BUSINESS_REJECT -> connection.warn("the client rejected a message of type "
                 + message.get(Tags.REF_MSG_TYPE) + ": " + message.get(Tags.TEXT));
             case MsgTypes.TEST_REQUEST ->
-                connection.say(MsgTypes.HEARTBEAT, Map.of(TestReqID.FIELD, message.get(TestReqID.FIELD)));
+                connection.originate(MsgTypes.HEARTBEAT, Map.of(TestReqID.FIELD, message.get(TestReqID.FIELD)));
             case MsgTypes.SEQUENCE_RESET -> onSequenceReset(message);
             case MsgTypes.LOGON -> {
                 if (message != logon) {
@@ -325,13 +325,13 @@ final class SessionLayer {
         if (fault.getField() != MessageParser.NO_TAG) {
             fields.put(RefTagID.FIELD, Integer.toString(fault.getField()));
         }
-        connection.say(MsgTypes.REJECT, fields);
+        connection.originate(MsgTypes.REJECT, fields);
     }
 
     private void rejectRequest(final InboundMessage message, final int reason, final String text) {
         final Map<Integer, String> fields = referenceTo(message, text);
         fields.put(Tags.BUSINESS_REJECT_REASON, Integer.toString(reason));
-        connection.say(MsgTypes.BUSINESS_REJECT, fields);
+        connection.originate(MsgTypes.BUSINESS_REJECT, fields);
     }
 
     private static Map<Integer, String> referenceTo(final InboundMessage message, final String text) {

@@ -53,19 +53,19 @@ final class TradingStatus {
     private final Map<String, Integer> instrumentById = new HashMap<>();
     private final Map<Integer, List<String>> idsByInstrument = new HashMap<>();
     private final Map<String, Integer> reportedSessionStatus = new LinkedHashMap<>();
-    private final ExchangeView venue;
+    private final ExchangeView exchange;
     private final BiConsumer<Character, Body> output;
     private long checkedSequence;
 
     /** The output receives each message's type and body. */
-    TradingStatus(final ExchangeView venue, final BiConsumer<Character, Body> output) {
-        this.venue = venue;
+    TradingStatus(final ExchangeView exchange, final BiConsumer<Character, Body> output) {
+        this.exchange = exchange;
         this.output = output;
     }
 
     /** For a session whose messages are made from the journal: each status travels in the memo of a Remark. */
-    static TradingStatus journaled(final ExchangeView venue, final FixConnection connection) {
-        return new TradingStatus(venue, (type, body) -> connection.say(type,
+    static TradingStatus journaled(final ExchangeView exchange, final FixConnection connection) {
+        return new TradingStatus(exchange, (type, body) -> connection.originate(type,
             Stream.of(body.toString().split(String.valueOf(Body.END))).map(field -> field.split("=", 2))
                 .collect(Collectors.toMap(field -> Integer.valueOf(field[0]), field -> field[1]))));
     }
@@ -81,7 +81,7 @@ final class TradingStatus {
         final String id = Memo.printable(request.getString(SECURITY_STATUS_REQ_ID));
         final char kind = request.getChar(Tags.SUBSCRIPTION_REQUEST_TYPE);
         final String name = request.getString(Tags.SYMBOL);
-        final Symbol symbol = venue.symbols().find(name);
+        final Symbol symbol = exchange.symbols().find(name);
         if (kind == '2') {
             unsubscribe(id);
         } else if (instrumentById.containsKey(id)) {
@@ -169,10 +169,10 @@ final class TradingStatus {
 
     /** Reports a change of the trading session's status. Listing or removing an instrument can change it too. */
     void tick() {
-        if (reportedSessionStatus.isEmpty() || checkedSequence == venue.sequence()) {
+        if (reportedSessionStatus.isEmpty() || checkedSequence == exchange.sequence()) {
             return;
         }
-        checkedSequence = venue.sequence();
+        checkedSequence = exchange.sequence();
         final int status = sessionStatus();
         for (final Map.Entry<String, Integer> reported : reportedSessionStatus.entrySet()) {
             if (reported.setValue(status) != status) {
@@ -188,12 +188,12 @@ final class TradingStatus {
     }
 
     private int sessionStatus() {
-        return venue.symbols().all().stream().map(symbol -> sessionStatus(stateOf(symbol)))
+        return exchange.symbols().all().stream().map(symbol -> sessionStatus(stateOf(symbol)))
             .min(Comparator.comparingInt(MOST_ACTIVE_FIRST::indexOf)).orElse(SESSION_CLOSED);
     }
 
     private InstrumentState stateOf(final Symbol symbol) {
-        return venue.view().instrument(symbol.id()).state();
+        return exchange.view().instrument(symbol.id()).state();
     }
 
     private static int sessionStatus(final InstrumentState state) {

@@ -12,10 +12,10 @@ import java.util.function.IntConsumer;
  * writes nothing to the log. It runs on the gateway's thread.
  */
 final class TransientDropCopy extends TransientService {
-    private static final int ROWS_PER_CYCLE = 256;
+    private static final int MESSAGES_PER_CYCLE = 256;
     private static final String TOO_SLOW = "the drop copy has fallen behind the oldest stored report";
 
-    private final ResendStore spool;
+    private final ResendStore store;
     private final DropCopyOutboxes copies;
     private final int participant;
     private long position;
@@ -27,9 +27,9 @@ final class TransientDropCopy extends TransientService {
     TransientDropCopy(final FixConnection connection, final DropCopyOutboxes copies, final int participant) {
         super(connection);
         this.copies = copies;
-        spool = copies.spool();
+        store = copies.store();
         this.participant = participant;
-        position = spool.end();
+        position = store.end();
     }
 
     @Override
@@ -40,7 +40,7 @@ final class TransientDropCopy extends TransientService {
             return;
         }
         after = asked == null ? 0 : Long.parseLong(asked);
-        position = asked == null ? position : spool.seek(after);
+        position = asked == null ? position : store.seek(after);
         if (asked != null && after < copies.keptAfter()) {
             connection.refuse("reports are kept from AfterExecID (9017) " + copies.keptAfter() + " on");
         } else {
@@ -67,39 +67,40 @@ final class TransientDropCopy extends TransientService {
     }
 
     private boolean sendInherited() {
-        if (connection.wire().hasRoom()) {
+        if (connection.writer().hasRoom()) {
             final Outbox outbox = copies.of(participant);
-            final Deque<StoredMessage> rows = outbox.piece(nextInherited);
-            if (rows.size() < outbox.endOfPiece(nextInherited) - nextInherited) {
+            final Deque<StoredMessage> messages = outbox.piece(nextInherited);
+            if (messages.size() < outbox.endOfPiece(nextInherited) - nextInherited) {
                 connection.refuse(TOO_SLOW);
                 return false;
             }
-            rows.stream().limit(endInherited - nextInherited).forEach(row -> send(row.type(), row.body()));
-            nextInherited += rows.size();
+            messages.stream().limit(endInherited - nextInherited).forEach(stored -> send(stored.type(), stored.body()));
+            nextInherited += messages.size();
         }
-        return !connection.wire().isSlow();
+        return !connection.writer().isSlow();
     }
 
     private boolean scan() {
-        for (int left = ROWS_PER_CYCLE; left > 0 && position < spool.end() && connection.wire().hasRoom(); left--) {
-            if (!spool.holds(position)) {
+        for (int left = MESSAGES_PER_CYCLE; left > 0 && position < store.end() && connection.writer().hasRoom();
+            left--) {
+            if (!store.holds(position)) {
                 connection.refuse(TOO_SLOW);
                 return false;
             }
-            if (spool.rowAt(position) == position) {
-                copy(spool.read(position));
+            if (store.messageAt(position) == position) {
+                copy(store.read(position));
             } else {
-                position = spool.rowAt(position);
+                position = store.messageAt(position);
             }
         }
-        return position < spool.end() && !connection.wire().isSlow();
+        return position < store.end() && !connection.writer().isSlow();
     }
 
-    private void copy(final StoredMessage row) {
-        position += row.length();
-        if (row.isCopied() && row.executionId() > after && (participant == row.participant()
-            || participant == Genesis.OPERATOR_PARTICIPANT || row.type() == LossReports.NEWS)) {
-            send(row.type(), DropCopy.bodyOf(row));
+    private void copy(final StoredMessage stored) {
+        position += stored.length();
+        if (stored.isCopied() && stored.executionId() > after && (participant == stored.participant()
+            || participant == Genesis.OPERATOR_PARTICIPANT || stored.type() == LossReports.NEWS)) {
+            send(stored.type(), DropCopy.bodyOf(stored));
         }
     }
 }

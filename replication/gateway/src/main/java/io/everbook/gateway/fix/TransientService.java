@@ -31,9 +31,9 @@ abstract class TransientService implements Service {
     }
 
     @Override
-    public void say(final char type, final Message message, final int nextIncoming) {
+    public void originate(final char type, final Message message, final int nextIncoming) {
         final Body body = new Body();
-        for (final int tag : Outboxes.SAID) {
+        for (final int tag : Outboxes.ORIGINATED_TAGS) {
             body.add(tag, message.getOptionalString(tag).map(Memo::printable).orElse(null));
         }
         next = message.isSetField(Tags.RESET_SEQ_NUM_FLAG) ? 1 : next;
@@ -43,7 +43,7 @@ abstract class TransientService implements Service {
 
     /** Responses wait in memory, so a client must not keep requesting them without reading. */
     private void limitUnread() {
-        unread = connection.wire().isSlow() ? unread + 1 : 0;
+        unread = connection.writer().isSlow() ? unread + 1 : 0;
         if (unread > UNREAD_MAX) {
             connection.refuse("the client does not read its responses");
         }
@@ -55,13 +55,13 @@ abstract class TransientService implements Service {
     }
 
     final void send(final char type, final String body) {
-        connection.wire().send(type, next++, body);
+        connection.writer().send(type, next++, body);
     }
 
     @Override
     public final void onResendRequest(final long from, final long to) {
         if (from < next) {
-            connection.wire().gapFill(Math.max(1, from), to == 0 ? next : Math.min(next, Math.max(from, to) + 1));
+            connection.writer().gapFill(Math.max(1, from), to == 0 ? next : Math.min(next, Math.max(from, to) + 1));
             limitUnread();
         }
     }

@@ -24,36 +24,37 @@ import java.util.stream.Stream;
  * Handles the JSON queries about a customer's orders, trades and balances. It is used only by the gateway's thread.
  */
 final class AccountApi {
-    private final GatewayContext lobby;
-    private final ExchangeView venue;
+    private final GatewayContext gateway;
+    private final ExchangeView exchange;
     private final OrderChecks checks;
     private final OrderLists lists;
-    private final OrderJsonEncoder shapes;
+    private final OrderJsonEncoder encoder;
 
     AccountApi(
-        final GatewayContext lobby, final OrderChecks checks, final OrderLists lists, final OrderJsonEncoder shapes) {
-        this.lobby = lobby;
-        venue = lobby.venue();
+        final GatewayContext gateway, final OrderChecks checks, final OrderLists lists,
+        final OrderJsonEncoder encoder) {
+        this.gateway = gateway;
+        exchange = gateway.exchange();
         this.checks = checks;
         this.lists = lists;
-        this.shapes = shapes;
+        this.encoder = encoder;
     }
 
     void order(final ApiRequest call) {
-        final Symbol symbol = call.params.symbol(venue);
+        final Symbol symbol = call.params.symbol(exchange);
         final Target target = new Target(call.params, "orderId", "origClientOrderId");
         lookUp(call, () -> {
-            final Order order = Optional.ofNullable(target.in(seat(call), symbol))
+            final Order order = Optional.ofNullable(target.in(orderCache(call), symbol))
                 .orElseThrow(() -> checks.notFound(call.session(), target, symbol));
             // For an order known only from a snapshot, the gateway has a digest, and the request supplies the name.
-            return target.name == null || !order.terms().hasName(target.name) ? shapes.status(order)
-                : Json.with(shapes.status(order), "clientOrderId", target.name);
+            return target.name == null || !order.terms().hasName(target.name) ? encoder.status(order)
+                : Json.with(encoder.status(order), "clientOrderId", target.name);
         });
     }
 
     void list(final ApiRequest call) {
         final Target target = new Target(call.params, "orderListId", "origClientOrderId");
-        lookUp(call, () -> shapes.list(Optional.ofNullable(target.in(lists, call.session()))
+        lookUp(call, () -> encoder.list(Optional.ofNullable(target.in(lists, call.session()))
             .orElseThrow(() -> checks.listNotFound(call.session(), target))));
     }
 
@@ -63,49 +64,50 @@ final class AccountApi {
         try {
             call.reply(result.get());
         } catch (final ApiException notYet) {
-            Submission.afterFence(lobby.desk(), call, () -> call.reply(result.get()));
+            Submission.afterFence(gateway.correlator(), call, () -> call.reply(result.get()));
         }
     }
 
     void openLists(final ApiRequest call) {
         reply(call, Json.array(lists.live(call.session()).stream()
-            .filter(list -> venue.symbols().of(list.instrument()).isNamed()).map(shapes::list)));
+            .filter(list -> exchange.symbols().of(list.instrument()).isNamed()).map(encoder::list)));
     }
 
     void voidedReports(final ApiRequest call) {
         reply(call, Json.array(
-            venue.losses().stream().map(loss -> OrderJsonEncoder.loss(new JsonObject(), loss, call.session()))));
+            exchange.losses().stream().map(loss -> OrderJsonEncoder.loss(new JsonObject(), loss, call.session()))));
     }
 
     /** The wallet API's view of the balances. Deposits and withdrawals do not go through the gateway. */
     void coins(final ApiRequest call) {
-        final int account = venue.view().session(call.session()).account();
-        reply(call, Json.array(balances(venue, account, venue.symbols().all()).stream().map(each -> Json.object(
+        final int account = exchange.view().session(call.session()).account();
+        reply(call, Json.array(balances(exchange, account, exchange.symbols().all()).stream().map(each -> Json.object(
             "coin", each.asset(), "name", each.asset(), "free", each.free(), "locked", each.locked(), "freeze", "0",
             "withdrawing", "0", "trading", true, "depositAllEnable", false, "withdrawAllEnable", false,
             "networkList", Json.array()))));
     }
 
     void openOrders(final ApiRequest call) {
-        final int only = call.params.has("symbol") ? call.params.symbol(venue).id() : 0;
-        reply(call, Json.array(seat(call).liveOrders().stream()
+        final int only = call.params.has("symbol") ? call.params.symbol(exchange).id() : 0;
+        reply(call, Json.array(orderCache(call).liveOrders().stream()
             .filter(order -> only == 0 ? order.symbol().isNamed() : order.symbol().id() == only)
-            .map(shapes::status)));
+            .map(encoder::status)));
     }
 
     /** Order ids do not increase with time, so they cannot be used for paging. */
     void allOrders(final ApiRequest call) {
-        final int only = call.params.symbol(venue).id();
-        final Stream<Order> orders = Stream.concat(seat(call).endedOrders().stream(), seat(call).liveOrders().stream())
-            .filter(order -> order.symbol().id() == only).sorted(Comparator.comparingLong(Order::enteredNs));
+        final int only = call.params.symbol(exchange).id();
+        final Stream<Order> orders =
+            Stream.concat(orderCache(call).endedOrders().stream(), orderCache(call).liveOrders().stream())
+                .filter(order -> order.symbol().id() == only).sorted(Comparator.comparingLong(Order::enteredNs));
         reply(call, Json.array(MarketApi.page(call.params, "startTime", orders, order -> order.enteredNs(),
-            order -> order.enteredNs()).map(shapes::status)));
+            order -> order.enteredNs()).map(encoder::status)));
     }
 
     void trades(final ApiRequest call) {
-        final int only = call.params.symbol(venue).id();
+        final int only = call.params.symbol(exchange).id();
         final long orderId = call.params.whole("orderId", 0);
-        final Stream<Execution> trades = seat(call).trades().stream()
+        final Stream<Execution> trades = orderCache(call).trades().stream()
             .filter(trade -> trade.order().symbol().id() == only && (orderId == 0 || trade.order().id() == orderId));
         reply(call, Json.array(MarketApi.page(call.params, "fromId", trades, trade -> trade.fill().tradeId(),
             trade -> trade.order().changedNs()).map(OrderJsonEncoder::trade)));
@@ -113,10 +115,10 @@ final class AccountApi {
 
     void balances(final ApiRequest call) {
         final boolean omitsZero = call.params.flag("omitZeroBalances", false);
-        final int account = venue.view().session(call.customer.session()).account();
+        final int account = exchange.view().session(call.customer.session()).account();
         reply(call, Json.object("canTrade", true, "canWithdraw", false, "canDeposit", false, "accountType", "SPOT",
-            "updateTime", Json.time(venue.engine().timeNs()), "permissions", Json.array("SPOT"), "uid", account,
-            "balances", Json.array(balances(venue, account, venue.symbols().all()).stream()
+            "updateTime", Json.time(exchange.engine().timeNs()), "permissions", Json.array("SPOT"), "uid", account,
+            "balances", Json.array(balances(exchange, account, exchange.symbols().all()).stream()
                 .filter(each -> !omitsZero || each.free().signum() != 0 || each.locked().signum() != 0)
                 .map(each -> Json.object("asset", each.asset(), "free", each.free(), "locked", each.locked())))));
     }
@@ -126,15 +128,16 @@ final class AccountApi {
     }
 
     /** Returns the balances in the assets of some instruments. Account 0 means that the session has no account. */
-    static Collection<Balance> balances(final ExchangeView venue, final int account, final Collection<Symbol> symbols) {
+    static Collection<Balance> balances(
+        final ExchangeView exchange, final int account, final Collection<Symbol> symbols) {
         final Map<Integer, Balance> balances = new TreeMap<>();
         for (final Symbol symbol : symbols) {
-            final VenueView.Listing listing = venue.view().instrument(symbol.id());
+            final VenueView.Listing listing = exchange.view().instrument(symbol.id());
             if (account != 0 && listing != null) {
                 balances.put(listing.base().id(),
-                    balance(venue, account, listing.base().id(), symbol.base(), symbol.baseUnits()));
+                    balance(exchange, account, listing.base().id(), symbol.base(), symbol.baseUnits()));
                 balances.put(listing.quote().id(),
-                    balance(venue, account, listing.quote().id(), symbol.quote(), symbol.quoteUnits()));
+                    balance(exchange, account, listing.quote().id(), symbol.quote(), symbol.quoteUnits()));
             }
         }
         balances.remove(0);
@@ -142,14 +145,14 @@ final class AccountApi {
     }
 
     private static Balance balance(
-        final ExchangeView venue, final int account, final int asset, final String name, final Decimals units) {
-        final BigDecimal locked = units.of(venue.engine().reserved(account, asset));
+        final ExchangeView exchange, final int account, final int asset, final String name, final Decimals units) {
+        final BigDecimal locked = units.of(exchange.engine().reserved(account, asset));
         return new Balance(
-            asset, name, units, units.of(venue.engine().balance(account, asset)).subtract(locked), locked);
+            asset, name, units, units.of(exchange.engine().balance(account, asset)).subtract(locked), locked);
     }
 
-    private SessionOrderCache seat(final ApiRequest call) {
-        return venue.seat(call.customer.session());
+    private SessionOrderCache orderCache(final ApiRequest call) {
+        return exchange.orderCache(call.customer.session());
     }
 
     private static void reply(final ApiRequest call, final JsonElement result) {

@@ -23,20 +23,20 @@ final class Api {
     private final Map<String, Method> methods = new LinkedHashMap<>();
     private final RateLimiter<String> weights;
     private final RateLimiter<Integer> orders;
-    private final GatewayContext lobby;
+    private final GatewayContext gateway;
     private final Signatures signatures;
 
     private record Method(int weight, boolean isSigned, int orders, Consumer<ApiRequest> handler) {
     }
 
     Api(
-        final GatewayContext lobby, final TradingApi trading, final AccountApi account, final UserStreams users,
+        final GatewayContext gateway, final TradingApi trading, final AccountApi account, final UserStreams users,
         final int weightLimit, final int orderLimit) {
-        this.lobby = lobby;
+        this.gateway = gateway;
         weights = new RateLimiter<>("REQUEST_WEIGHT", 1, TimeUnit.MINUTES, weightLimit);
         orders = new RateLimiter<>("ORDERS", 10, TimeUnit.SECONDS, orderLimit);
-        signatures = new Signatures(lobby.customers());
-        addMarkets(new MarketApi(lobby.venue(), Json.array(weights.terms(), orders.terms())));
+        signatures = new Signatures(gateway.customers());
+        addMarkets(new MarketApi(gateway.exchange(), Json.array(weights.terms(), orders.terms())));
         addTrading(trading, account);
         addSockets(users);
     }
@@ -95,7 +95,7 @@ final class Api {
         signed("userDataStream.subscribe.signature", null, 2, 0, call -> users.subscribe(call, call.customer, false));
         methods.put("userDataStream.subscribe", new Method(2, false, 0, call -> {
             final ApiRequest.Customer customer = call.socket().customer();
-            ApiError.KEY_REJECTED.unless(customer != null && lobby.customers().holds(customer.key()),
+            ApiError.KEY_REJECTED.unless(customer != null && gateway.customers().holds(customer.key()),
                 "This method needs session.logon with a valid key.");
             users.subscribe(call, customer, true);
         }));
@@ -162,9 +162,9 @@ final class Api {
     }
 
     void requireReady() {
-        final String obstacle = lobby.obstacle().get();
-        if (obstacle != null) {
-            throw ApiError.UNAVAILABLE.of("Not submitted: " + obstacle + ".");
+        final String notReady = gateway.notReady().get();
+        if (notReady != null) {
+            throw ApiError.UNAVAILABLE.of("Not submitted: " + notReady + ".");
         }
     }
 }

@@ -25,7 +25,7 @@ final class ApiException extends RuntimeException {
     static ApiException rejected(final ApiError otherwise, final Reason reason, final JsonObject order) {
         final JsonObject data =
             Json.object("reason", (reason == Reason.NOT_OWNER ? Reason.UNKNOWN_ORDER : reason).name());
-        final ApiException said = switch (reason) {
+        final ApiException translated = switch (reason) {
             case STALE -> ApiError.OUTSIDE_WINDOW.of(Signatures.OUTSIDE);
             case UNKNOWN_INSTRUMENT -> ApiError.UNKNOWN_SYMBOL.of("Invalid symbol.");
             case BUSY -> ApiError.BUSY.of("The market is finishing earlier work. Nothing was done; send it again.");
@@ -44,7 +44,8 @@ final class ApiException extends RuntimeException {
             case UNKNOWN_ORDER, NOT_OWNER -> otherwise.of("Unknown order sent.");
             default -> otherwise.of("Rejected: " + reason + ".");
         };
-        return new ApiException(said.fault, said.getMessage(), order == null ? data : Json.with(data, "order", order));
+        return new ApiException(translated.fault, translated.getMessage(),
+            order == null ? data : Json.with(data, "order", order));
     }
 
     private static ApiException filter(final String name) {

@@ -40,7 +40,7 @@ abstract class ApiRequest {
     /** Returns the WebSocket on which the request arrived, or null for HTTP. */
     abstract WebSocketConnection socket();
 
-    abstract void answer(int status, JsonElement body);
+    abstract void respond(int status, JsonElement body);
 
     /** Holds or releases the connection's later requests, so that none overtakes this one's signature check. */
     void holdLaterRequests(final boolean holds) {
@@ -51,11 +51,11 @@ abstract class ApiRequest {
         try {
             step.run();
         } catch (final ApiException ex) {
-            answer(ex.status(), ex.json());
+            respond(ex.status(), ex.json());
         }
     }
 
     final void reply(final JsonElement result) {
-        answer(200, result);
+        respond(200, result);
     }
 }

@@ -41,7 +41,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
  * An HTTP connection, which processes its requests one at a time and in order. It runs on the gateway's thread.
  */
 final class HttpConnection extends Peer<FullHttpRequest> {
-    private static final long PATIENCE_S = 10;
+    private static final long TIMEOUT_S = 10;
     private static final long IDLE_NS = TimeUnit.SECONDS.toNanos(120);
     private static final int WAITING_MAX = 64;
     /** Reading pauses at WAITING_MAX requests, but the last read may hold many more. */
@@ -51,7 +51,7 @@ final class HttpConnection extends Peer<FullHttpRequest> {
     private static final Pattern OF_SOCKET = Pattern.compile("/ws-api/v3|/stream|/ws(/.*)?");
 
     private final Deque<Request> waiting = new ArrayDeque<>();
-    private long heardNs = System.nanoTime();
+    private long receivedNs = System.nanoTime();
     private boolean isBegun = true;
     private boolean isEnding;
     private boolean isServing;
@@ -59,12 +59,12 @@ final class HttpConnection extends Peer<FullHttpRequest> {
     /** The error that ends the connection once all earlier requests have their responses. */
     private ApiException lastError;
 
-    private HttpConnection(final JsonServer door, final Channel channel) {
-        super(door, channel);
+    private HttpConnection(final JsonServer server, final Channel channel) {
+        super(server, channel);
     }
 
-    static void accept(final JsonServer door, final Channel channel) {
-        final HttpConnection http = new HttpConnection(door, channel);
+    static void accept(final JsonServer server, final Channel channel) {
+        final HttpConnection http = new HttpConnection(server, channel);
         channel.config().setOption(ChannelOption.ALLOW_HALF_CLOSURE, true);
         channel.pipeline().addLast("arrivals", http.new Arrivals())
             .addLast(new HttpServerCodec(new HttpDecoderConfig(), PIPELINE_MAX), http.new Aggregator(), http);
@@ -112,7 +112,7 @@ final class HttpConnection extends Peer<FullHttpRequest> {
             isServing = true;
             waiting.getFirst().begin();
         } else if (lastError != null) {
-            respond(response(lastError.status(), lastError.json(), false), false);
+            writeResponse(response(lastError.status(), lastError.json(), false), false);
         } else if (isInputClosed) {
             isEnding = true;
             channel.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(ChannelFutureListener.CLOSE);
@@ -124,9 +124,9 @@ final class HttpConnection extends Peer<FullHttpRequest> {
             final QueryStringDecoder uri = new QueryStringDecoder(request.uri());
             ApiError.UNSUPPORTED.unless(OF_SOCKET.matcher(uri.path()).matches(),
                 "WebSockets are at /ws, /stream and /ws-api/v3.");
-            door.api().weigh(address, 2);
-            door.api().requireReady();
-            new WebSocketConnection(door, channel, uri.path()).begin(this, request, uri);
+            server.api().weigh(address, 2);
+            server.api().requireReady();
+            new WebSocketConnection(server, channel, uri.path()).begin(this, request, uri);
             channel.config().setOption(ChannelOption.ALLOW_HALF_CLOSURE, false);
         } catch (final ApiException ex) {
             end(ex);
@@ -147,7 +147,7 @@ final class HttpConnection extends Peer<FullHttpRequest> {
             HttpResponseStatus.valueOf(status), ByteBufUtil.writeUtf8(channel.alloc(), Json.text(body, usesMicros)));
         response.headers().set(HttpHeaderNames.CONTENT_TYPE, "application/json;charset=UTF-8")
             .setInt(HttpHeaderNames.CONTENT_LENGTH, response.content().readableBytes())
-            .setInt("X-MBX-USED-WEIGHT-1M", door.api().weightLimit().used(address));
+            .setInt("X-MBX-USED-WEIGHT-1M", server.api().weightLimit().used(address));
         if (status == ApiError.TOO_MANY_REQUESTS.status() || status == ApiError.BUSY.status()) {
             response.headers().set(HttpHeaderNames.RETRY_AFTER, retrySeconds(body.getAsJsonObject()));
         }
@@ -159,10 +159,10 @@ final class HttpConnection extends Peer<FullHttpRequest> {
             ? 1 + (data.get("retryAfter").getAsLong() - data.get("serverTime").getAsLong() - 1) / 1_000 : 1;
     }
 
-    private void respond(final FullHttpResponse response, final boolean keepsAlive) {
+    private void writeResponse(final FullHttpResponse response, final boolean keepsAlive) {
         // An HTTP/1.0 client waits for the connection to close unless keep-alive is explicit.
         response.headers().set(HttpHeaderNames.CONNECTION, keepsAlive ? "keep-alive" : "close");
-        heardNs = System.nanoTime();
+        receivedNs = System.nanoTime();
         isEnding |= !keepsAlive;
         final ChannelFuture written = channel.writeAndFlush(response);
         if (!keepsAlive) {
@@ -172,16 +172,16 @@ final class HttpConnection extends Peer<FullHttpRequest> {
 
     @Override
     void tick(final long nowNs) {
-        final boolean isLate = nowNs - heardNs > TimeUnit.SECONDS.toNanos(PATIENCE_S);
-        if (isEnding ? isLate : !isServing && nowNs - heardNs > IDLE_NS) {
+        final boolean isLate = nowNs - receivedNs > TimeUnit.SECONDS.toNanos(TIMEOUT_S);
+        if (isEnding ? isLate : !isServing && nowNs - receivedNs > IDLE_NS) {
             channel.close();
         } else if (isBegun && waiting.isEmpty() && isLate) {
-            end(ApiError.TOO_SLOW.of("The request was not complete within " + PATIENCE_S + " s."));
+            end(ApiError.TOO_SLOW.of("The request was not complete within " + TIMEOUT_S + " s."));
         }
     }
 
     @Override
-    void dismiss(final String reason) {
+    void disconnect(final String reason) {
         channel.close();
     }
 
@@ -205,7 +205,7 @@ final class HttpConnection extends Peer<FullHttpRequest> {
         }
 
         private void begin() {
-            attempt(() -> door.api().take(method + ' ' + read(), this));
+            attempt(() -> server.api().take(method + ' ' + read(), this));
         }
 
         /** Reads the parameters and returns the path. As at Binance, the query takes precedence over the body. */
@@ -243,12 +243,12 @@ final class HttpConnection extends Peer<FullHttpRequest> {
         }
 
         @Override
-        void answer(final int status, final JsonElement result) {
+        void respond(final int status, final JsonElement result) {
             final FullHttpResponse response = response(status, result, usesMicros);
             if (customer != null) {
-                response.headers().setInt("X-MBX-ORDER-COUNT-10S", door.api().orderLimit().used(customer.session()));
+                response.headers().setInt("X-MBX-ORDER-COUNT-10S", server.api().orderLimit().used(customer.session()));
             }
-            respond(response, keepsAlive);
+            writeResponse(response, keepsAlive);
             waiting.removeFirst();
             isServing = false;
             if (!waiting.isEmpty() || lastError != null || isInputClosed) {
@@ -261,7 +261,7 @@ final class HttpConnection extends Peer<FullHttpRequest> {
     private final class Arrivals extends ChannelInboundHandlerAdapter {
         @Override
         public void channelRead(final ChannelHandlerContext context, final Object bytes) {
-            heardNs = isBegun || isEnding ? heardNs : System.nanoTime();
+            receivedNs = isBegun || isEnding ? receivedNs : System.nanoTime();
             isBegun = true;
             context.fireChannelRead(bytes);
         }

@@ -24,7 +24,7 @@ import java.util.Set;
 public final class JsonServer implements ProtocolServer {
     private final Set<Peer<?>> peers = new LinkedHashSet<>();
     private final Deque<WebSocketConnection> awake = new ArrayDeque<>();
-    private final GatewayContext lobby;
+    private final GatewayContext gateway;
     private final Streams streams;
     private final OrderStatuses statuses;
     private final OrderLists lists;
@@ -33,19 +33,19 @@ public final class JsonServer implements ProtocolServer {
     private final Api api;
 
     /** The limits are the weight per address per minute and the orders per session per ten seconds; 0 disables one. */
-    public JsonServer(final GatewayContext lobby, final int weightLimit, final int orderLimit) {
-        this.lobby = lobby;
-        final ExchangeView venue = lobby.venue();
-        streams = new Streams(venue);
-        statuses = new OrderStatuses(venue);
-        lists = new OrderLists(venue);
+    public JsonServer(final GatewayContext gateway, final int weightLimit, final int orderLimit) {
+        this.gateway = gateway;
+        final ExchangeView exchange = gateway.exchange();
+        streams = new Streams(exchange);
+        statuses = new OrderStatuses(exchange);
+        lists = new OrderLists(exchange);
         names = new RecentNames(statuses, RecentNames.SESSION_MAX);
-        venue.checkpointed("json.names", RecentNames.State.class, names::save, names::restore);
-        final OrderJsonEncoder shapes = new OrderJsonEncoder(venue, statuses);
-        final OrderChecks checks = new OrderChecks(lobby, names, lists, shapes);
-        users = new UserStreams(venue, shapes);
-        api = new Api(lobby, new TradingApi(lobby, checks, lists, shapes), new AccountApi(lobby, checks, lists, shapes),
-            users, weightLimit, orderLimit);
+        exchange.checkpointed("json.names", RecentNames.State.class, names::save, names::restore);
+        final OrderJsonEncoder encoder = new OrderJsonEncoder(exchange, statuses);
+        final OrderChecks checks = new OrderChecks(gateway, names, lists, encoder);
+        users = new UserStreams(exchange, encoder);
+        api = new Api(gateway, new TradingApi(gateway, checks, lists, encoder),
+            new AccountApi(gateway, checks, lists, encoder), users, weightLimit, orderLimit);
     }
 
     UserStreams users() {
@@ -61,11 +61,11 @@ public final class JsonServer implements ProtocolServer {
     }
 
     boolean holds(final ParticipantKey key) {
-        return lobby.customers().holds(key);
+        return gateway.customers().holds(key);
     }
 
-    void complain(final String what) {
-        lobby.messages().accept(what);
+    void warn(final String what) {
+        gateway.messages().accept(what);
     }
 
     void add(final Peer<?> peer) {
@@ -102,8 +102,8 @@ public final class JsonServer implements ProtocolServer {
     }
 
     @Override
-    public void dismiss(final String reason) {
-        List.copyOf(peers).forEach(peer -> peer.dismiss(reason));
+    public void disconnect(final String reason) {
+        List.copyOf(peers).forEach(peer -> peer.disconnect(reason));
     }
 
     @Override

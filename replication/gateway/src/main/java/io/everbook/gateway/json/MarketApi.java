@@ -37,11 +37,11 @@ final class MarketApi {
     private static final int LEVELS = 100;
     private static final int LEVELS_MAX = 5_000;
 
-    private final ExchangeView venue;
+    private final ExchangeView exchange;
     private final JsonArray limits;
 
-    MarketApi(final ExchangeView venue, final JsonArray limits) {
-        this.venue = venue;
+    MarketApi(final ExchangeView exchange, final JsonArray limits) {
+        this.exchange = exchange;
         this.limits = limits;
     }
 
@@ -56,15 +56,15 @@ final class MarketApi {
     private List<Symbol> symbols(final Params params) {
         if (params.has("symbols")) {
             final List<Symbol> symbols = Stream.of(params.text("symbols").replaceAll("[\\[\\]\" ]", "").split(","))
-                .distinct().map(venue.symbols()::find).toList();
+                .distinct().map(exchange.symbols()::find).toList();
             ApiError.UNKNOWN_SYMBOL.unless(symbols.stream().allMatch(Objects::nonNull), "Invalid symbol.");
             return symbols;
         }
-        return params.has("symbol") ? List.of(params.symbol(venue)) : venue.symbols().all();
+        return params.has("symbol") ? List.of(params.symbol(exchange)) : exchange.symbols().all();
     }
 
     private JsonObject info(final Symbol symbol) {
-        final VenueView.Listing listing = venue.view().instrument(symbol.id());
+        final VenueView.Listing listing = exchange.view().instrument(symbol.id());
         final Decimals price = symbol.price();
         final Decimals quantity = symbol.quantity();
         return Json.object("symbol", symbol.pair(), "status", status(listing.state()), "state", listing.state().name(),
@@ -83,7 +83,7 @@ final class MarketApi {
                     "minQty", quantity.of(Math.max(listing.lotSize(), listing.minQuantity())),
                     "maxQty", quantity.of(listing.maxQuantity()), "stepSize", quantity.of(listing.lotSize())),
                 Json.object("filterType", "NOTIONAL", "minNotional", symbol.quoteUnits().of(listing.minNotional()),
-                    "applyMinToMarket", venue.view().hasMinimumsOnMarket(symbol.id()),
+                    "applyMinToMarket", exchange.view().hasMinimumsOnMarket(symbol.id()),
                     "maxNotional", symbol.quoteUnits().of(Long.MAX_VALUE),
                     "applyMaxToMarket", false, "avgPriceMins", 0)));
     }
@@ -97,11 +97,11 @@ final class MarketApi {
     }
 
     JsonElement depth(final Params params) {
-        return book(venue, params.symbol(venue), params.limit(LEVELS, LEVELS_MAX));
+        return book(exchange, params.symbol(exchange), params.limit(LEVELS, LEVELS_MAX));
     }
 
-    static JsonObject book(final ExchangeView venue, final Symbol symbol, final int levels) {
-        final Market market = venue.market(symbol);
+    static JsonObject book(final ExchangeView exchange, final Symbol symbol, final int levels) {
+        final Market market = exchange.market(symbol);
         return Json.object("lastUpdateId", market.changedAt(), "bids", levels(symbol, market.side(Side.BUY), levels),
             "asks", levels(symbol, market.side(Side.SELL), levels));
     }
@@ -112,8 +112,8 @@ final class MarketApi {
     }
 
     JsonElement trades(final Params params) {
-        final Symbol symbol = params.symbol(venue);
-        return Json.array(last(List.copyOf(venue.market(symbol).trades()), params.limit(ROWS, ROWS_MAX)).map(trade ->
+        final Symbol symbol = params.symbol(exchange);
+        return Json.array(last(List.copyOf(exchange.market(symbol).trades()), params.limit(ROWS, ROWS_MAX)).map(trade ->
             Json.object("id", trade.id(), "price", symbol.price().of(trade.price()),
                 "qty", symbol.quantity().of(trade.quantity()),
                 "quoteQty", symbol.notional(trade.price(), trade.quantity()), "time", Json.time(trade.timeNs()),
@@ -122,8 +122,8 @@ final class MarketApi {
 
     /** Each trade is an aggregate of its own. */
     JsonElement aggregateTrades(final Params params) {
-        final Symbol symbol = params.symbol(venue);
-        return Json.array(page(params, "fromId", venue.market(symbol).trades().stream(), Market.Trade::id,
+        final Symbol symbol = params.symbol(exchange);
+        return Json.array(page(params, "fromId", exchange.market(symbol).trades().stream(), Market.Trade::id,
             trade -> trade.timeNs()).map(trade -> Json.object("a", trade.id(),
             "p", symbol.price().of(trade.price()), "q", symbol.quantity().of(trade.quantity()), "f", trade.id(),
             "l", trade.id(), "T", Json.time(trade.timeNs()), "m", trade.isBuyerMaker(), "M", true)));
@@ -148,7 +148,7 @@ final class MarketApi {
     }
 
     JsonElement klines(final Params params) {
-        final Symbol symbol = params.symbol(venue);
+        final Symbol symbol = params.symbol(exchange);
         final String interval = params.text("interval");
         if (!INTERVAL.matcher(interval).matches()) {
             throw Params.malformed("interval", "does not match " + INTERVAL);
@@ -159,7 +159,7 @@ final class MarketApi {
                 "smhdwM".indexOf(unit)];
         final UnaryOperator<Long> begin = timeMs -> unit == 'M' ? month(timeMs, 0)
             : timeMs - Math.floorMod(timeMs - (unit == 'w' ? MONDAY_MS : 0), lengthMs);
-        return Json.array(page(params, "fromId", venue.market(symbol).candles().of(lengthMs, begin).stream(),
+        return Json.array(page(params, "fromId", exchange.market(symbol).candles().of(lengthMs, begin).stream(),
             Candles.Candle::openMs, candle -> TimeUnit.MILLISECONDS.toNanos(candle.openMs()))
             .map(candle -> Json.array(Json.timeMs(candle.openMs()),
             symbol.price().of(candle.open()), symbol.price().of(candle.high()), symbol.price().of(candle.low()),
@@ -176,19 +176,20 @@ final class MarketApi {
 
     /** Returns one object if the request names a single symbol, and otherwise a list. */
     JsonElement each(final Params params, final Function<Symbol, JsonObject> ticker) {
-        return params.has("symbol") ? ticker.apply(params.symbol(venue))
+        return params.has("symbol") ? ticker.apply(params.symbol(exchange))
             : Json.array(symbols(params).stream().map(ticker));
     }
 
     JsonObject best(final Symbol symbol) {
-        return best(venue, symbol, Json.object("symbol", symbol.pair()), "bidPrice", "bidQty", "askPrice", "askQty");
+        return best(exchange, symbol, Json.object("symbol", symbol.pair()), "bidPrice", "bidQty", "askPrice", "askQty");
     }
 
     /** Adds price and quantity of the best bid, then of the best offer, under four names; 0 where there is none. */
-    static JsonObject best(final ExchangeView venue, final Symbol symbol, final JsonObject to, final String... names) {
+    static JsonObject best(
+        final ExchangeView exchange, final Symbol symbol, final JsonObject to, final String... names) {
         int next = 0;
         for (final Side side : List.of(Side.BUY, Side.SELL)) {
-            final Map.Entry<Long, Market.Level> best = venue.market(symbol).side(side).firstEntry();
+            final Map.Entry<Long, Market.Level> best = exchange.market(symbol).side(side).firstEntry();
             Json.with(to, names[next++], symbol.price().of(best == null ? 0 : best.getKey()),
                 names[next++], symbol.quantity().of(best == null ? 0 : best.getValue().quantity()));
         }
@@ -196,7 +197,7 @@ final class MarketApi {
     }
 
     JsonObject price(final Symbol symbol) {
-        final Market.Trade last = venue.market(symbol).trades().peekLast();
+        final Market.Trade last = exchange.market(symbol).trades().peekLast();
         return Json.object("symbol", symbol.pair(), "price", symbol.price().of(last == null ? 0 : last.price()));
     }
 
@@ -204,7 +205,7 @@ final class MarketApi {
         final long nowMs = System.currentTimeMillis();
         final long openMs = nowMs - Candles.DAY;
         final BigDecimal none = BigDecimal.ZERO;
-        final Candles.Candle day = venue.market(symbol).candles().of(Candles.MINUTE, begin -> begin).stream()
+        final Candles.Candle day = exchange.market(symbol).candles().of(Candles.MINUTE, begin -> begin).stream()
             .filter(minute -> minute.openMs() >= openMs).reduce((early, late) -> early.and(late, openMs))
             .orElse(new Candles.Candle(openMs, 0, 0, 0, 0, none, none, 0, none, none));
         final Decimals price = symbol.price();

@@ -16,32 +16,32 @@ import java.util.List;
  * The checks that depend on a session's orders. {@link Submission} decides when they run.
  */
 final class OrderChecks {
-    private final ExchangeView venue;
-    private final RequestCorrelator desk;
+    private final ExchangeView exchange;
+    private final RequestCorrelator correlator;
     private final RecentNames names;
     private final OrderLists lists;
-    private final OrderJsonEncoder shapes;
+    private final OrderJsonEncoder encoder;
 
     OrderChecks(
-        final GatewayContext lobby, final RecentNames names, final OrderLists lists, final OrderJsonEncoder shapes) {
-        venue = lobby.venue();
-        desk = lobby.desk();
+        final GatewayContext gateway, final RecentNames names, final OrderLists lists, final OrderJsonEncoder encoder) {
+        exchange = gateway.exchange();
+        correlator = gateway.correlator();
         this.names = names;
         this.lists = lists;
-        this.shapes = shapes;
+        this.encoder = encoder;
     }
 
     /** Called before a request with a new name is submitted. One event shows how many the session has had before. */
     void prepare(final ApiRequest call) {
-        if (names.hasGap() && venue.seat(call.session()).lastEvent() < 0) {
-            desk.submit(call.session(), new Remark());
+        if (names.hasGap() && exchange.orderCache(call.session()).lastEvent() < 0) {
+            correlator.submit(call.session(), new Remark());
         }
     }
 
     /** Returns the order that a request names, or null. An unknown order may be among the commands in flight. */
     Order resolve(final Submission submission, final Target target, final Symbol symbol) {
-        final SessionOrderCache seat = venue.seat(submission.session());
-        final Order order = target.id == 0 ? seat.order(target.name) : seat.order(target.id);
+        final SessionOrderCache orderCache = exchange.orderCache(submission.session());
+        final Order order = target.id == 0 ? orderCache.order(target.name) : orderCache.order(target.id);
         if (order == null || !order.isLive() || target.name != null && !order.terms().hasName(target.name)) {
             submission.awaitAll();
         }
@@ -49,26 +49,26 @@ final class OrderChecks {
             // An amend of one leg changes the other too.
             submission.claim(order.terms().listId() == 0 ? order.id() : order.terms().listId());
         }
-        return target.in(seat, symbol);
+        return target.in(orderCache, symbol);
     }
 
     /** Refuses names that are in use, and any new order for whose name there is no room. */
     void requireNew(final Submission submission, final List<String> chosen, final ApiError fault) {
         final int session = submission.session();
-        final SessionOrderCache seat = venue.seat(session);
+        final SessionOrderCache orderCache = exchange.orderCache(session);
         for (final String name : chosen) {
             final long key = RecentNames.orderKey(name);
             submission.claim(key);
             final NameWindow.Entry entry = names.of(session).find(key);
-            final Order order = entry == null ? seat.order(name) : seat.order(entry.orderId());
+            final Order order = entry == null ? orderCache.order(name) : orderCache.order(entry.orderId());
             if (entry != null || order != null && order.isLive() && order.terms().hasName(name)) {
                 throw ApiException.rejected(fault, Reason.DUPLICATE_CLIENT_ORDER_ID,
-                    order == null ? summary(entry, name) : shapes.status(order));
+                    order == null ? summary(entry, name) : encoder.status(order));
             }
         }
         if (!chosen.isEmpty() && mayHaveUnreadNames(submission)) {
             // With so few events, the engine's own window of ids still holds all the session's orders.
-            requireKnown(seat.lastEvent() < SessionOrderCache.KEPT);
+            requireKnown(orderCache.lastEvent() < SessionOrderCache.KEPT);
         }
         names.requireRoom(session);
     }
@@ -79,16 +79,16 @@ final class OrderChecks {
         final NameWindow.Entry entry = names.of(session).find(RecentNames.listKey(name));
         final OrderLists.OrderList list = lists.find(session, name);
         if (entry != null || list != null && list.isLive()) {
-            final Order first = venue.seat(session).order(list == null ? entry.orderId() : list.id());
+            final Order first = exchange.orderCache(session).order(list == null ? entry.orderId() : list.id());
             throw ApiException.rejected(ApiError.ORDER_REJECTED, Reason.DUPLICATE_CLIENT_ORDER_ID,
-                first == null ? null : shapes.status(first)).with("orderList", list != null ? shapes.list(list)
+                first == null ? null : encoder.status(first)).with("orderList", list != null ? encoder.list(list)
                     : Json.object("orderListId", entry.orderId(), "listClientOrderId", name));
         }
         requireKnown(!mayHaveUnreadNames(submission));
     }
 
     private boolean mayHaveUnreadNames(final Submission submission) {
-        final boolean may = names.hasGap() && venue.seat(submission.session()).hasForgotten();
+        final boolean may = names.hasGap() && exchange.orderCache(submission.session()).hasForgotten();
         if (may) {
             submission.awaitAll();
         }
@@ -112,21 +112,22 @@ final class OrderChecks {
     ApiException listNotFound(final int session, final Target target) {
         final NameWindow.Entry entry = target.id == 0 ? names.of(session).find(RecentNames.listKey(target.name))
             : names.of(session).findOrder(target.id);
-        return entry == null || venue.seat(session).order(entry.orderId()) != null ? unknown(session, "Order list")
+        return entry == null || exchange.orderCache(session).order(entry.orderId()) != null
+            ? unknown(session, "Order list")
             : ApiError.ARCHIVED.of("The details of this id are no longer kept.")
                 .with("orderList", Json.object("orderListId", entry.orderId()));
     }
 
     private ApiException unknown(final int session, final String what) {
         final long sinceNs = names.completeSinceNs(session);
-        return sinceNs == 0 || !venue.seat(session).hasForgotten()
+        return sinceNs == 0 || !exchange.orderCache(session).hasForgotten()
             ? ApiError.NO_SUCH_ORDER.of(what + " does not exist.")
             : ApiError.ARCHIVED.of(what + " was not found. None with this id was accepted after data.completeSince;"
                 + " older ones are no longer all kept.").with("completeSince", Json.time(sinceNs));
     }
 
     private JsonObject summary(final NameWindow.Entry entry, final String name) {
-        final Symbol symbol = venue.symbols().of(entry.instrument());
+        final Symbol symbol = exchange.symbols().of(entry.instrument());
         final JsonObject summary = Json.object("symbol", symbol.pair(), "orderId", entry.orderId());
         if (name != null) {
             summary.addProperty("clientOrderId", name);

@@ -23,11 +23,11 @@ import java.util.List;
  * Encodes orders, order lists and trades in Binance's JSON formats. It is used only by the gateway's thread.
  */
 final class OrderJsonEncoder {
-    private final ExchangeView venue;
+    private final ExchangeView exchange;
     private final OrderStatuses statuses;
 
-    OrderJsonEncoder(final ExchangeView venue, final OrderStatuses statuses) {
-        this.venue = venue;
+    OrderJsonEncoder(final ExchangeView exchange, final OrderStatuses statuses) {
+        this.exchange = exchange;
         this.statuses = statuses;
     }
 
@@ -67,7 +67,7 @@ final class OrderJsonEncoder {
     }
 
     JsonObject list(final OrderLists.OrderList list) {
-        final String pair = venue.symbols().of(list.instrument()).pair();
+        final String pair = exchange.symbols().of(list.instrument()).pair();
         return Json.object("orderListId", list.id(), "contingencyType", list.isOco() ? "OCO" : "OTO",
             "listStatusType", list.isLive() ? "EXEC_STARTED" : "ALL_DONE",
             "listOrderStatus", list.isLive() ? "EXECUTING" : "ALL_DONE", "listClientOrderId", list.name(),
@@ -76,7 +76,7 @@ final class OrderJsonEncoder {
     }
 
     JsonObject listEvent(final OrderLists.OrderList list, final boolean isNew) {
-        final String pair = venue.symbols().of(list.instrument()).pair();
+        final String pair = exchange.symbols().of(list.instrument()).pair();
         return Json.object("e", "listStatus", "E", Json.time(list.timeNs()), "s", pair, "g", list.id(),
             "c", list.isOco() ? "OCO" : "OTO", "l", !list.isLive() ? "ALL_DONE" : isNew ? "EXEC_STARTED" : "UPDATED",
             "L", list.isLive() ? "EXECUTING" : "ALL_DONE", "r", "NONE", "C", list.name(), "T", Json.time(list.timeNs()),
@@ -124,7 +124,7 @@ final class OrderJsonEncoder {
         }
         final JsonObject report = report(execution, status, decision.timeNs());
         if (execution.kind() == Execution.Kind.ENDED && status == OrderStatus.CANCELED) {
-            Json.with(report, "c", cancelName(order, decision.answer()), "C", order.terms().name());
+            Json.with(report, "c", cancelName(order, decision.result()), "C", order.terms().name());
         }
         if (order.ended() != null) {
             report.addProperty("endReason", order.ended().name());
@@ -136,9 +136,9 @@ final class OrderJsonEncoder {
     }
 
     /** The client id of the request that cancelled an order; the order's own if the request had none. */
-    private static String cancelName(final Order order, final CommandResult answer) {
-        final String name = answer == null || answer.session() != order.session() ? null : answer.memo()
-            .get(answer.template() == CancelOrderDecoder.TEMPLATE_ID ? Memo.CL_ORD_ID : OrderRequestParser.CANCEL_NAME);
+    private static String cancelName(final Order order, final CommandResult result) {
+        final String name = result == null || result.session() != order.session() ? null : result.memo()
+            .get(result.template() == CancelOrderDecoder.TEMPLATE_ID ? Memo.CL_ORD_ID : OrderRequestParser.CANCEL_NAME);
         return name == null ? order.terms().name() : name;
     }
 

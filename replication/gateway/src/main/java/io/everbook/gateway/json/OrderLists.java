@@ -21,7 +21,7 @@ import java.util.stream.Stream;
  */
 final class OrderLists {
     private final Map<Integer, SessionLists> sessions = new TreeMap<>();
-    private final ExchangeView venue;
+    private final ExchangeView exchange;
     private boolean isCaughtUp;
 
     /** An order of a list. */
@@ -61,9 +61,9 @@ final class OrderLists {
         private final Map<String, Long> ids = new HashMap<>();
     }
 
-    OrderLists(final ExchangeView venue) {
-        this.venue = venue;
-        venue.checkpointed("json.lists", State.class, this::save, state -> state.lists().forEach(this::keep));
+    OrderLists(final ExchangeView exchange) {
+        this.exchange = exchange;
+        exchange.checkpointed("json.lists", State.class, this::save, state -> state.lists().forEach(this::keep));
     }
 
     /** A list that was entered without a name has that of its first order. */
@@ -132,7 +132,7 @@ final class OrderLists {
         }
         isCaughtUp = true;
         final Map<Long, OrderList> older = new LinkedHashMap<>();
-        venue.sessions().stream().flatMap(session -> venue.seat(session).liveOrders().stream())
+        exchange.sessions().stream().flatMap(session -> exchange.orderCache(session).liveOrders().stream())
             .filter(order -> order.terms().listId() != 0 && find(order.session(), order.terms().listId()) == null)
             .forEach(order -> older.compute(order.terms().listId(),
                 (id, list) -> (list == null ? new OrderList(order) : list).with(order)));

@@ -70,8 +70,8 @@ final class OrderRequestParser {
     }
 
     /** The engine would wait for the activation price from the other side, and so run the opposite order type. */
-    void requireNotActivated(final ExchangeView venue) {
-        final Market.Trade last = venue.market(symbol).trades().peekLast();
+    void requireNotActivated(final ExchangeView exchange) {
+        final Market.Trade last = exchange.market(symbol).trades().peekLast();
         if (last != null && isPastActivation.test(last.price())) {
             throw ApiException.rejected(ApiError.ORDER_REJECTED, Reason.WOULD_TRIGGER, null);
         }

@@ -22,7 +22,7 @@ import java.util.Map;
  */
 final class OrderStatuses {
     private final Map<Long, Stored> stored = new LinkedHashMap<>();
-    private final ExchangeView venue;
+    private final ExchangeView exchange;
     private int pruneAt = SessionOrderCache.KEPT;
 
     /** A final status that the order alone does not show. */
@@ -33,9 +33,9 @@ final class OrderStatuses {
     record State(List<Stored> statuses) {
     }
 
-    OrderStatuses(final ExchangeView venue) {
-        this.venue = venue;
-        venue.checkpointed("json.statuses", State.class, () -> new State(List.copyOf(stored.values())),
+    OrderStatuses(final ExchangeView exchange) {
+        this.exchange = exchange;
+        exchange.checkpointed("json.statuses", State.class, () -> new State(List.copyOf(stored.values())),
             state -> state.statuses().forEach(each -> stored.put(each.orderId(), each)));
     }
 
@@ -60,7 +60,7 @@ final class OrderStatuses {
 
     void onDecision(final Decision decision) {
         if (stored.size() > pruneAt) {
-            stored.values().removeIf(each -> venue.seat(each.session()).order(each.orderId()) == null);
+            stored.values().removeIf(each -> exchange.orderCache(each.session()).order(each.orderId()) == null);
             pruneAt = SessionOrderCache.KEPT + 2 * stored.size();
         }
         long cancelledList = 0;
@@ -82,9 +82,10 @@ final class OrderStatuses {
     private boolean affordsAnotherLot(final Execution last, final Decision decision) {
         final Order order = last.order();
         final Symbol symbol = order.symbol();
-        final VenueView.Listing listing = venue.view().instrument(symbol.id());
+        final VenueView.Listing listing = exchange.view().instrument(symbol.id());
         final boolean buys = order.terms().side() == Side.BUY;
-        final Map.Entry<Long, Market.Level> next = venue.market(symbol).side(buys ? Side.SELL : Side.BUY).firstEntry();
+        final Map.Entry<Long, Market.Level> next =
+            exchange.market(symbol).side(buys ? Side.SELL : Side.BUY).firstEntry();
         final long price = Math.max(last.fill().price(), next == null ? 0 : next.getKey());
         final BigDecimal needed = order.notional().add(symbol.notional(price, listing == null ? 1 : listing.lotSize()));
         final BigDecimal amount = symbol.quoteUnits().of(order.terms().instructions().quoteAmount());

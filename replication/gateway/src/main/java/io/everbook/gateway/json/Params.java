@@ -130,8 +130,8 @@ final class Params {
         return id == null ? otherwise.get() : id;
     }
 
-    Symbol symbol(final ExchangeView venue) {
-        final Symbol symbol = venue.symbols().find(text("symbol"));
+    Symbol symbol(final ExchangeView exchange) {
+        final Symbol symbol = exchange.symbols().find(text("symbol"));
         ApiError.UNKNOWN_SYMBOL.unless(symbol != null, "Invalid symbol.");
         return symbol;
     }

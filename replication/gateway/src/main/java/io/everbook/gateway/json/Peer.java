@@ -16,12 +16,12 @@ import java.io.IOException;
 abstract class Peer<T> extends SimpleChannelInboundHandler<T> {
     static final int LENGTH_MAX = 16 * 1_024;
 
-    final JsonServer door;
+    final JsonServer server;
     final Channel channel;
     final String address;
 
-    Peer(final JsonServer door, final Channel channel) {
-        this.door = door;
+    Peer(final JsonServer server, final Channel channel) {
+        this.server = server;
         this.channel = channel;
         address = GatewayContext.address(channel);
     }
@@ -29,22 +29,22 @@ abstract class Peer<T> extends SimpleChannelInboundHandler<T> {
     abstract void tick(long nowNs);
 
     /** Closes the connection because the gateway has stopped serving customers. */
-    abstract void dismiss(String reason);
+    abstract void disconnect(String reason);
 
     @Override
     public void handlerAdded(final ChannelHandlerContext context) {
-        door.add(this);
+        server.add(this);
     }
 
     @Override
     public void handlerRemoved(final ChannelHandlerContext context) {
-        door.remove(this);
+        server.remove(this);
     }
 
     @Override
     public void exceptionCaught(final ChannelHandlerContext context, final Throwable cause) {
         if (!(cause instanceof IOException || cause instanceof CodecException)) {
-            door.complain("a JSON connection was closed because of " + cause);
+            server.warn("a JSON connection was closed because of " + cause);
         }
         channel.close();
     }

@@ -82,7 +82,7 @@ final class RecentNames {
         for (final Execution each : decision.executions()) {
             final Order order = each.order();
             if (each.kind() == Execution.Kind.ACCEPTED || !each.before().equals(order.terms().name())) {
-                onNamed(each, decision.answer());
+                onNamed(each, decision.result());
             } else if (!order.isLive() && of(order.session()).size() > 0) {
                 of(order.session())
                     .close(orderKey(order.terms().name()), order.id(), statuses.of(order), order.executed());
@@ -91,10 +91,10 @@ final class RecentNames {
     }
 
     /** FIX and Java clients retry by sequence number, and cannot be refused here, so their ids are not stored. */
-    private void onNamed(final Execution execution, final CommandResult answer) {
+    private void onNamed(final Execution execution, final CommandResult result) {
         final Order order = execution.order();
-        if (answer == null || answer.session() != order.session() || answer.memo().get(Memo.TICKET) == null
-            || answer.memo().get(Memo.MSG_TYPE) != null) {
+        if (result == null || result.session() != order.session() || result.memo().get(Memo.TICKET) == null
+            || result.memo().get(Memo.MSG_TYPE) != null) {
             of(order.session()).markForgotten(timeNs);
             return;
         }

@@ -35,7 +35,7 @@ final class Streams implements ExchangeViewListener {
 
     private final Int2ObjectHashMap<Followed> markets = new Int2ObjectHashMap<>();
     private final Set<Followed> changed = new LinkedHashSet<>();
-    private final ExchangeView venue;
+    private final ExchangeView exchange;
 
     /** A market that has subscribers, with the changes that are not published yet. */
     private static final class Followed {
@@ -47,8 +47,8 @@ final class Streams implements ExchangeViewListener {
         private JsonObject best;
     }
 
-    Streams(final ExchangeView venue) {
-        this.venue = venue;
+    Streams(final ExchangeView exchange) {
+        this.exchange = exchange;
     }
 
     /** Subscribes to all of the streams, or to none if one is invalid. */
@@ -67,7 +67,7 @@ final class Streams implements ExchangeViewListener {
     private Followed begin(final Symbol symbol) {
         final Followed followed = new Followed();
         followed.symbol = symbol;
-        followed.publishedAt = venue.market(symbol).changedAt();
+        followed.publishedAt = exchange.market(symbol).changedAt();
         return followed;
     }
 
@@ -76,7 +76,7 @@ final class Streams implements ExchangeViewListener {
         if (!parts.matches()) {
             throw ApiError.MALFORMED.of("There is no stream " + Memo.printable(name) + ".");
         }
-        final Symbol symbol = venue.symbols().find(parts.group(1).toUpperCase(Locale.ROOT));
+        final Symbol symbol = exchange.symbols().find(parts.group(1).toUpperCase(Locale.ROOT));
         ApiError.UNKNOWN_SYMBOL.unless(symbol != null, "Invalid symbol.");
         return symbol;
     }
@@ -122,10 +122,10 @@ final class Streams implements ExchangeViewListener {
         for (final Followed followed : changed) {
             publish(followed, "bookTicker", () -> {
                 final JsonObject best = MarketApi.best(
-                    venue, followed.symbol, Json.object("s", followed.symbol.pair()), "b", "B", "a", "A");
+                    exchange, followed.symbol, Json.object("s", followed.symbol.pair()), "b", "B", "a", "A");
                 final boolean isNew = !best.equals(followed.best);
                 followed.best = best;
-                return isNew ? Json.with(best.deepCopy(), "u", venue.market(followed.symbol).changedAt()) : null;
+                return isNew ? Json.with(best.deepCopy(), "u", exchange.market(followed.symbol).changedAt()) : null;
             });
         }
         changed.clear();
@@ -135,14 +135,14 @@ final class Streams implements ExchangeViewListener {
     void tick() {
         for (final Followed followed : markets.values()) {
             final Symbol symbol = followed.symbol;
-            final long changedAt = venue.market(symbol).changedAt();
+            final long changedAt = exchange.market(symbol).changedAt();
             if (changedAt != followed.publishedAt) {
                 publish(followed, "depth", () -> Json.object("e", "depthUpdate", "E", Json.now(),
                     "s", symbol.pair(), "U", followed.publishedAt + 1, "u", changedAt,
                     "b", MarketApi.levels(symbol, followed.bids, Integer.MAX_VALUE),
                     "a", MarketApi.levels(symbol, followed.asks, Integer.MAX_VALUE)));
                 IntStream.of(5, 10, 20).forEach(
-                    levels -> publish(followed, "depth" + levels, () -> MarketApi.book(venue, symbol, levels)));
+                    levels -> publish(followed, "depth" + levels, () -> MarketApi.book(exchange, symbol, levels)));
                 followed.publishedAt = changedAt;
                 followed.bids.clear();
                 followed.asks.clear();

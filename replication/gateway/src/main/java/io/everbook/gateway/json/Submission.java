@@ -36,16 +36,16 @@ final class Submission implements RequestCallback {
 
     /** Submits a command. The checks may run several times, and throw an ApiException to refuse it. */
     static void send(
-        final RequestCorrelator desk, final ApiRequest call, final Command<?> command, final Memo memo,
+        final RequestCorrelator correlator, final ApiRequest call, final Command<?> command, final Memo memo,
         final Consumer<Submission> checks, final Consumer<Decision> then) {
         call.params.requireAllRead();
-        desk.submit(call.session(), command.validUntilNs(call.validUntilNs), memo, () -> true,
+        correlator.submit(call.session(), command.validUntilNs(call.validUntilNs), memo, () -> true,
             new Submission(call, checks, then));
     }
 
     /** Runs a step once all earlier commands of the session, from any gateway, are decided or never will be. */
-    static void afterFence(final RequestCorrelator desk, final ApiRequest call, final Runnable step) {
-        send(desk, call, new Remark(), new Memo(), submission -> { }, decision -> step.run());
+    static void afterFence(final RequestCorrelator correlator, final ApiRequest call, final Runnable step) {
+        send(correlator, call, new Remark(), new Memo(), submission -> { }, decision -> step.run());
     }
 
     int session() {
@@ -120,6 +120,6 @@ final class Submission implements RequestCallback {
             ? ApiError.IN_DOUBT.of("Execution status unknown: " + reason + ". Send it again within 5 minutes with the"
                 + " same client order id, to any gateway: it is carried out once.")
             : ApiError.UNAVAILABLE.of("Not submitted: " + reason + ".");
-        call.answer(error.status(), error.json());
+        call.respond(error.status(), error.json());
     }
 }

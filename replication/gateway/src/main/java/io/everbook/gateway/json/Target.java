@@ -23,8 +23,8 @@ final class Target {
     }
 
     /** Returns the order, or null if it is not known. Throws if the request has its id and another name. */
-    Order in(final SessionOrderCache seat, final Symbol symbol) {
-        final Order order = id == 0 ? seat.order(name) : seat.order(id);
+    Order in(final SessionOrderCache orderCache, final Symbol symbol) {
+        final Order order = id == 0 ? orderCache.order(name) : orderCache.order(id);
         if (order == null || order.symbol().id() != symbol.id()) {
             return null;
         }

@@ -37,23 +37,24 @@ import java.util.stream.Stream;
 final class TradingApi {
     private static final int BUSY_RETRIES_MAX = 1_000;
 
-    private final RequestCorrelator desk;
-    private final ExchangeView venue;
+    private final RequestCorrelator correlator;
+    private final ExchangeView exchange;
     private final OrderChecks checks;
     private final OrderLists lists;
-    private final OrderJsonEncoder shapes;
+    private final OrderJsonEncoder encoder;
 
     TradingApi(
-        final GatewayContext lobby, final OrderChecks checks, final OrderLists lists, final OrderJsonEncoder shapes) {
-        desk = lobby.desk();
-        venue = lobby.venue();
+        final GatewayContext gateway, final OrderChecks checks, final OrderLists lists,
+        final OrderJsonEncoder encoder) {
+        correlator = gateway.correlator();
+        exchange = gateway.exchange();
         this.checks = checks;
         this.lists = lists;
-        this.shapes = shapes;
+        this.encoder = encoder;
     }
 
     void place(final ApiRequest call) {
-        final Symbol symbol = call.params.symbol(venue);
+        final Symbol symbol = call.params.symbol(exchange);
         final Memo memo = new Memo();
         final String detail = detail(call);
         final OrderRequestParser form = new OrderRequestParser(call.params, symbol, memo);
@@ -65,12 +66,12 @@ final class TradingApi {
         final ApiRequest call, final Command<?> command, final Memo memo, final Consumer<Submission> check,
         final Function<Decision, JsonElement> result) {
         checks.prepare(call);
-        Submission.send(desk, call, command, memo, check, decision -> call.reply(result.apply(decision)));
+        Submission.send(correlator, call, command, memo, check, decision -> call.reply(result.apply(decision)));
     }
 
     private void checkNew(final Submission submission, final OrderRequestParser form) {
         checks.requireNew(submission, form.chosenNames(), ApiError.ORDER_REJECTED);
-        form.requireNotActivated(venue);
+        form.requireNotActivated(exchange);
     }
 
     /** The engine looks an order up by one id alone. */
@@ -81,12 +82,12 @@ final class TradingApi {
     }
 
     void test(final ApiRequest call) {
-        final Symbol symbol = call.params.symbol(venue);
+        final Symbol symbol = call.params.symbol(exchange);
         final OrderRequestParser form = new OrderRequestParser(call.params, symbol, new Memo());
         detail(call);
         form.order();
         call.params.requireAllRead();
-        form.requireFilters(venue.view().instrument(symbol.id()));
+        form.requireFilters(exchange.view().instrument(symbol.id()));
         call.reply(new JsonObject());
     }
 
@@ -100,7 +101,7 @@ final class TradingApi {
         if ("ACK".equals(detail)) {
             return OrderJsonEncoder.ack(order, decision.timeNs());
         }
-        final JsonObject result = shapes.result(order, decision.timeNs());
+        final JsonObject result = encoder.result(order, decision.timeNs());
         if ("RESULT".equals(detail)) {
             return result;
         }
@@ -113,25 +114,26 @@ final class TradingApi {
     }
 
     void cancel(final ApiRequest call) {
-        final Symbol symbol = call.params.symbol(venue);
+        final Symbol symbol = call.params.symbol(exchange);
         final Target target = new Target(call.params, "orderId", "origClientOrderId");
         final String request = call.params.name("newClientOrderId", OrderRequestParser::newName);
         final CancelOrder cancel = target.id == 0 ? new CancelOrder().clientOrderId(ClientIds.of(target.name))
             : new CancelOrder().orderId(target.id);
         submit(call, cancel.instrument(symbol.id()), target.memo().add(Memo.CL_ORD_ID, request),
             submission -> checkIds(submission, target, symbol),
-            decision -> shapes.cancelled(answering(accepted(decision, ApiError.CANCEL_REJECTED)).order(), request,
+            decision -> encoder.cancelled(answering(accepted(decision, ApiError.CANCEL_REJECTED)).order(), request,
                 decision.timeNs()));
     }
 
     void cancelAll(final ApiRequest call) {
-        cancelAll(call, call.params.symbol(venue).id(), new JsonArray(), BUSY_RETRIES_MAX);
+        cancelAll(call, call.params.symbol(exchange).id(), new JsonArray(), BUSY_RETRIES_MAX);
     }
 
     /** One command cancels at most 10,000 orders, so it is repeated until none remains. */
     private void cancelAll(final ApiRequest call, final int instrument, final JsonArray cancelled, final int retries) {
-        Submission.send(desk, call, new MassCancel().instrument(instrument), new Memo(), none -> { }, decision -> {
-            final Reason reason = decision.answer().reason();
+        final MassCancel command = new MassCancel().instrument(instrument);
+        Submission.send(correlator, call, command, new Memo(), none -> { }, decision -> {
+            final Reason reason = decision.result().reason();
             if (reason == Reason.BUSY && call.isPartlyDone && retries > 0) {
                 cancelAll(call, instrument, cancelled, retries - 1);
                 return;
@@ -142,8 +144,8 @@ final class TradingApi {
             }
             own(accepted(decision, ApiError.CANCEL_REJECTED), Execution.Kind.ENDED)
                 .filter(each -> each.order().symbol().id() == instrument)
-                .forEach(each -> cancelled.add(shapes.cancelled(each.order(), each.before(), decision.timeNs())));
-            if (decision.answer().remaining() > 0) {
+                .forEach(each -> cancelled.add(encoder.cancelled(each.order(), each.before(), decision.timeNs())));
+            if (decision.result().remaining() > 0) {
                 // The request began within its recvWindow, which must not stop it half-way.
                 call.validUntilNs = 0;
                 call.isPartlyDone = true;
@@ -155,7 +157,7 @@ final class TradingApi {
     }
 
     void amend(final ApiRequest call) {
-        final Symbol symbol = call.params.symbol(venue);
+        final Symbol symbol = call.params.symbol(exchange);
         final Target target = new Target(call.params, "orderId", "origClientOrderId");
         final String name = call.params.name("newClientOrderId", () -> null);
         final long quantity = call.params.decimal("newQty", symbol.quantity());
@@ -165,7 +167,7 @@ final class TradingApi {
             final Order order = checks.resolve(submission, target, symbol);
             if (order == null || !order.isLive()) {
                 throw ApiException.rejected(
-                    ApiError.AMEND_REJECTED, Reason.UNKNOWN_ORDER, order == null ? null : shapes.status(order));
+                    ApiError.AMEND_REJECTED, Reason.UNKNOWN_ORDER, order == null ? null : encoder.status(order));
             }
             ApiError.AMEND_REJECTED.unless(quantity <= order.terms().quantity(),
                 "Order amend (quantity increase) is not supported.");
@@ -181,18 +183,18 @@ final class TradingApi {
 
     private JsonObject amended(final Decision decision) {
         final Execution amended = answering(accepted(decision, ApiError.AMEND_REJECTED));
-        final JsonObject order = shapes.result(amended.order(), decision.timeNs());
+        final JsonObject order = encoder.result(amended.order(), decision.timeNs());
         final JsonObject result = Json.object("transactTime", Json.time(decision.timeNs()), "executionId", amended.id(),
             "amendedOrder", Json.with(order, "origClientOrderId", amended.before(), "qty", order.get("origQty"),
                 "quoteOrderQty", order.get("origQuoteOrderQty"), "cumulativeQuoteQty", amended.order().notional()));
         final long listId = amended.order().terms().listId();
         final OrderLists.OrderList list = listId == 0 ? null : lists.find(amended.order().session(), listId);
-        return list == null ? result : Json.with(result, "listStatus", shapes.list(list));
+        return list == null ? result : Json.with(result, "listStatus", encoder.list(list));
     }
 
     /** Unlike at Binance, the old order stays if the new one is rejected. */
     void replace(final ApiRequest call) {
-        final Symbol symbol = call.params.symbol(venue);
+        final Symbol symbol = call.params.symbol(exchange);
         final Target target = new Target(call.params, "cancelOrderId", "cancelOrigClientOrderId");
         final String request = call.params.name("cancelNewClientOrderId", OrderRequestParser::newName);
         final String mode = call.params.requiredWord("cancelReplaceMode", "STOP_ON_FAILURE", "ALLOW_FAILURE");
@@ -222,20 +224,20 @@ final class TradingApi {
     }
 
     private JsonObject replaced(final Decision decision, final String request, final String detail) {
-        final CommandResult answer = decision.answer();
-        if (answer.reason() != Reason.NONE) {
-            final boolean isOfCancel = answer.reason() == Reason.UNKNOWN_ORDER || answer.reason() == Reason.NOT_OWNER;
-            throw replaceFailed(rejection(answer, isOfCancel ? ApiError.CANCEL_REJECTED : ApiError.ORDER_REJECTED));
+        final CommandResult outcome = decision.result();
+        if (outcome.reason() != Reason.NONE) {
+            final boolean isOfCancel = outcome.reason() == Reason.UNKNOWN_ORDER || outcome.reason() == Reason.NOT_OWNER;
+            throw replaceFailed(rejection(outcome, isOfCancel ? ApiError.CANCEL_REJECTED : ApiError.ORDER_REJECTED));
         }
-        if (answer.cancelFailure() != Reason.NONE) {
+        if (outcome.cancelFailure() != Reason.NONE) {
             throw new ApiException(ApiError.REPLACE_PARTLY_FAILED, "Order cancel-replace partially failed.",
-                both("FAILURE", ApiException.rejected(ApiError.CANCEL_REJECTED, answer.cancelFailure(), null).json(),
+                both("FAILURE", ApiException.rejected(ApiError.CANCEL_REJECTED, outcome.cancelFailure(), null).json(),
                     "SUCCESS", placed(decision, detail)));
         }
         final Order old = own(decision, Execution.Kind.ENDED).map(Execution::order)
             .filter(order -> order.ended() == EndReason.REPLACED).findFirst().orElseThrow();
         return both(
-            "SUCCESS", shapes.cancelled(old, request, decision.timeNs()), "SUCCESS", placed(decision, detail));
+            "SUCCESS", encoder.cancelled(old, request, decision.timeNs()), "SUCCESS", placed(decision, detail));
     }
 
     private static JsonObject both(
@@ -245,7 +247,7 @@ final class TradingApi {
     }
 
     void list(final ApiRequest call, final Contingency kind) {
-        final Symbol symbol = call.params.symbol(venue);
+        final Symbol symbol = call.params.symbol(exchange);
         final boolean isNamed = call.params.has("listClientOrderId");
         final String name = call.params.name("listClientOrderId", OrderRequestParser::newName);
         final Memo memo = new Memo().add(OrderRequestParser.LIST_NAME, name);
@@ -259,7 +261,7 @@ final class TradingApi {
         }, decision -> {
             final List<Order> legs = own(accepted(decision, ApiError.ORDER_REJECTED), Execution.Kind.ACCEPTED)
                 .map(leg -> latest(decision, leg.order().id())).toList();
-            return listed(new OrderLists.OrderList(legs.get(0)), legs, leg -> shapes.result(leg, decision.timeNs()));
+            return listed(new OrderLists.OrderList(legs.get(0)), legs, leg -> encoder.result(leg, decision.timeNs()));
         });
     }
 
@@ -269,7 +271,7 @@ final class TradingApi {
         for (final Order leg : legs) {
             list = list.with(leg);
         }
-        return Json.with(shapes.list(list), "orderReports", Json.array(legs.stream().map(report)));
+        return Json.with(encoder.list(list), "orderReports", Json.array(legs.stream().map(report)));
     }
 
     void cancelList(final ApiRequest call) {
@@ -287,14 +289,14 @@ final class TradingApi {
 
         private ListCancel(final ApiRequest call) {
             this.call = call;
-            symbol = call.params.symbol(venue);
+            symbol = call.params.symbol(exchange);
             target = new Target(call.params, "orderListId", "listClientOrderId");
             request = call.params.name("newClientOrderId", OrderRequestParser::newName);
         }
 
         private void send() {
             final CancelOrder cancel = new CancelOrder().instrument(symbol.id());
-            Submission.send(desk, call, cancel, new Memo().add(Memo.CL_ORD_ID, request),
+            Submission.send(correlator, call, cancel, new Memo().add(Memo.CL_ORD_ID, request),
                 submission -> cancel.orderId(chooseLeg(submission)), this::onDecided);
         }
 
@@ -311,35 +313,35 @@ final class TradingApi {
 
         private void onDecided(final Decision decision) {
             final OrderLists.OrderList now = Objects.requireNonNullElse(lists.find(call.session(), list.id()), list);
-            if (decision.answer().reason() == Reason.UNKNOWN_ORDER
+            if (decision.result().reason() == Reason.UNKNOWN_ORDER
                 && now.legs().stream().noneMatch(leg -> leg.isLive() && leg.id() == legId)) {
                 send();
                 return;
             }
             final List<Order> legs = own(accepted(decision, ApiError.CANCEL_REJECTED), Execution.Kind.ENDED)
                 .map(Execution::order).filter(order -> order.terms().listId() == list.id()).toList();
-            call.reply(listed(now, legs, leg -> shapes.cancelled(leg, request, decision.timeNs())));
+            call.reply(listed(now, legs, leg -> encoder.cancelled(leg, request, decision.timeNs())));
         }
     }
 
     private Decision accepted(final Decision decision, final ApiError otherwise) {
-        if (decision.answer().reason() != Reason.NONE) {
-            throw rejection(decision.answer(), otherwise);
+        if (decision.result().reason() != Reason.NONE) {
+            throw rejection(decision.result(), otherwise);
         }
         return decision;
     }
 
     /** Includes the order that the request repeats or comes too late for, so that a retry needs no query. */
-    private ApiException rejection(final CommandResult answer, final ApiError otherwise) {
+    private ApiException rejection(final CommandResult outcome, final ApiError otherwise) {
         final boolean concernsIt =
-            answer.reason() == Reason.DUPLICATE_CLIENT_ORDER_ID || answer.reason() == Reason.UNKNOWN_ORDER;
-        return ApiException.rejected(otherwise, answer.reason(),
-            concernsIt && answer.order() != null ? shapes.status(answer.order()) : null);
+            outcome.reason() == Reason.DUPLICATE_CLIENT_ORDER_ID || outcome.reason() == Reason.UNKNOWN_ORDER;
+        return ApiException.rejected(otherwise, outcome.reason(),
+            concernsIt && outcome.order() != null ? encoder.status(outcome.order()) : null);
     }
 
     private static Stream<Execution> own(final Decision decision, final Execution.Kind kind) {
         return decision.executions().stream()
-            .filter(each -> each.kind() == kind && each.order().session() == decision.answer().session());
+            .filter(each -> each.kind() == kind && each.order().session() == decision.result().session());
     }
 
     private static Execution answering(final Decision decision) {

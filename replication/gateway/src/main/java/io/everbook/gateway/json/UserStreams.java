@@ -37,8 +37,8 @@ final class UserStreams {
     private final Map<Subscription, Integer> accounts = new HashMap<>();
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final EventCursor events = new EventCursor();
-    private final ExchangeView venue;
-    private final OrderJsonEncoder shapes;
+    private final ExchangeView exchange;
+    private final OrderJsonEncoder encoder;
     private long lossReportSequence;
 
     /** One session's stream on one connection, authorised by the connection's logon or by a signature. */
@@ -48,9 +48,9 @@ final class UserStreams {
         }
     }
 
-    UserStreams(final ExchangeView venue, final OrderJsonEncoder shapes) {
-        this.venue = venue;
-        this.shapes = shapes;
+    UserStreams(final ExchangeView exchange, final OrderJsonEncoder encoder) {
+        this.exchange = exchange;
+        this.encoder = encoder;
     }
 
     void subscribe(final ApiRequest call, final ApiRequest.Customer customer, final boolean isByLogon) {
@@ -67,7 +67,7 @@ final class UserStreams {
         socket.subscriptions().put(subscription.id(), subscription);
         index(subscription);
         call.reply(Json.object("subscriptionId", subscription.id()));
-        venue.losses().forEach(loss -> sendLoss(subscription, loss));
+        exchange.losses().forEach(loss -> sendLoss(subscription, loss));
     }
 
     void unsubscribe(final ApiRequest call) {
@@ -88,7 +88,7 @@ final class UserStreams {
 
     private void index(final Subscription subscription) {
         final int session = subscription.customer().session();
-        final int account = venue.view().session(session).account();
+        final int account = exchange.view().session(session).account();
         accounts.put(subscription, account);
         bySession.computeIfAbsent(session, id -> new LinkedHashSet<>()).add(subscription);
         byAccount.computeIfAbsent(account, id -> new LinkedHashSet<>()).add(subscription);
@@ -103,7 +103,7 @@ final class UserStreams {
 
     void onDecision(final Decision decision, final Collection<OrderLists.OrderList> changedLists) {
         if (decision.sequence() == lossReportSequence) {
-            final LostRecords loss = venue.losses().get(venue.losses().size() - 1);
+            final LostRecords loss = exchange.losses().get(exchange.losses().size() - 1);
             accounts.keySet().forEach(subscription -> sendLoss(subscription, loss));
         }
         if (bySession.isEmpty()) {
@@ -113,23 +113,23 @@ final class UserStreams {
         for (final Execution execution : decision.executions()) {
             final Order order = execution.order();
             if (bySession.containsKey(order.session()) && order.symbol().isNamed()) {
-                shapes.reports(execution, decision).forEach(report -> send(bySession, order.session(), report));
+                encoder.reports(execution, decision).forEach(report -> send(bySession, order.session(), report));
             }
             final int own = order.terms().instructions().account();
-            final int account = own > 0 ? own : venue.view().session(order.session()).account();
+            final int account = own > 0 ? own : exchange.view().session(order.session()).account();
             if (byAccount.containsKey(account)) {
                 touched.computeIfAbsent(account, id -> new HashSet<>())
-                    .addAll(order.symbol().isNamed() ? List.of(order.symbol()) : venue.symbols().all());
+                    .addAll(order.symbol().isNamed() ? List.of(order.symbol()) : exchange.symbols().all());
             }
         }
         for (final OrderLists.OrderList list : changedLists) {
-            if (bySession.containsKey(list.session()) && venue.symbols().of(list.instrument()).isNamed()) {
-                send(bySession, list.session(), shapes.listEvent(list,
-                    decision.answer() != null && decision.answer().template() == NewOrderListDecoder.TEMPLATE_ID));
+            if (bySession.containsKey(list.session()) && exchange.symbols().of(list.instrument()).isNamed()) {
+                send(bySession, list.session(), encoder.listEvent(list,
+                    decision.result() != null && decision.result().template() == NewOrderListDecoder.TEMPLATE_ID));
             }
         }
         touched.forEach((account, symbols) ->
-            sendPosition(account, AccountApi.balances(venue, account, symbols), decision.timeNs()));
+            sendPosition(account, AccountApi.balances(exchange, account, symbols), decision.timeNs()));
     }
 
     /** Follows the operator's commands that change a balance, or the account of a session. */
@@ -154,7 +154,7 @@ final class UserStreams {
         if (!byAccount.containsKey(account)) {
             return;
         }
-        for (final AccountApi.Balance balance : AccountApi.balances(venue, account, venue.symbols().all())) {
+        for (final AccountApi.Balance balance : AccountApi.balances(exchange, account, exchange.symbols().all())) {
             if (balance.id() == command.asset()) {
                 send(byAccount, account, Json.object("e", "balanceUpdate", "E", Json.time(timeNs), "a", balance.asset(),
                     "d", balance.units().of(command.amount()), "T", Json.time(timeNs)));
@@ -173,7 +173,7 @@ final class UserStreams {
 
     /** The loss is reported with the next record, which gives the time of the promotion. */
     void onLoss() {
-        lossReportSequence = venue.sequence() + 1;
+        lossReportSequence = exchange.sequence() + 1;
     }
 
     private static void sendLoss(final Subscription subscription, final LostRecords loss) {

@@ -41,7 +41,7 @@ import java.util.stream.Stream;
  */
 final class WebSocketConnection extends Peer<WebSocketFrame> {
     private static final long PING_NS = TimeUnit.SECONDS.toNanos(20);
-    private static final long SILENCE_NS = TimeUnit.SECONDS.toNanos(60);
+    private static final long IDLE_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(60);
     private static final int UNANSWERED_MAX = 1_024;
 
     private final Map<String, Integer> streams = new TreeMap<>();
@@ -51,8 +51,8 @@ final class WebSocketConnection extends Peer<WebSocketFrame> {
     private final String path;
     private ApiRequest.Customer customer;
     private long authorisedMs;
-    private long heardNs = System.nanoTime();
-    private long pingedNs = heardNs;
+    private long receivedNs = System.nanoTime();
+    private long pingedNs = receivedNs;
     private int unanswered;
     private boolean returnsLimits = true;
     private long nextSubscriptionId;
@@ -62,8 +62,8 @@ final class WebSocketConnection extends Peer<WebSocketFrame> {
     private boolean isEnding;
     private boolean isDismissed;
 
-    WebSocketConnection(final JsonServer door, final Channel channel, final String path) {
-        super(door, channel);
+    WebSocketConnection(final JsonServer server, final Channel channel, final String path) {
+        super(server, channel);
         this.path = path;
     }
 
@@ -77,7 +77,7 @@ final class WebSocketConnection extends Peer<WebSocketFrame> {
         usesMicros = uri.parameters().getOrDefault("timeUnit", List.of()).stream().anyMatch(Timestamp::isMicros);
         final String named = isCombined() ? String.join("/", uri.parameters().getOrDefault("streams", List.of()))
             : path.replaceFirst("^/ws(-api/v3)?", "");
-        door.streams().subscribe(this, Stream.of(named.split("/")).filter(name -> name.contains("@")).toList());
+        server.streams().subscribe(this, Stream.of(named.split("/")).filter(name -> name.contains("@")).toList());
         channel.closeFuture().addListener(closed -> channel.eventLoop().execute(this::leave));
         handshaker.handshake(channel, request);
         channel.pipeline().remove("arrivals");
@@ -86,8 +86,8 @@ final class WebSocketConnection extends Peer<WebSocketFrame> {
     }
 
     private void leave() {
-        door.streams().unsubscribe(this, streams.keySet());
-        door.users().end(this, subscription -> true);
+        server.streams().unsubscribe(this, streams.keySet());
+        server.users().end(this, subscription -> true);
     }
 
     private void serveHeld() {
@@ -99,7 +99,7 @@ final class WebSocketConnection extends Peer<WebSocketFrame> {
 
     @Override
     protected void channelRead0(final ChannelHandlerContext context, final WebSocketFrame frame) {
-        heardNs = System.nanoTime();
+        receivedNs = System.nanoTime();
         if (frame instanceof TextWebSocketFrame text) {
             if (++unanswered == UNANSWERED_MAX) {
                 channel.config().setAutoRead(false);
@@ -142,7 +142,7 @@ final class WebSocketConnection extends Peer<WebSocketFrame> {
         channel.write(frame);
         if (!isAwake) {
             isAwake = true;
-            door.wake(this);
+            server.wake(this);
         }
     }
 
@@ -162,9 +162,9 @@ final class WebSocketConnection extends Peer<WebSocketFrame> {
 
     @Override
     void tick(final long nowNs) {
-        if (subscriptions.values().stream().anyMatch(each -> !door.holds(each.customer().key()))) {
+        if (subscriptions.values().stream().anyMatch(each -> !server.holds(each.customer().key()))) {
             end(WebSocketCloseStatus.POLICY_VIOLATION, "the key is revoked or has expired");
-        } else if (nowNs - heardNs > SILENCE_NS) {
+        } else if (nowNs - receivedNs > IDLE_TIMEOUT_NS) {
             end(WebSocketCloseStatus.POLICY_VIOLATION, "no complete request or pong was received for a minute");
         } else if (nowNs - pingedNs > PING_NS) {
             pingedNs = nowNs;
@@ -173,7 +173,7 @@ final class WebSocketConnection extends Peer<WebSocketFrame> {
     }
 
     @Override
-    void dismiss(final String reason) {
+    void disconnect(final String reason) {
         end(WebSocketCloseStatus.TRY_AGAIN_LATER, reason);
     }
 
@@ -210,7 +210,7 @@ final class WebSocketConnection extends Peer<WebSocketFrame> {
 
     /** Logs on, or out if the customer is null. A subscription ends with the logon that authorised it. */
     JsonObject logOn(final ApiRequest.Customer next) {
-        door.users().end(this, subscription -> subscription.isByLogon() && !subscription.customer().equals(next));
+        server.users().end(this, subscription -> subscription.isByLogon() && !subscription.customer().equals(next));
         customer = next;
         authorisedMs = System.currentTimeMillis();
         return status();
@@ -243,9 +243,9 @@ final class WebSocketConnection extends Peer<WebSocketFrame> {
                 read(request.get("params"));
                 signed = params.has("signature") ? params.signed() : null;
                 wantsLimits = params.flag("returnRateLimits", wantsLimits);
-                door.api().take(method.startsWith("v3/") ? method.substring("v3/".length()) : method, this);
+                server.api().take(method.startsWith("v3/") ? method.substring("v3/".length()) : method, this);
             } else {
-                door.api().weigh(address, 1);
+                server.api().weigh(address, 1);
                 reply(stream(method, request.get("params") instanceof JsonArray names ? names : new JsonArray()));
             }
         }
@@ -256,7 +256,7 @@ final class WebSocketConnection extends Peer<WebSocketFrame> {
                     return request;
                 }
             } catch (final JsonParseException ex) {
-                door.api().weigh(address, 1);
+                server.api().weigh(address, 1);
             }
             throw ApiError.MALFORMED.of("A request must be one JSON object.");
         }
@@ -274,8 +274,8 @@ final class WebSocketConnection extends Peer<WebSocketFrame> {
             final List<String> names =
                 given.asList().stream().map(name -> name.isJsonPrimitive() ? name.getAsString() : "").toList();
             switch (method) {
-                case "SUBSCRIBE" -> door.streams().subscribe(WebSocketConnection.this, names);
-                case "UNSUBSCRIBE" -> door.streams().unsubscribe(WebSocketConnection.this, names);
+                case "SUBSCRIBE" -> server.streams().subscribe(WebSocketConnection.this, names);
+                case "UNSUBSCRIBE" -> server.streams().unsubscribe(WebSocketConnection.this, names);
                 default -> ApiError.UNSUPPORTED.unless("LIST_SUBSCRIPTIONS".equals(method),
                     "This endpoint supports only SUBSCRIBE, UNSUBSCRIBE and LIST_SUBSCRIPTIONS.");
             }
@@ -306,20 +306,20 @@ final class WebSocketConnection extends Peer<WebSocketFrame> {
         }
 
         @Override
-        void answer(final int status, final JsonElement body) {
-            final JsonObject answer = isOfApi ? Json.object("id", id, "status", status) : Json.object("id", id);
-            answer.add(status == HttpResponseStatus.OK.code() ? "result" : "error", body);
+        void respond(final int status, final JsonElement body) {
+            final JsonObject result = isOfApi ? Json.object("id", id, "status", status) : Json.object("id", id);
+            result.add(status == HttpResponseStatus.OK.code() ? "result" : "error", body);
             if (isOfApi && wantsLimits) {
-                answer.add("rateLimits", limits());
+                result.add("rateLimits", limits());
             }
-            send(Json.text(answer, usesMicros));
+            send(Json.text(result, usesMicros));
             if (--unanswered == UNANSWERED_MAX / 2) {
                 channel.config().setAutoRead(true);
             }
         }
 
         private JsonArray limits() {
-            final Api api = door.api();
+            final Api api = server.api();
             final JsonArray limits =
                 Json.array(Json.with(api.weightLimit().terms(), "count", api.weightLimit().used(address)));
             if (customer != null) {

@@ -26,10 +26,10 @@ public final class JsonClient extends SocketClient {
         write(("GET " + path + " HTTP/1.1\r\nHost: gateway\r\nUpgrade: websocket\r\nConnection: Upgrade\r\n"
             + "Sec-WebSocket-Key: AAAAAAAAAAAAAAAAAAAAAA==\r\nSec-WebSocket-Version: 13\r\n\r\n").getBytes(UTF_8),
                 true);
-        final String answer = readUntil("\r\n\r\n");
-        if (!answer.startsWith("HTTP/1.1 101")) {
+        final String result = readUntil("\r\n\r\n");
+        if (!result.startsWith("HTTP/1.1 101")) {
             close();
-            throw new UncheckedIOException(new IOException(answer));
+            throw new UncheckedIOException(new IOException(result));
         }
     }
 
@@ -39,10 +39,10 @@ public final class JsonClient extends SocketClient {
         final String params = "apiKey=" + session + '.' + SandboxMarket.KEY + "&timestamp="
             + System.currentTimeMillis();
         line.send(request("0", "session.logon", params + "&signature=" + signer.sign(params)), true);
-        final String answer = line.receive();
-        if (!answer.contains("\"status\":200")) {
+        final String result = line.receive();
+        if (!result.contains("\"status\":200")) {
             line.close();
-            throw new UncheckedIOException(new IOException(answer));
+            throw new UncheckedIOException(new IOException(result));
         }
         return line;
     }

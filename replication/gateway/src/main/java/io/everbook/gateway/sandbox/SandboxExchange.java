@@ -25,26 +25,27 @@ public final class SandboxExchange implements AutoCloseable {
     private final Submitter operator;
 
     /** Opens or creates the exchange in the directory, and waits until its gateway is ready. */
-    public SandboxExchange(final Path directory, final GatewayConfig doors, final Consumer<String> warnings) {
-        this(directory, SandboxMarket.engine(), doors, warnings);
+    public SandboxExchange(final Path directory, final GatewayConfig settings, final Consumer<String> warnings) {
+        this(directory, SandboxMarket.engine(), settings, warnings);
     }
 
     /** Opens the exchange with custom engine settings, which must use the rules of a replicated exchange. */
     public SandboxExchange(
-        final Path directory, final EngineConfig engine, final GatewayConfig doors, final Consumer<String> warnings) {
+        final Path directory, final EngineConfig engine, final GatewayConfig settings,
+        final Consumer<String> warnings) {
         exchange = EmbeddedExchange.open(EmbeddedConfig.builder().directory(directory).engine(engine)
             .messages(warnings).conclude());
         Gateway started = null;
         try {
             final boolean isNew = exchange.book(1) == null;
-            started = Gateway.launch(doors.messages(message -> { }), exchange);
+            started = Gateway.launch(settings.messages(message -> { }), exchange);
             gateway = started;
             operator = exchange.submitter(SandboxMarket.OPERATOR);
             if (isNew) {
                 SandboxMarket.market().forEach(this::administer);
             }
             gateway.awaitReady();
-            doors.messages(warnings);
+            settings.messages(warnings);
         } catch (final RuntimeException ex) {
             CloseHelper.quietCloseAll(started, exchange);
             throw ex;

@@ -16,7 +16,7 @@ import java.net.Socket;
  * A blocking client socket to a gateway on this host. One thread may read while another writes.
  */
 public abstract class SocketClient implements AutoCloseable {
-    private static final int PATIENCE_MS = 15_000;
+    private static final int TIMEOUT_MS = 15_000;
 
     private final Socket socket;
     private final InputStream in;
@@ -26,7 +26,7 @@ public abstract class SocketClient implements AutoCloseable {
         this.socket = socket;
         try {
             socket.setTcpNoDelay(true);
-            socket.setSoTimeout(PATIENCE_MS);
+            socket.setSoTimeout(TIMEOUT_MS);
             in = new BufferedInputStream(socket.getInputStream(), 1 << 16);
             out = new BufferedOutputStream(socket.getOutputStream(), 1 << 16);
         } catch (final IOException ex) {

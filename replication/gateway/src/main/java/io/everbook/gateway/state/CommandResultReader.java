@@ -30,7 +30,7 @@ final class CommandResultReader implements EventListener {
 
     private final MessageHeaderDecoder message = new MessageHeaderDecoder();
     private final CommandHeaderDecoder command = new CommandHeaderDecoder();
-    private final ExchangeView venue;
+    private final ExchangeView exchange;
     private JournalRecord record;
     private Memo memo;
     private Reason reason;
@@ -40,8 +40,8 @@ final class CommandResultReader implements EventListener {
     private int cancelled;
     private int remaining;
 
-    CommandResultReader(final ExchangeView venue) {
-        this.venue = venue;
+    CommandResultReader(final ExchangeView exchange) {
+        this.exchange = exchange;
     }
 
     void begin(final JournalRecord next, final Memo ofCommand) {
@@ -58,32 +58,32 @@ final class CommandResultReader implements EventListener {
     /** Builds the result. The record must have a terminal event, which implies that its command's headers are valid. */
     CommandResult end(final long executionId, final long eventsBefore) {
         command.wrap(record.buffer(), record.commandOffset() + BLOCK);
-        followRequest(venue.seat(command.session()));
+        followRequest(exchange.orderCache(command.session()));
         return new CommandResult(executionId, command.session(), template(), memo, eventsBefore, reason, name,
             command.instrument(), entry(), order, cancelled, remaining, cancelFailure);
     }
 
     /** Keeps what later FIX requests need to know of this one. */
-    private void followRequest(final SessionOrderCache seat) {
+    private void followRequest(final SessionOrderCache orderCache) {
         final String type = memo.get(Memo.MSG_TYPE);
         if ("F".equals(type) || "G".equals(type)) {
             if (order == null) {
-                order = seat.named(memo.number(Memo.ORDER_ID), memo.get(Memo.ORIG_CL_ORD_ID));
+                order = orderCache.named(memo.number(Memo.ORDER_ID), memo.get(Memo.ORIG_CL_ORD_ID));
             }
-            seat.requested(memo.get(Memo.CL_ORD_ID), order);
+            orderCache.requested(memo.get(Memo.CL_ORD_ID), order);
         } else if ("q".equals(type)) {
-            seat.massCancelled("", 0);
+            orderCache.massCancelled("", 0);
         } else if (template() == MassCancelDecoder.TEMPLATE_ID && memo.get(Memo.PART_OF) != null) {
-            seat.massCancelled(memo.get(Memo.PART_OF), cancelled);
+            orderCache.massCancelled(memo.get(Memo.PART_OF), cancelled);
         }
     }
 
     @Override
     public void onOrderRepeated(final OrderRepeatedDecoder event) {
         final int session = event.header().session();
-        order = venue.seat(session).order(event.orderId());
+        order = exchange.orderCache(session).order(event.orderId());
         if (order == null) {
-            order = Executions.unknown(event.orderId(), session, venue.symbols().of(event.instrument()),
+            order = Executions.unknown(event.orderId(), session, exchange.symbols().of(event.instrument()),
                 memo.nameOf(ClientOrderId.uuid(event.clientOrderId())), side(), OrderTerms.NONE,
                 event.leavesQuantity(), event.executedQuantity());
             order = event.endReason() == EndReason.NULL_VAL ? order : order.end(event.endReason(), 0);
@@ -92,12 +92,13 @@ final class CommandResultReader implements EventListener {
 
     @Override
     public void onCommandRejected(final CommandRejectedDecoder event) {
-        final SessionOrderCache seat = venue.seat(event.header().session());
+        final SessionOrderCache orderCache = exchange.orderCache(event.header().session());
         final String named = memo.get(Memo.ORIG_CL_ORD_ID);
         reason = event.reason();
         name = memo.nameOf(ClientOrderId.uuid(event.clientOrderId()));
         if (order == null) {
-            order = event.orderId() != 0 ? seat.order(event.orderId()) : seat.order(named == null ? name : named);
+            order = event.orderId() != 0 ? orderCache.order(event.orderId())
+                : orderCache.order(named == null ? name : named);
         }
     }
 

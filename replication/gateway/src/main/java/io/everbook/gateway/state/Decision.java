@@ -6,7 +6,7 @@ import java.util.List;
  * The effects of one record that are reported to customers.
  *
  * @param executions the executions of all sessions, in event order.
- * @param answer null unless the record decides a session's command.
+ * @param result null unless the record decides a session's command.
  */
-public record Decision(long sequence, long timeNs, List<Execution> executions, CommandResult answer) {
+public record Decision(long sequence, long timeNs, List<Execution> executions, CommandResult result) {
 }

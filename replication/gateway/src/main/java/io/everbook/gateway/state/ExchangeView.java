@@ -34,22 +34,22 @@ import java.util.function.Supplier;
 public final class ExchangeView {
     private static final Memo NO_MEMO = new Memo();
 
-    private final Int2ObjectHashMap<SessionOrderCache> seats = new Int2ObjectHashMap<>();
+    private final Int2ObjectHashMap<SessionOrderCache> orderCaches = new Int2ObjectHashMap<>();
     private final List<ExchangeViewListener> listeners = new ArrayList<>();
     private final EventDispatcher dispatcher = new EventDispatcher();
     private final EventCursor cursor = new EventCursor();
     private final Executions executions = new Executions(this);
-    private final CommandResultReader answers = new CommandResultReader(this);
+    private final CommandResultReader resultReader = new CommandResultReader(this);
     private final EventListener instruments = new Instruments();
     private final Map<Integer, SymbolName> names;
     private final IntHashSet paused = new IntHashSet();
     private final List<StatePart<?>> parts = new ArrayList<>();
     private final Promotions promotions = new Promotions();
-    private final Map<Integer, SessionOrderCache> salvagedSeats = new TreeMap<>();
+    private final Map<Integer, SessionOrderCache> salvagedCaches = new TreeMap<>();
     private final Markets markets;
     private MatchingEngine engine;
     private VenueView view;
-    private ShadowEngine replica;
+    private ShadowEngine shadow;
     private Symbols symbols;
     private long firstSequence;
     private long firstExecutionId;
@@ -82,7 +82,7 @@ public final class ExchangeView {
     public void begin(final MatchingEngine own) {
         engine = own;
         view = own.venue();
-        replica = new ShadowEngine(own);
+        shadow = new ShadowEngine(own);
         symbols = new Symbols(names, view);
     }
 
@@ -109,7 +109,7 @@ public final class ExchangeView {
 
     private State save() {
         final Map<Integer, SessionOrderCache.State> sessions = new HashMap<>();
-        seats.forEach((session, seat) -> sessions.put(session, seat.save()));
+        orderCaches.forEach((session, orderCache) -> sessions.put(session, orderCache.save()));
         return new State(
             firstSequence, firstExecutionId, sequence, chain, Set.copyOf(paused), sessions, markets.save());
     }
@@ -120,7 +120,7 @@ public final class ExchangeView {
         sequence = state.sequence();
         chain = state.chain();
         paused.addAll(state.paused());
-        state.sessions().forEach((session, saved) -> seat(session).restore(saved));
+        state.sessions().forEach((session, saved) -> orderCache(session).restore(saved));
         isSettled = true;
         markets.beginBehind(sequence, view.instruments());
         view.forEachOrder(markets::begunWith);
@@ -130,7 +130,7 @@ public final class ExchangeView {
     private void salvage(final State state) {
         salvaged = state;
         state.sessions().forEach((session, saved) ->
-            salvagedSeats.computeIfAbsent(session, id -> new SessionOrderCache(0)).restore(saved));
+            salvagedCaches.computeIfAbsent(session, id -> new SessionOrderCache(0)).restore(saved));
     }
 
     /** Returns a saved symbol under its configured name. */
@@ -145,14 +145,14 @@ public final class ExchangeView {
 
     /** Returns the sessions that have had an event or have live orders, in ascending order. */
     public List<Integer> sessions() {
-        return seats.keySet().stream().sorted().toList();
+        return orderCaches.keySet().stream().sorted().toList();
     }
 
     /** Called when the gateway has read the whole journal, and needs no salvaged state any more. */
     public void onCaughtUp() {
         settle();
         salvaged = null;
-        salvagedSeats.clear();
+        salvagedCaches.clear();
         listeners.forEach(ExchangeViewListener::onCaughtUp);
     }
 
@@ -174,7 +174,7 @@ public final class ExchangeView {
     /** Applies the next record. */
     public void onRecord(final JournalRecord record) {
         isApplying = true;
-        final LostRecords loss = promotions.onRecord(record, engine.logicVersion(), salvagedSeats.values());
+        final LostRecords loss = promotions.onRecord(record, engine.logicVersion(), salvagedCaches.values());
         if (firstSequence == 0) {
             onFirstRecord(record);
         }
@@ -182,7 +182,7 @@ public final class ExchangeView {
         chain = record.checksum();
         if (sequence > engine.sequence()) {
             settle();
-            replica.apply(record);
+            shadow.apply(record);
             markets.onRecord(record);
         }
         if (loss != null) {
@@ -194,8 +194,8 @@ public final class ExchangeView {
             listener.onDecision(decision);
             listener.onRecord(record);
         }
-        if (decision.answer() != null && decision.answer().template() == LogOutParticipantDecoder.TEMPLATE_ID
-            && decision.answer().reason() == Reason.NONE) {
+        if (decision.result() != null && decision.result().template() == LogOutParticipantDecoder.TEMPLATE_ID
+            && decision.result().reason() == Reason.NONE) {
             final int participant = new LogOutParticipantDecoder()
                 .wrapAndApplyHeader(record.buffer(), record.commandOffset(), new MessageHeaderDecoder()).participant();
             listeners.forEach(listener -> listener.onLoggedOut(participant));
@@ -215,23 +215,23 @@ public final class ExchangeView {
         final byte[] bytes = Memos.of(record);
         final Memo memo = bytes == null ? NO_MEMO : new Memo(bytes);
         executions.begin(record, memo);
-        answers.begin(record, memo);
-        long answeredBy = 0;
-        long answerNumber = 0;
+        resultReader.begin(record, memo);
+        long responseId = 0;
+        long responseNumber = 0;
         for (cursor.wrap(record); cursor.next();) {
             if (cursor.header().eventNumber() != 0) {
                 dispatcher.dispatch(cursor.buffer(), cursor.offset(), executions);
-                dispatcher.dispatch(cursor.buffer(), cursor.offset(), answers);
+                dispatcher.dispatch(cursor.buffer(), cursor.offset(), resultReader);
                 dispatcher.dispatch(cursor.buffer(), cursor.offset(), instruments);
                 if (cursor.header().flags().terminal()) {
-                    answeredBy = executionId(cursor.header().executionId());
-                    answerNumber = cursor.header().eventNumber();
+                    responseId = executionId(cursor.header().executionId());
+                    responseNumber = cursor.header().eventNumber();
                 }
-                seat(cursor.header().session()).lastEvent(cursor.header().eventNumber());
+                orderCache(cursor.header().session()).lastEvent(cursor.header().eventNumber());
             }
         }
         return new Decision(record.sequence(), record.timeNs(), executions.end(),
-            answeredBy == 0 ? null : answers.end(answeredBy, answerNumber - 1));
+            responseId == 0 ? null : resultReader.end(responseId, responseNumber - 1));
     }
 
     /** Adopts the engine's initial state, once the records that precede it have been read. */
@@ -245,22 +245,23 @@ public final class ExchangeView {
 
     private void takeOver(final VenueView.LiveOrder live) {
         markets.begunWith(live);
-        final SessionOrderCache seat = seat(live.session());
-        final Order known = seat.order(live.orderId());
+        final SessionOrderCache orderCache = orderCache(live.session());
+        final Order known = orderCache.order(live.orderId());
         if (known == null || known.enteredNs() == 0) {
-            final Order earlier = salvagedSeats.getOrDefault(live.session(), seat).order(live.orderId());
-            seat.keep(SnapshotOrders.of(view, symbols.of(live.instrument()), live, earlier == null ? known : earlier));
+            final Order earlier = salvagedCaches.getOrDefault(live.session(), orderCache).order(live.orderId());
+            orderCache.keep(
+                SnapshotOrders.of(view, symbols.of(live.instrument()), live, earlier == null ? known : earlier));
         }
     }
 
     /** {@return the cached orders and trades of a session that exists in the engine} */
-    public SessionOrderCache seat(final int session) {
-        SessionOrderCache seat = seats.get(session);
-        if (seat == null) {
-            seat = new SessionOrderCache(engine.participantOf(session));
-            seats.put(session, seat);
+    public SessionOrderCache orderCache(final int session) {
+        SessionOrderCache orderCache = orderCaches.get(session);
+        if (orderCache == null) {
+            orderCache = new SessionOrderCache(engine.participantOf(session));
+            orderCaches.put(session, orderCache);
         }
-        return seat;
+        return orderCache;
     }
 
     /** {@return the book and trades of an instrument} */

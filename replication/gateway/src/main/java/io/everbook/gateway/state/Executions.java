@@ -40,14 +40,14 @@ final class Executions implements EventListener {
     private static final long NONE = OrderTerms.NONE;
 
     private final MessageHeaderDecoder command = new MessageHeaderDecoder();
-    private final ExchangeView venue;
+    private final ExchangeView exchange;
     private List<Execution> made;
     private JournalRecord record;
     private Memo memo;
     private long listId;
 
-    Executions(final ExchangeView venue) {
-        this.venue = venue;
+    Executions(final ExchangeView exchange) {
+        this.exchange = exchange;
     }
 
     void begin(final JournalRecord next, final Memo ofCommand) {
@@ -60,7 +60,7 @@ final class Executions implements EventListener {
     List<Execution> end() {
         for (final Execution each : made) {
             if (each.kind() == Execution.Kind.TRADED) {
-                venue.seat(each.order().session()).traded(each);
+                exchange.orderCache(each.order().session()).traded(each);
             }
         }
         return made;
@@ -76,7 +76,7 @@ final class Executions implements EventListener {
             event.timeInForce(), event.execInst().postOnly(), event.price(), NONE, NONE, event.quantity(), 0, 0,
             instructions, memo.attributes(""));
         add(event.header(), Execution.Kind.ACCEPTED, terms.name(), null, new Order(event.orderId(),
-            event.header().session(), venue.symbols().of(event.instrument()), terms, Order.Stage.of(type),
+            event.header().session(), exchange.symbols().of(event.instrument()), terms, Order.Stage.of(type),
             event.header().timeNs()));
     }
 
@@ -211,11 +211,11 @@ final class Executions implements EventListener {
         if (event.orderId() == 0) {
             return;
         }
-        final SessionOrderCache seat = venue.seat(event.header().session());
-        final Symbol symbol = venue.symbols().of(event.instrument());
+        final SessionOrderCache orderCache = exchange.orderCache(event.header().session());
+        final Symbol symbol = exchange.symbols().of(event.instrument());
         final boolean isCorrected = event.correctedPrice() != NONE;
         final long price = isCorrected ? event.correctedPrice() : event.price();
-        final Order known = seat.order(event.orderId());
+        final Order known = orderCache.order(event.orderId());
         final Order order = known != null ? known : unknown(event.orderId(), event.header().session(), symbol, "",
             event.side(), event.price(), 0, event.quantity());
         final long timeNs = event.header().timeNs();
@@ -223,15 +223,15 @@ final class Executions implements EventListener {
             symbol.notional(price, event.quantity()).subtract(symbol.notional(event.price(), event.quantity()));
         final Order corrected = isCorrected ? order.traded(order.leaves(), order.executed(), change, timeNs)
             : order.busted(price, event.quantity(), timeNs);
-        seat.correct(corrected);
+        orderCache.correct(corrected);
         made.add(new Execution(id(event.header()),
             isCorrected ? Execution.Kind.CORRECTED : Execution.Kind.BUSTED, corrected, order.terms().name(),
-            new Fill(seat.bust(event.orderId(), event.tradeId(), event.correctedPrice(), id(event.header())),
+            new Fill(orderCache.bust(event.orderId(), event.tradeId(), event.correctedPrice(), id(event.header())),
                 event.tradeId(), price, event.quantity(), Liquidity.NULL_VAL, 0), false));
     }
 
     private long id(final EventHeaderDecoder header) {
-        return venue.executionId(header.executionId());
+        return exchange.executionId(header.executionId());
     }
 
     private String name(final ClientOrderIdDecoder id) {
@@ -241,9 +241,9 @@ final class Executions implements EventListener {
     private Order order(
         final EventHeaderDecoder header, final long id, final ClientOrderIdDecoder clientId, final int instrument,
         final Side side, final long price, final long leaves, final long executed) {
-        final Order known = venue.seat(header.session()).order(id);
+        final Order known = exchange.orderCache(header.session()).order(id);
         return known != null && known.terms().side() != Side.NULL_VAL ? known : unknown(
-            id, header.session(), venue.symbols().of(instrument), name(clientId), side, price, leaves, executed);
+            id, header.session(), exchange.symbols().of(instrument), name(clientId), side, price, leaves, executed);
     }
 
     static Order unknown(
@@ -259,7 +259,7 @@ final class Executions implements EventListener {
     private void add(
         final EventHeaderDecoder header, final Execution.Kind kind, final String before, final Fill fill,
         final Order order) {
-        venue.seat(order.session()).keep(order);
+        exchange.orderCache(order.session()).keep(order);
         made.add(new Execution(id(header), kind, order, before, fill, header.flags().terminal()));
     }
 
@@ -273,7 +273,7 @@ final class Executions implements EventListener {
     }
 
     private void replace(final Execution old, final Fill fill, final Order order) {
-        venue.seat(order.session()).keep(order);
+        exchange.orderCache(order.session()).keep(order);
         int place = made.size() - 1;
         while (made.get(place) != old) {
             place--;

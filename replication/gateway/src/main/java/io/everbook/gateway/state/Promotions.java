@@ -34,7 +34,7 @@ final class Promotions {
 
     /** Returns the loss if the record begins an unplanned generation, and otherwise null. */
     LostRecords onRecord(
-        final JournalRecord record, final int logicVersion, final Collection<SessionOrderCache> salvagedSeats) {
+        final JournalRecord record, final int logicVersion, final Collection<SessionOrderCache> salvagedCaches) {
         final boolean begins = record.connection() == 0 && record.commandLength() >= STARTED_LENGTH
             && header.wrap(record.buffer(), record.commandOffset()).templateId() == GenerationStartedDecoder.TEMPLATE_ID
             && started.wrapAndApplyHeader(record.buffer(), record.commandOffset(), header).generation() > generation;
@@ -49,7 +49,7 @@ final class Promotions {
         }
         final LostRecords loss = salvaged.losses().stream().filter(each -> each.generation() == generation).findAny()
             .map(known -> known.at(timeNs))
-            .orElseGet(() -> loss(kept, kept.idOffset() + record.firstExecutionId(), salvagedSeats));
+            .orElseGet(() -> loss(kept, kept.idOffset() + record.firstExecutionId(), salvagedCaches));
         losses = Stream.concat(losses.stream().skip(losses.size() / LOSSES_KEPT), Stream.of(loss)).toList();
         return loss;
     }
@@ -64,13 +64,15 @@ final class Promotions {
 
     /** The upper half of the old generation's ids is left for the reports that correct the void ones. */
     private LostRecords loss(
-        final State kept, final long firstVoidId, final Collection<SessionOrderCache> salvagedSeats) {
+        final State kept, final long firstVoidId, final Collection<SessionOrderCache> salvagedCaches) {
         final boolean hasReadLostRecords = salvaged.generation() < generation && salvaged.sequence() >= sequence;
-        final Collection<SessionOrderCache> seats = hasReadLostRecords ? salvagedSeats : List.of();
+        final Collection<SessionOrderCache> orderCaches = hasReadLostRecords ? salvagedCaches : List.of();
         return new LostRecords(generation, kept.timeNs(), timeNs, firstVoidId,
             Math.max(firstVoidId, idOffset - IDS_PER_GENERATION / 2) - 1,
-            seats.stream().flatMap(seat -> seat.trades().stream()).filter(trade -> trade.id() >= firstVoidId).toList(),
-            seats.stream().flatMap(seat -> Stream.concat(seat.liveOrders().stream(), seat.endedOrders().stream()))
+            orderCaches.stream().flatMap(cache -> cache.trades().stream()).filter(trade -> trade.id() >= firstVoidId)
+                .toList(),
+            orderCaches.stream()
+                .flatMap(cache -> Stream.concat(cache.liveOrders().stream(), cache.endedOrders().stream()))
                 .filter(order -> order.changedNs() > kept.timeNs()).toList());
     }
 

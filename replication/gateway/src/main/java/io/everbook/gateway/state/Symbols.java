@@ -67,9 +67,10 @@ public final class Symbols {
     private Symbol make(final int id, final VenueView.Listing listing) {
         final SymbolName name = names.get(id);
         final boolean hasScale = listing != null && listing.base().multiplier() != 0;
-        final boolean isTold = name != null && name.price() != null;
-        final Decimals quantity = isTold ? name.quantity() : hasScale ? places(listing.base(), 0) : WHOLE;
-        final Decimals price = isTold ? name.price() : hasScale ? places(listing.quote(), quantity.places()) : WHOLE;
+        final boolean hasDecimals = name != null && name.price() != null;
+        final Decimals quantity = hasDecimals ? name.quantity() : hasScale ? places(listing.base(), 0) : WHOLE;
+        final Decimals price =
+            hasDecimals ? name.price() : hasScale ? places(listing.quote(), quantity.places()) : WHOLE;
         final Symbol symbol = new Symbol(id, name == null ? Integer.toString(id) : name.base() + '/' + name.quote(),
             name == null ? "" : name.base(), name == null ? "" : name.quote(), price, quantity,
             hasScale ? new Decimals(listing.base().decimals()) : quantity,

@@ -18,7 +18,7 @@ import java.util.function.Consumer;
  * gateway's thread; passwords and signatures are checked on other threads.
  */
 public final class CustomerAuthenticator {
-    private final ExchangeView venue;
+    private final ExchangeView exchange;
     private final Map<KeyName, ParticipantKey> configured = new HashMap<>();
     private final ProofChecker checker;
 
@@ -30,15 +30,16 @@ public final class CustomerAuthenticator {
     }
 
     /** Delivers results through the executor, which must run them on the gateway's thread. */
-    public CustomerAuthenticator(final ExchangeView venue, final List<ParticipantKey> given, final Executor gateway) {
-        this.venue = venue;
+    public CustomerAuthenticator(
+        final ExchangeView exchange, final List<ParticipantKey> given, final Executor gateway) {
+        this.exchange = exchange;
         checker = new ProofChecker(gateway);
         given.forEach(key -> configured.putIfAbsent(new KeyName(key.participant(), key.name()), key));
     }
 
     /** {@return the key of that name if it is authorised to trade in the session, otherwise null} */
     public ParticipantKey trader(final int session, final String name) {
-        final VenueView.SessionTerms terms = venue.view().session(session);
+        final VenueView.SessionTerms terms = exchange.view().session(session);
         final ParticipantKey key = terms == null ? null : find(terms.participant(), name);
         return key != null && key.has(KeyRight.TRADER) && key.opens(session, terms.participant(), terms.roles())
             ? key : null;
@@ -56,7 +57,7 @@ public final class CustomerAuthenticator {
     }
 
     private ParticipantKey find(final int participant, final String name) {
-        final ParticipantKey defined = venue.view().key(participant, name);
+        final ParticipantKey defined = exchange.view().key(participant, name);
         final ParticipantKey key = defined != null ? defined : configured.get(new KeyName(participant, name));
         return key == null || key.isExpired(TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis())) ? null : key;
     }

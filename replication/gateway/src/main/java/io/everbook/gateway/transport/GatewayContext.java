@@ -11,11 +11,11 @@ import java.util.function.Supplier;
 /**
  * The parts of a gateway that its protocol servers share.
  *
- * @param obstacle supplies the reason why customers cannot be served, or null while the gateway is ready.
+ * @param notReady supplies the reason why customers cannot be served, or null while the gateway is ready.
  * @param messages receives warnings for the operator.
  */
-public record GatewayContext(ExchangeView venue, RequestCorrelator desk, CustomerAuthenticator customers,
-    Supplier<String> obstacle, Consumer<String> messages) {
+public record GatewayContext(ExchangeView exchange, RequestCorrelator correlator, CustomerAuthenticator customers,
+    Supplier<String> notReady, Consumer<String> messages) {
     /** {@return the IP address from which a connection comes} */
     public static String address(final Channel channel) {
         return ((InetSocketAddress) channel.remoteAddress()).getAddress().getHostAddress();

@@ -58,7 +58,7 @@ public final class Listeners implements AutoCloseable {
     }
 
     /** Starts to listen. The event loop must run for the returned future to complete. */
-    public ChannelFuture open(final InetSocketAddress address, final ProtocolServer door) {
+    public ChannelFuture open(final InetSocketAddress address, final ProtocolServer protocol) {
         final ChannelFuture bound = new ServerBootstrap().group(loop).channel(NioServerSocketChannel.class)
             .option(ChannelOption.SO_BACKLOG, BACKLOG)
             .childOption(ChannelOption.TCP_NODELAY, true)
@@ -66,7 +66,7 @@ public final class Listeners implements AutoCloseable {
             .childHandler(new ChannelInitializer<>() {
                 @Override
                 protected void initChannel(final Channel channel) {
-                    admit(channel, door);
+                    admit(channel, protocol);
                 }
             }).bind(address);
         servers.removeIf(server -> !server.isOpen());
@@ -74,7 +74,7 @@ public final class Listeners implements AutoCloseable {
         return bound;
     }
 
-    private void admit(final Channel channel, final ProtocolServer door) {
+    private void admit(final Channel channel, final ProtocolServer protocol) {
         final String address = channel.remoteAddress() == null ? null : GatewayContext.address(channel);
         if (address == null || connections >= most || byAddress.getOrDefault(address, 0) >= mostOfAddress) {
             refused++;
@@ -90,7 +90,7 @@ public final class Listeners implements AutoCloseable {
         if (tls != null) {
             channel.pipeline().addLast(tls.newHandler(channel.alloc()));
         }
-        door.accept(channel);
+        protocol.accept(channel);
     }
 
     /** {@return the number of open connections} */

@@ -106,8 +106,9 @@ final class ProofChecker {
 
     /** Runs on any thread. */
     private static Refusal evaluate(
-        final LogonThrottle brake, final String source, final Credential credential, final Predicate<Proofs> isProven) {
-        if (isThrottled(brake, source, credential)) {
+        final LogonThrottle throttle, final String source, final Credential credential,
+        final Predicate<Proofs> isProven) {
+        if (isThrottled(throttle, source, credential)) {
             return Refusal.THROTTLED;
         }
         final boolean isRight = isProven.test(credential.proofs());
@@ -115,12 +116,12 @@ final class ProofChecker {
         if (isRight) {
             return null;
         }
-        brake.failed(source, System.nanoTime());
+        throttle.failed(source, System.nanoTime());
         return credential.proofs() == Proofs.NONE ? Refusal.WRONG_KEY : Refusal.WRONG_PROOF;
     }
 
     /** Only keys that fail are throttled, so a misconfigured client does not lock out others at its address. */
-    private static boolean isThrottled(final LogonThrottle brake, final String source, final Credential credential) {
-        return credential.hasLastCheckFailed().get() && !brake.allows(source, System.nanoTime());
+    private static boolean isThrottled(final LogonThrottle throttle, final String source, final Credential credential) {
+        return credential.hasLastCheckFailed().get() && !throttle.allows(source, System.nanoTime());
     }
 }

@@ -17,5 +17,5 @@ public interface ProtocolServer extends ExchangeViewListener {
     void tick(long nowNs);
 
     /** Closes every connection because the gateway cannot serve them. */
-    void dismiss(String reason);
+    void disconnect(String reason);
 }

@@ -53,13 +53,13 @@ public final class ClusterExchangeLink extends ExchangeLink implements ResumingJ
     /** Driver and client share one thread, which restoring a large snapshot occupies for minutes. */
     private static final long DRIVER_TIMEOUT_NS = TimeUnit.HOURS.toNanos(1);
 
-    private final Int2ObjectHashMap<SessionSendQueue> lanes = new Int2ObjectHashMap<>();
+    private final Int2ObjectHashMap<SessionSendQueue> queues = new Int2ObjectHashMap<>();
     private final Set<SessionSendQueue> busy = new LinkedHashSet<>();
     private final RecordView record = new RecordView();
     private final EventCursor events = new EventCursor();
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final CommandHeaderDecoder command = new CommandHeaderDecoder();
-    private final ExchangeView venue;
+    private final ExchangeView exchange;
     private final Consumer<String> messages;
     private EngineConfig engine;
     private Recovery recovery;
@@ -78,10 +78,10 @@ public final class ClusterExchangeLink extends ExchangeLink implements ResumingJ
 
     /** Creates the link. A downloaded snapshot is kept in the directory until it has been read. */
     public ClusterExchangeLink(
-        final ExchangeView venue, final ClientConfig config, final EngineConfig engine, final Path directory,
+        final ExchangeView exchange, final ClientConfig config, final EngineConfig engine, final Path directory,
         final Consumer<String> messages) {
-        super(new GatewayRemarks(venue, engine.partition(), messages));
-        this.venue = venue;
+        super(new GatewayRemarks(exchange, engine.partition(), messages));
+        this.exchange = exchange;
         this.engine = engine.amongSites();
         this.messages = messages;
         try {
@@ -144,10 +144,10 @@ public final class ClusterExchangeLink extends ExchangeLink implements ResumingJ
     /** Serves the sessions' queues round-robin, so that a busy session cannot starve the others. */
     private int send(final long nowNs) {
         int work = remarks().send(batch::add, nowNs, client.isLevel());
-        for (final SessionSendQueue lane : List.copyOf(busy)) {
-            final int sent = lane.send(batch, nowNs, client.isLevel());
-            if ((sent > 0 || lane.isIdle()) && busy.remove(lane) && !lane.isIdle()) {
-                busy.add(lane);
+        for (final SessionSendQueue queue : List.copyOf(busy)) {
+            final int sent = queue.send(batch, nowNs, client.isLevel());
+            if ((sent > 0 || queue.isIdle()) && busy.remove(queue) && !queue.isIdle()) {
+                busy.add(queue);
             }
             work += sent;
         }
@@ -156,7 +156,7 @@ public final class ClusterExchangeLink extends ExchangeLink implements ResumingJ
     }
 
     @Override
-    public boolean isLevel() {
+    public boolean isCaughtUp() {
         return client.isLevel();
     }
 
@@ -168,15 +168,15 @@ public final class ClusterExchangeLink extends ExchangeLink implements ResumingJ
 
     @Override
     void send(final Request request, final BiConsumer<Request, String> back) {
-        final SessionSendQueue lane = lanes.computeIfAbsent(
+        final SessionSendQueue queue = queues.computeIfAbsent(
             request.session(), (IntFunction<SessionSendQueue>) id -> new SessionSendQueue(id, back));
-        lane.add(request);
-        busy.add(lane);
+        queue.add(request);
+        busy.add(queue);
     }
 
     @Override
     void decided(final Request request) {
-        lanes.get(request.session()).decided(request, System.nanoTime());
+        queues.get(request.session()).decided(request, System.nanoTime());
     }
 
     @Override
@@ -227,21 +227,21 @@ public final class ClusterExchangeLink extends ExchangeLink implements ResumingJ
         record.wrap(buffer, offset, length);
         verify();
         recordNs = polledNs;
-        venue.onRecord(record);
+        exchange.onRecord(record);
         remarks().onRecord(record);
         if (record.commandLength() >= BLOCK + LogonDecoder.BLOCK_LENGTH
             && header.wrap(record.buffer(), record.commandOffset()).templateId() == LogonDecoder.TEMPLATE_ID) {
-            onLogon(lanes.get(command.wrap(record.buffer(), record.commandOffset() + BLOCK).session()));
+            onLogon(queues.get(command.wrap(record.buffer(), record.commandOffset() + BLOCK).session()));
         }
     }
 
     /** The chain before the oldest record that a site has is unknown; from the snapshot on it is the snapshot's. */
     private void verify() {
-        final boolean isFirst = venue.sequence() == 0;
+        final boolean isFirst = exchange.sequence() == 0;
         if (isFirst && record.sequence() > snapshotSequence + 1) {
             throw new JournalDiscontinuityException("the sites' journals begin after their snapshot");
         }
-        if (!isFirst && !follows(venue.chain())
+        if (!isFirst && !follows(exchange.chain())
             || record.sequence() == snapshotSequence + 1 && !follows(snapshotChain)) {
             throw new JournalDiscontinuityException("record " + record.sequence()
                 + " does not follow from those that the gateway has read, so a promotion has lost some of them");
@@ -253,13 +253,13 @@ public final class ClusterExchangeLink extends ExchangeLink implements ResumingJ
             == record.checksum();
     }
 
-    private void onLogon(final SessionSendQueue lane) {
-        for (events.wrap(record); lane != null && events.next();) {
+    private void onLogon(final SessionSendQueue queue) {
+        for (events.wrap(record); queue != null && events.next();) {
             if (events.templateId() == LogonAcceptedDecoder.TEMPLATE_ID) {
-                lane.onLogon(command.sendTimeNs(), record.connection(), new LogonAcceptedDecoder()
+                queue.onLogon(command.sendTimeNs(), record.connection(), new LogonAcceptedDecoder()
                     .wrapAndApplyHeader(events.buffer(), events.offset(), header).lastCommandNumber());
             } else if (events.templateId() == CommandRefusedDecoder.TEMPLATE_ID) {
-                lane.onLogonRefused(command.sendTimeNs(),
+                queue.onLogonRefused(command.sendTimeNs(),
                     new CommandRefusedDecoder().wrapAndApplyHeader(events.buffer(), events.offset(), header).reason());
             }
         }
@@ -270,7 +270,7 @@ public final class ClusterExchangeLink extends ExchangeLink implements ResumingJ
         trouble = "";
         batch.clear();
         remarks().onLeader();
-        lanes.values().forEach(SessionSendQueue::unbind);
+        queues.values().forEach(SessionSendQueue::unbind);
     }
 
     @Override

@@ -35,33 +35,33 @@ import java.util.function.Consumer;
  */
 public final class EmbeddedExchangeLink extends ExchangeLink implements ExchangeViewListener {
     private static final int RECORDS_A_POLL = 2_048;
-    private static final EventListener NOBODY = new EventListener() {
+    private static final EventListener NO_OP = new EventListener() {
     };
 
     private final Int2ObjectHashMap<TradingSession> sessions = new Int2ObjectHashMap<>();
     private final Deque<Unsent> unsent = new ArrayDeque<>();
     private final RecordView record = new RecordView();
-    private final ExchangeView venue;
+    private final ExchangeView view;
     private final EmbeddedExchange exchange;
     private final Consumer<String> messages;
     private final Agent agent;
     private final JournalReader journal;
-    private boolean isLevel;
+    private boolean isCaughtUp;
 
     private record Unsent(Request request, BiConsumer<Request, String> back) {
     }
 
     /** Creates the link. The calling thread becomes the exchange's thread. */
     public EmbeddedExchangeLink(
-        final ExchangeView venue, final EmbeddedExchange exchange, final Consumer<String> messages) {
-        super(new GatewayRemarks(venue, exchange.config().engine().partition(), messages));
-        this.venue = venue;
+        final ExchangeView view, final EmbeddedExchange exchange, final Consumer<String> messages) {
+        super(new GatewayRemarks(view, exchange.config().engine().partition(), messages));
+        this.view = view;
         this.messages = messages;
         this.exchange = exchange;
         agent = exchange.agent();
         journal = JournalReader.open(exchange.config().directory().resolve("journal"));
         try {
-            venue.add(this);
+            view.add(this);
             agent.onStart();
         } catch (final RuntimeException ex) {
             journal.close();
@@ -135,10 +135,10 @@ public final class EmbeddedExchangeLink extends ExchangeLink implements Exchange
         });
         int count = 0;
         for (; count < RECORDS_A_POLL && !isAtEnd() && journal.next(record); count++) {
-            venue.onRecord(record);
+            view.onRecord(record);
             remarks().onRecord(record);
         }
-        isLevel |= isAtEnd();
+        isCaughtUp |= isAtEnd();
         return count;
     }
 
@@ -162,12 +162,12 @@ public final class EmbeddedExchangeLink extends ExchangeLink implements Exchange
 
     @Override
     public void onLoggedOut(final int participant) {
-        sessions.keySet().removeIf(session -> venue.seat(session).participant() == participant);
+        sessions.keySet().removeIf(session -> view.orderCache(session).participant() == participant);
     }
 
     @Override
-    public boolean isLevel() {
-        return isLevel;
+    public boolean isCaughtUp() {
+        return isCaughtUp;
     }
 
     @Override
@@ -198,7 +198,7 @@ public final class EmbeddedExchangeLink extends ExchangeLink implements Exchange
         long result = known == null ? TradingSession.CLOSED : known.submit(command);
         if (result == TradingSession.CLOSED) {
             try {
-                sessions.put(request.session(), exchange.logon(request.session(), NOBODY));
+                sessions.put(request.session(), exchange.logon(request.session(), NO_OP));
             } catch (final EverbookException ex) {
                 return ex.getMessage();
             }

@@ -27,7 +27,7 @@ public abstract sealed class ExchangeLink implements AutoCloseable permits Clust
     public abstract int poll();
 
     /** Returns whether the exchange view has every known record, and commands can be sent. */
-    public abstract boolean isLevel();
+    public abstract boolean isCaughtUp();
 
     /** Whether it has fallen behind recently and is still receiving records, as during a large sweep. */
     public boolean isCatchingUp() {

@@ -30,22 +30,22 @@ public final class GatewayRemarks {
     private final Deque<Pending> urgent = new ArrayDeque<>();
     private final Deque<Pending> unsent = new ArrayDeque<>();
     private final Map<Long, Pending> sent = new LinkedHashMap<>();
-    private final ExchangeView venue;
+    private final ExchangeView exchange;
     private final int partition;
     private final Consumer<String> messages;
     private long lastTicket = new SecureRandom().nextLong(Long.MAX_VALUE / 2);
     private boolean isRefused;
     private int leaderChanges;
 
-    GatewayRemarks(final ExchangeView venue, final int partition, final Consumer<String> messages) {
-        this.venue = venue;
+    GatewayRemarks(final ExchangeView exchange, final int partition, final Consumer<String> messages) {
+        this.exchange = exchange;
         this.partition = partition;
         this.messages = messages;
     }
 
     /** Whether the logic version and the gateway's key allow remarks, as far as is known. */
     public boolean isAvailable() {
-        return !isRefused && venue.engine().logicVersion() >= SINCE_LOGIC_VERSION;
+        return !isRefused && exchange.engine().logicVersion() >= SINCE_LOGIC_VERSION;
     }
 
     /** Submits a memo and returns its ticket. The callback runs after its record, even if it was refused. */

@@ -20,15 +20,15 @@ final class PausedEntry {
 
     private final Map<Long, Execution> latest = new LinkedHashMap<>();
     private final List<Execution> executions = new ArrayList<>();
-    private final RequestCallback asker;
-    private final CommandResult answer;
+    private final RequestCallback callback;
+    private final CommandResult result;
     private final long sequence;
     private final long timeNs;
     private boolean isOvertaken;
 
-    PausedEntry(final RequestCallback asker, final Decision first) {
-        this.asker = asker;
-        answer = first.answer();
+    PausedEntry(final RequestCallback callback, final Decision first) {
+        this.callback = callback;
+        result = first.result();
         sequence = first.sequence();
         timeNs = first.timeNs();
         for (final Execution each : first.executions()) {
@@ -44,7 +44,7 @@ final class PausedEntry {
     void onDecision(final Decision later) {
         for (final Execution each : later.executions()) {
             // The instrument takes another command only when this one's work is done. That command may pause it again.
-            isOvertaken |= each.isAnswer() && each.order().symbol().id() == answer.instrument()
+            isOvertaken |= each.isAnswer() && each.order().symbol().id() == result.instrument()
                 && each.kind() != Execution.Kind.ENDED;
             if (!isOvertaken && latest.replace(each.order().id(), each) != null && executions.size() < MAX_EXECUTIONS) {
                 executions.add(each);
@@ -52,17 +52,17 @@ final class PausedEntry {
         }
     }
 
-    boolean isFinished(final ExchangeView venue) {
-        return isOvertaken || !venue.isPaused(answer.instrument())
+    boolean isFinished(final ExchangeView exchange) {
+        return isOvertaken || !exchange.isPaused(result.instrument())
             || latest.values().stream().noneMatch(each -> each.order().isLive());
     }
 
     void respond() {
         executions.addAll(latest.values().stream().filter(each -> !executions.contains(each)).toList());
-        asker.onDecided(new Decision(sequence, timeNs, executions, answer));
+        callback.onDecided(new Decision(sequence, timeNs, executions, result));
     }
 
     void abandon(final String reason) {
-        asker.onFailed(reason, true);
+        callback.onFailed(reason, true);
     }
 }

@@ -13,12 +13,12 @@ import java.util.function.BooleanSupplier;
  * @param ticket the value in the command's memo that identifies its record.
  * @param isWanted checked before each attempt to send. Once it is false for one request, it must be false for all later
  *     requests of the same connection.
- * @param asker receives the outcome.
+ * @param callback receives the outcome.
  */
-record Request(long ticket, int session, Command<?> command, BooleanSupplier isWanted, RequestCallback asker) {
+record Request(long ticket, int session, Command<?> command, BooleanSupplier isWanted, RequestCallback callback) {
     /** Returns what to send after the session's requests in flight, or null if this one has to wait for them. */
     Command<?> checkedCommand(final Collection<Request> inFlight) {
-        return switch (asker.check(() -> inFlight.stream().map(Request::asker).iterator())) {
+        return switch (callback.check(() -> inFlight.stream().map(Request::callback).iterator())) {
             case SEND -> command;
             case WAIT -> null;
             case REFUSE -> new Remark().memo(new Memo().add(Memo.TICKET, ticket).bytes());

@@ -27,7 +27,7 @@ import java.util.function.BooleanSupplier;
 public final class RequestCorrelator implements ExchangeViewListener {
     private static final long TICKETS = 100_000_000_000_000_000L;
     private static final int MEMOS_SINCE = 5;
-    private static final RequestCallback NOBODY = new RequestCallback() {
+    private static final RequestCallback NO_OP = new RequestCallback() {
         @Override
         public void onDecided(final Decision decision) {
         }
@@ -41,36 +41,36 @@ public final class RequestCorrelator implements ExchangeViewListener {
     private final Deque<PausedEntry> paused = new ArrayDeque<>();
     private final IntHashSet equipped = new IntHashSet();
     private final BiConsumer<Request, String> back = this::onHandedBack;
-    private final ExchangeView venue;
+    private final ExchangeView exchange;
     private final ExchangeLink link;
     private long nextTicket = 1 + new SecureRandom().nextLong(TICKETS);
     private long decided;
 
     /** Creates a correlator for the exchange view that the link feeds. */
-    public RequestCorrelator(final ExchangeView venue, final ExchangeLink link) {
-        this.venue = venue;
+    public RequestCorrelator(final ExchangeView exchange, final ExchangeLink link) {
+        this.exchange = exchange;
         this.link = link;
     }
 
     /** {@return why no command can be submitted now; null if one can} */
-    public String obstacle() {
-        if (!link.isLevel()) {
+    public String notReady() {
+        if (!link.isCaughtUp()) {
             return "the gateway has no leader, or is reading the journal";
         }
-        return venue.engine().logicVersion() >= MEMOS_SINCE ? null
+        return exchange.engine().logicVersion() >= MEMOS_SINCE ? null
             : "gateways need logic version " + MEMOS_SINCE + ": run './everbook upgrade commit'";
     }
 
     /** Submits a command for an existing session, and returns its ticket. */
     public long submit(
         final int session, final Command<?> command, final Memo memo, final BooleanSupplier isWanted,
-        final RequestCallback asker) {
-        if (equipped.add(session) && !venue.view().session(session).keepsClientIds()) {
+        final RequestCallback callback) {
+        if (equipped.add(session) && !exchange.view().session(session).keepsClientIds()) {
             submit(session, new SetClientIdWindow().orders(SessionOrderCache.KEPT));
         }
         final long ticket = nextTicket++;
         final Request request = new Request(ticket, session, command.memo(memo.add(Memo.TICKET, ticket).bytes()),
-            () -> waiting.containsKey(ticket) && isWanted.getAsBoolean(), asker);
+            () -> waiting.containsKey(ticket) && isWanted.getAsBoolean(), callback);
         waiting.put(ticket, request);
         link.send(request, back);
         return ticket;
@@ -78,7 +78,7 @@ public final class RequestCorrelator implements ExchangeViewListener {
 
     /** Submits a command whose result is ignored. */
     public void submit(final int session, final Command<?> command) {
-        submit(session, command, new Memo(), () -> true, NOBODY);
+        submit(session, command, new Memo(), () -> true, NO_OP);
     }
 
     /** {@return the number of commands that have not been decided yet} */
@@ -96,7 +96,7 @@ public final class RequestCorrelator implements ExchangeViewListener {
         final List<Request> all = List.copyOf(waiting.values());
         waiting.clear();
         equipped.clear();
-        all.forEach(request -> request.asker().onFailed(reason, true));
+        all.forEach(request -> request.callback().onFailed(reason, true));
         while (!paused.isEmpty()) {
             paused.remove().abandon(reason);
         }
@@ -109,23 +109,23 @@ public final class RequestCorrelator implements ExchangeViewListener {
             entry.onDecision(decision);
             respondOrKeep(entry);
         }
-        final CommandResult answer = decision.answer();
-        final Request request = answer == null ? null : waiting.get(answer.memo().number(Memo.TICKET));
-        if (request != null && request.session() == answer.session()) {
+        final CommandResult result = decision.result();
+        final Request request = result == null ? null : waiting.get(result.memo().number(Memo.TICKET));
+        if (request != null && request.session() == result.session()) {
             waiting.remove(request.ticket());
             link.decided(request);
             decided++;
-            if (request.asker().awaitsMatching() && venue.isPaused(answer.instrument())
+            if (request.callback().awaitsMatching() && exchange.isPaused(result.instrument())
                 && decision.executions().stream().anyMatch(each -> each.kind() == Execution.Kind.ACCEPTED)) {
-                respondOrKeep(new PausedEntry(request.asker(), decision));
+                respondOrKeep(new PausedEntry(request.callback(), decision));
             } else {
-                request.asker().onDecided(decision);
+                request.callback().onDecided(decision);
             }
         }
     }
 
     private void respondOrKeep(final PausedEntry entry) {
-        if (entry.isFinished(venue)) {
+        if (entry.isFinished(exchange)) {
             entry.respond();
         } else {
             paused.add(entry);
@@ -135,7 +135,7 @@ public final class RequestCorrelator implements ExchangeViewListener {
     private void onHandedBack(final Request request, final String reason) {
         if (waiting.remove(request.ticket()) != null) {
             equipped.remove(request.session());
-            request.asker().onFailed(reason, false);
+            request.callback().onFailed(reason, false);
         }
     }
 }

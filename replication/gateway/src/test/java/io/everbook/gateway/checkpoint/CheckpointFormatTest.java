@@ -33,9 +33,9 @@ class CheckpointFormatTest {
     @Test
     void shouldKeepEveryStoredKey(@TempDir final Path directory) throws IOException {
         final ExchangeView venue = new ExchangeView(Map.of(), 1);
-        final GatewayContext lobby = new GatewayContext(venue, null, null, () -> null, text -> { });
-        new FixAcceptor(lobby, null, null, directory, 1).close();
-        new JsonServer(lobby, 0, 0);
+        final GatewayContext gateway = new GatewayContext(venue, null, null, () -> null, text -> { });
+        new FixAcceptor(gateway, null, null, directory, 1).close();
+        new JsonServer(gateway, 0, 0);
         venue.parts().forEach(part -> describe(part.name(), part.type()));
         final Path actual = Files.write(Path.of("target", "checkpoint-keys.txt"), lines);
 

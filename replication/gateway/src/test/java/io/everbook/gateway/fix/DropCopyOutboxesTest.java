@@ -87,9 +87,9 @@ class DropCopyOutboxesTest {
 
     private long nextNumber(final long firstSequence) {
         final ExchangeView venue = new ExchangeView(Map.of(), 1);
-        try (ResendStore spool = new ResendStore(directory, 1);
+        try (ResendStore store = new ResendStore(directory, 1);
             JournalReader journal = JournalReader.open(directory.resolve("journal"))) {
-            final Outboxes outboxes = new Outboxes(venue, spool);
+            final Outboxes outboxes = new Outboxes(venue, store);
             venue.add(new ExchangeViewListener() {
                 @Override
                 public void onRecord(final JournalRecord record) {

@@ -46,7 +46,7 @@ class LateStartTest {
             Stream.of(new DefineParticipant().participant(2), new DefineSession().newSession(TRADER).participant(2),
                 new DefineInstrument().instrument(1).tickSize(1).lotSize(1)).forEach(operator::submit);
             final TradingSession trader = exchange.logon(TRADER, new EventListener() { });
-            trader.submit(new Remark().memo(memo("A", 2, 0, 0).add(Outboxes.ANEW, 1).bytes()));
+            trader.submit(new Remark().memo(memo("A", 2, 0, 0).add(Outboxes.RESETS, 1).bytes()));
             trader.submit(new NewSpecialOrder().instrument(1).clientOrderId("iceberg").side(Side.SELL).limit(100)
                 .quantity(50).iceberg(10));
             cut = exchange.sequence();
@@ -74,8 +74,8 @@ class LateStartTest {
     private String read(final long first, final long last) {
         final ExchangeView venue = new ExchangeView(Map.of(), 1);
         try (JournalReader journal = JournalReader.open(directory.resolve("journal"));
-            ResendStore spool = new ResendStore(directory, 1)) {
-            final Outboxes outboxes = new Outboxes(venue, spool);
+            ResendStore store = new ResendStore(directory, 1)) {
+            final Outboxes outboxes = new Outboxes(venue, store);
             venue.add(new ExchangeViewListener() {
                 @Override
                 public void onDecision(final Decision decision) {
@@ -90,7 +90,7 @@ class LateStartTest {
             final Outbox outbox = outboxes.of(TRADER);
             return (outbox.isNumbered() ? "next " + outbox.numberOf(outbox.count()) : "not numbered") + ", owed "
                 + outbox.nextIncoming() + ", " + venue.market(venue.symbols().of(1)).side(Side.SELL) + ", "
-                + venue.seat(TRADER).liveOrders().stream().map(each -> each.terms().name() + ' ' + each.leaves())
+                + venue.orderCache(TRADER).liveOrders().stream().map(each -> each.terms().name() + ' ' + each.leaves())
                     .toList();
         }
     }

@@ -99,7 +99,8 @@ class RecentNamesTest implements ExchangeViewListener {
     @Test
     void shouldShowVoidOrdersToTheirSessionAlone() {
         advance(0);
-        final LostRecords loss = new LostRecords(32, 1, 2, 3, 4, List.of(), List.of(venue.seat(ANN).order("n1000")));
+        final LostRecords loss =
+            new LostRecords(32, 1, 2, 3, 4, List.of(), List.of(venue.orderCache(ANN).order("n1000")));
 
         assertThat(OrderJsonEncoder.loss(new JsonObject(), loss, ANN).toString()).contains("n1000");
         assertThat(OrderJsonEncoder.loss(new JsonObject(), loss, ANN + 1).toString()).doesNotContain("n1000");

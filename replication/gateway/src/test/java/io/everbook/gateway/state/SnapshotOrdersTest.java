@@ -54,7 +54,7 @@ class SnapshotOrdersTest {
             live -> built.add(SnapshotOrders.of(venue.view(), venue.symbols().of(1), live, null)));
 
         assertThat(built).hasSize(7).usingRecursiveFieldByFieldElementComparatorIgnoringFields("enteredNs", "changedNs")
-            .containsExactlyElementsOf(venue.seat(TRADER).liveOrders());
+            .containsExactlyElementsOf(venue.orderCache(TRADER).liveOrders());
     }
 
     @Test
@@ -62,7 +62,7 @@ class SnapshotOrdersTest {
         final ExchangeView venue = follow(directory, Stream.of(special("bid").limit(10_000),
             special(NAME).pegged(PegPrice.PRIMARY, -5)
                 .memo(new Memo().add(Memo.CL_ORD_ID, NAME).add(Memo.PARTIES, "|D3:x").bytes())));
-        final Order earlier = venue.seat(TRADER).order(NAME);
+        final Order earlier = venue.orderCache(TRADER).order(NAME);
         final List<Order> built = new ArrayList<>();
 
         venue.view().forEachOrder(live -> built.add(SnapshotOrders.of(venue.view(), earlier.symbol(), live, earlier)));

@@ -15,35 +15,35 @@ class SessionSendQueueTest implements RequestCallback {
 
     private final Batch batch = new Batch(null, 1);
     private final long mark = batch.nextMark();
-    private final SessionSendQueue lane = new SessionSendQueue(2, (request, reason) -> onFailed(reason, false));
+    private final SessionSendQueue queue = new SessionSendQueue(2, (request, reason) -> onFailed(reason, false));
     private int checks;
 
     @Test
     void shouldCheckOnlyWhileBoundAndAgainAfterAnotherGatewaysLogon() {
-        lane.add(request(1));
-        lane.add(request(2));
-        lane.send(batch, 0, true);
+        queue.add(request(1));
+        queue.add(request(2));
+        queue.send(batch, 0, true);
         assertThat(checks).isZero();
-        lane.onLogon(mark + 1, OWN, 0);
-        assertThat(lane.send(batch, 0, true)).as("the second waits for the first").isOne();
+        queue.onLogon(mark + 1, OWN, 0);
+        assertThat(queue.send(batch, 0, true)).as("the second waits for the first").isOne();
 
-        lane.onLogon(0, OTHER, 0);
-        lane.send(batch, 0, true);
-        lane.onLogon(mark + 2, OWN, 5);
-        assertThat(lane.send(batch, 0, true)).isOne();
+        queue.onLogon(0, OTHER, 0);
+        queue.send(batch, 0, true);
+        queue.onLogon(mark + 2, OWN, 5);
+        assertThat(queue.send(batch, 0, true)).isOne();
         assertThat(checks).isEqualTo(4);
     }
 
     @Test
     void shouldNotSendWhileARepeatedLogonIsInFlight() {
-        lane.add(request(1));
-        lane.send(batch, 0, true);
-        lane.send(batch, SECOND_NS, true);
-        lane.onLogon(mark + 1, OWN, 0);
-        assertThat(lane.send(batch, 2 * SECOND_NS - 1, true)).isZero();
+        queue.add(request(1));
+        queue.send(batch, 0, true);
+        queue.send(batch, SECOND_NS, true);
+        queue.onLogon(mark + 1, OWN, 0);
+        assertThat(queue.send(batch, 2 * SECOND_NS - 1, true)).isZero();
 
-        lane.onLogon(mark + 2, OWN, 1);
-        lane.send(batch, 2 * SECOND_NS, true);
+        queue.onLogon(mark + 2, OWN, 1);
+        queue.send(batch, 2 * SECOND_NS, true);
         assertThat(checks).isOne();
     }
 
