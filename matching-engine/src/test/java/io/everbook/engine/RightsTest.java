@@ -18,13 +18,13 @@ import java.util.stream.Stream;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * The manual's table of who may send what is the schema's, and what the engine answers.
+ * Checks the manual's table of roles against the schema and against the engine's responses.
  */
 class RightsTest {
     private static final Path ROOT = Path.of(System.getProperty("everbook.root"));
     private static final List<String> ROLES = List.of("TRADER", "RISK", "MARKET_OPS", "SYSTEM");
     private static final String TITLE = row("command", ROLES);
-    /** Of commands that are judged one by one. */
+    /** A batch has no row, because its commands are checked individually. */
     private static final String BATCH = "CommandBatch";
     private static final int COMMANDS = 100;
 
@@ -62,7 +62,7 @@ class RightsTest {
             return newest;
         }
         return newest.isEmpty() ? "version 1: " + first
-            : newest + " (version 1: " + (first.isEmpty() ? "nobody" : first) + ")";
+            : newest + " (version 1: " + (first.isEmpty() ? "none" : first) + ")";
     }
 
     private static String reach(final Element command, final String role, final int logicVersion) {
@@ -76,7 +76,7 @@ class RightsTest {
     }
 
     private static List<String> table() throws IOException {
-        final List<String> page = Files.readAllLines(ROOT.resolve("docs/reference/rules/README.md"));
+        final List<String> page = Files.readAllLines(ROOT.resolve("docs/reference/rules/commands-and-sessions.md"));
         assertThat(page).contains(TITLE);
         return page.subList(page.indexOf(TITLE) + 2, page.size()).stream().takeWhile(line -> !line.isEmpty()).toList();
     }

@@ -3,6 +3,7 @@ package io.everbook.engine;
 import io.everbook.api.AllocationPolicy;
 import io.everbook.api.ChangePolicy;
 import io.everbook.api.EverbookException;
+import io.everbook.engine.rules.Rule;
 import org.junit.jupiter.api.Test;
 
 import java.util.List;
@@ -21,6 +22,7 @@ class SitePoliciesTest {
     private final EngineRig rig = rigOf(BOTH);
 
     @Test
+    @Rule("POL-1")
     void shouldChangeWhereEverySiteHasThePolicy() {
         assertThat(change("NEW")).endsWith("UNKNOWN_TEMPLATE");
         for (int member = 0; member < 3; member++) {

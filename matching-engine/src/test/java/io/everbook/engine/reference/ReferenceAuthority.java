@@ -3,7 +3,7 @@ package io.everbook.engine.reference;
 import io.everbook.protocol.Reason;
 
 /**
- * Who may do what, to whom (design rule 18, section 11).
+ * Who may do what, to whom (design rule 18).
  */
 final class ReferenceAuthority {
     private final ReferenceState state;

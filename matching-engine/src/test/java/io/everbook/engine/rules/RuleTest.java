@@ -7,31 +7,52 @@ import org.junit.jupiter.api.Test;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * The manual names the engine's rules by their ids; each has a test that carries it, and no test carries another.
+ * Checks that the manual's index of rules, its section headings and the tests all use the same rule ids.
  */
 class RuleTest {
+    private static final Path RULES = Path.of(System.getProperty("everbook.root"), "docs", "reference", "rules");
     private static final Pattern ID = Pattern.compile("\\b[A-Z]{2,3}-\\d\\b");
 
     @Test
     void shouldHaveATestForEachRule() throws IOException {
-        final Set<String> listed = new TreeSet<>();
-        Files.readAllLines(Path.of(System.getProperty("everbook.root"), "docs", "reference/rules/README.md")).stream()
-            .filter(line -> line.startsWith("|"))
-            .forEach(line -> ID.matcher(line).results().forEach(id -> listed.add(id.group())));
         final Set<String> tested = new TreeSet<>();
         new ClassFileImporter().importPackages(
             "io.everbook.engine", "io.everbook.feed", "io.everbook.outcome").stream()
             .flatMap(type -> type.getMethods().stream()).filter(method -> method.isAnnotatedWith(Rule.class))
             .filter(method -> isTest(method)).forEach(method ->
                 tested.addAll(Set.of(method.getAnnotationOfType(Rule.class).value())));
-        assertThat(tested).isEqualTo(listed).hasSizeGreaterThan(50);
+        assertThat(tested).isEqualTo(indexed()).hasSizeGreaterThan(50);
+    }
+
+    @Test
+    void shouldHaveOneSectionForEachRule() throws IOException {
+        final List<String> described = new ArrayList<>();
+        try (Stream<Path> pages = Files.list(RULES)) {
+            for (final Path page : pages.toList()) {
+                described.addAll(ids(page, "#"));
+            }
+        }
+        assertThat(described).containsExactlyInAnyOrderElementsOf(indexed());
+    }
+
+    private static Set<String> indexed() throws IOException {
+        return new TreeSet<>(ids(RULES.resolve("README.md"), "|"));
+    }
+
+    private static List<String> ids(final Path page, final String linePrefix) throws IOException {
+        return Files.readAllLines(page).stream().filter(line -> line.startsWith(linePrefix))
+            .flatMap(line -> ID.matcher(line).results()).map(MatchResult::group).toList();
     }
 
     private static boolean isTest(final JavaMethod method) {
