@@ -36,6 +36,7 @@
     <module>api</module>
     <module>matching-engine</module>
     <module>replication</module>
+    <module>examples</module>
     <module>jmh</module>
   </modules>
 
@@ -313,7 +314,7 @@
               <arg>-Werror</arg>
               <arg>-Xdoclint:all/protected</arg>
               <!-- No program calls the rooms of the engine or a site's doors: one line says there what a reader needs, without tags. -->
-              <arg>-Xdoclint/package:-io.everbook.protocol,-io.everbook.engine.command,-io.everbook.engine.policy,-io.everbook.engine.partition,-io.everbook.engine.event,-io.everbook.engine.trade,-io.everbook.engine.order,-io.everbook.engine.gate,-io.everbook.engine.phase,-io.everbook.engine.admin,-io.everbook.engine.snapshot,-io.everbook.engine.access,-io.everbook.site.*,-io.everbook.client.*,-io.everbook.gateway.*</arg>
+              <arg>-Xdoclint/package:-io.everbook.protocol,-io.everbook.examples,-io.everbook.engine.command,-io.everbook.engine.policy,-io.everbook.engine.partition,-io.everbook.engine.event,-io.everbook.engine.trade,-io.everbook.engine.order,-io.everbook.engine.gate,-io.everbook.engine.phase,-io.everbook.engine.admin,-io.everbook.engine.snapshot,-io.everbook.engine.access,-io.everbook.site.*,-io.everbook.client.*,-io.everbook.gateway.*</arg>
             </compilerArgs>
             <testCompilerArgument>-Xdoclint:none</testCompilerArgument>
           </configuration>

@@ -1,12 +1,12 @@
-package io.everbook.embedded;
+package io.everbook.examples;
 
 import io.everbook.api.AdjustBalance;
 import io.everbook.api.ChangePolicy;
 import io.everbook.api.EventListener;
 import io.everbook.api.EverbookException;
 import io.everbook.api.NewOrder;
-import io.everbook.api.RiskPolicy;
 import io.everbook.api.TradingSession;
+import io.everbook.embedded.EmbeddedExchange;
 import io.everbook.protocol.CommandRejectedDecoder;
 import io.everbook.protocol.Reason;
 import io.everbook.protocol.Side;
@@ -15,9 +15,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-import java.io.IOException;
-import java.lang.reflect.InvocationTargetException;
-import java.net.URLClassLoader;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,7 +23,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /**
- * The margin exchange of the manual, from the very file that the manual names.
+ * Trades on the margin exchange, changes its policy and liquidates an account.
  */
 @Timeout(120)
 class MarginExchangeTest {
@@ -35,19 +32,16 @@ class MarginExchangeTest {
     @TempDir
     private Path directory;
     private final List<Reason> refused = new ArrayList<>();
-    private URLClassLoader loader;
-    private Class<?> manual;
     private EmbeddedExchange exchange;
     private long ids;
 
     @AfterEach
-    void close() throws IOException {
+    void close() {
         exchange.close();
-        loader.close();
     }
 
     @Test
-    void shouldCoverWhatAllOpenOrdersCanComeTo() throws Exception {
+    void shouldCoverWhatAllOpenOrdersCanComeTo() {
         open();
         order(3, Side.SELL, 10);
         order(2, Side.BUY, 10);
@@ -64,7 +58,7 @@ class MarginExchangeTest {
     }
 
     @Test
-    void shouldChangeTheMarginAtASequenceAndComputeTheJournalAgainWithBoth() throws Exception {
+    void shouldChangeTheMarginAtASequenceAndComputeTheJournalAgainWithBoth() {
         open();
         order(3, Side.SELL, 60);
         order(2, Side.BUY, 60);
@@ -86,9 +80,9 @@ class MarginExchangeTest {
     }
 
     @Test
-    void shouldStopAtTheCreditBetweenTwoAccounts() throws Exception {
+    void shouldStopAtTheCreditBetweenTwoAccounts() {
         open();
-        call("define", exchange, new int[] {4});
+        MarginExchange.define(exchange, 4);
         for (int i = 0; i < 2; i++) {
             order(3, Side.SELL, 100);
             order(2, Side.BUY, 100);
@@ -106,45 +100,32 @@ class MarginExchangeTest {
     }
 
     @Test
-    void shouldCloseThePositionOfAnAccountThatIsShort() throws Exception {
+    void shouldCloseThePositionOfAnAccountThatIsUnderMargined() {
         open();
         order(3, Side.SELL, 50);
         order(2, Side.BUY, 50);
         order(3, Side.BUY, 50);
-        call("liquidate", exchange, 2);
+        MarginExchange.liquidate(exchange, 2);
         assertThat(position(2)).isEqualTo(50);
 
         submit(OPERATOR).submit(new AdjustBalance().account(2).asset(1).withdraw(600));
         submit(OPERATOR).submit(new ChangePolicy().risk("DOUBLE"));
-        call("liquidate", exchange, 2);
+        MarginExchange.liquidate(exchange, 2);
         assertThat(position(2)).isZero();
     }
 
-    private void open() throws Exception {
-        loader = Manual.compile("MarginExchange", directory);
-        manual = loader.loadClass("MarginExchange");
-        exchange = (EmbeddedExchange) call("open", directory.resolve("exchange"));
-        call("define", exchange, new int[] {2, 3});
+    private void open() {
+        exchange = MarginExchange.open(directory.resolve("exchange"));
+        MarginExchange.define(exchange, 2, 3);
     }
 
-    private void reopen() throws Exception {
+    private void reopen() {
         exchange.close();
-        exchange = (EmbeddedExchange) call("open", directory.resolve("exchange"));
+        exchange = MarginExchange.open(directory.resolve("exchange"));
     }
 
-    private Object call(final String name, final Object... arguments) throws Exception {
-        for (final var method : manual.getMethods()) {
-            if (method.getName().equals(name)) {
-                return method.invoke(null, arguments);
-            }
-        }
-        throw new AssertionError(name);
-    }
-
-    private long position(final int account) throws IllegalAccessException, InvocationTargetException,
-        NoSuchMethodException {
-        final RiskPolicy policy = exchange.riskPolicy();
-        return (long) policy.getClass().getMethod("position", int.class).invoke(policy, account);
+    private long position(final int account) {
+        return ((MarginExchange.Margin) exchange.riskPolicy()).position(account);
     }
 
     private void order(final int session, final Side side, final long quantity) {

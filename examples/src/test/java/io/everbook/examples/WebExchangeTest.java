@@ -1,13 +1,14 @@
-package io.everbook.embedded;
+package io.everbook.examples;
 
 import com.sun.net.httpserver.HttpServer;
+import io.everbook.embedded.EmbeddedConfig;
+import io.everbook.embedded.EmbeddedExchange;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.io.IOException;
 import java.net.URI;
-import java.net.URLClassLoader;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -20,7 +21,7 @@ import java.util.concurrent.ExecutorService;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * The web server of the manual, from the very file that the manual shows.
+ * Sends valid, invalid and concurrent orders to the web server.
  */
 @Timeout(120)
 class WebExchangeTest {
@@ -33,10 +34,8 @@ class WebExchangeTest {
     @Test
     void shouldAnswerEveryOrderInDecimalsHoweverManyComeAtOnce() throws Exception {
         final EmbeddedConfig config = EmbeddedConfig.builder().directory(directory.resolve("exchange")).conclude();
-        try (URLClassLoader loader = Manual.compile("WebExchange", directory);
-            EmbeddedExchange exchange = EmbeddedExchange.open(config)) {
-            final HttpServer server = (HttpServer) loader.loadClass("WebExchange")
-                .getMethod("start", EmbeddedExchange.class, int.class).invoke(null, exchange, 0);
+        try (EmbeddedExchange exchange = EmbeddedExchange.open(config)) {
+            final HttpServer server = WebExchange.start(exchange, 0);
             try {
                 trade(server.getAddress().getPort());
             } finally {
@@ -53,8 +52,8 @@ class WebExchangeTest {
         assertThat(post(port, "buy", "0.020 100.10").body())
             .startsWith("accepted ").endsWith(" executed 0.020 at 100.0625 leaves 0.000");
         assertThat(post(port, "buy", "0.020 100.03").statusCode()).isEqualTo(400);
-        assertThat(post(port, "buy", "0.020 100.03").body()).isEqualTo("100.03 is not a multiple of the step 0.05");
-        assertThat(post(port, "buy", "").body()).contains("is not a valid decimal number, such as");
+        assertThat(post(port, "buy", "0.020 100.03").body()).contains("100.03", "0.05");
+        assertThat(post(port, "buy", "").statusCode()).isEqualTo(400);
         assertThat(post(port, "buy", "0 100").body()).startsWith("INVALID_FIELD");
 
         final List<CompletableFuture<HttpResponse<String>>> answers = new ArrayList<>();

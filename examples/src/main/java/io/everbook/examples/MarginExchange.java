@@ -1,31 +1,54 @@
-import io.everbook.api.*;
-import io.everbook.embedded.*;
+package io.everbook.examples;
+
+import io.everbook.api.AdjustBalance;
+import io.everbook.api.Balances;
+import io.everbook.api.ChangeInstrumentRules;
+import io.everbook.api.ChangeSession;
+import io.everbook.api.DefineAccount;
+import io.everbook.api.DefineInstrument;
+import io.everbook.api.DefineParticipant;
+import io.everbook.api.DefineSession;
+import io.everbook.api.EventListener;
+import io.everbook.api.MassCancel;
+import io.everbook.api.NewOrder;
+import io.everbook.api.RiskOrder;
+import io.everbook.api.RiskPolicy;
+import io.everbook.api.TradingSession;
+import io.everbook.embedded.EmbeddedConfig;
+import io.everbook.embedded.EmbeddedExchange;
 import io.everbook.engine.EngineConfig;
-import io.everbook.protocol.*;
+import io.everbook.protocol.Reason;
+import io.everbook.protocol.Side;
+
 import java.nio.file.Path;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 
 /** An exchange for one future, bought and sold on margin. */
-public class MarginExchange {
+public final class MarginExchange {
     static final int USD = 1;
     static final int GOLD = 2;
     static final int FUTURE = 7;
     static final int ACCOUNTS = 64;
 
+    private MarginExchange() {
+    }
+
     /**
-     * An order needs the initial margin of the largest position that it, with all that is open beside it, can come to;
-     * one that closes needs none. A position ties up the maintenance margin. Two accounts trade with each other up to a
-     * credit. Gains and losses come by AdjustBalance.
+     * Requires initial margin for the largest position that an order and the account's other open orders could create.
+     * An order that only closes a position needs no margin. Each position reserves maintenance margin, and a credit
+     * limit caps the net quantity traded between any two accounts. The operator books profit and loss with
+     * AdjustBalance.
      */
-    public static class Margin implements RiskPolicy {
+    public static final class Margin implements RiskPolicy {
         private final Balances balances;
         private final long initial;
         private final long maintenance;
         private final long credit;
         private final long[] positions = new long[ACCOUNTS];
         private final long[] boughtFrom = new long[ACCOUNTS * ACCOUNTS];
-        /** Both margins are of a unit, and the credit is in units. */
+
+        /** Both margins are amounts of USD per quantity unit. The credit limit is in quantity units. */
         public Margin(Balances balances, long initial, long maintenance, long credit) {
             this.balances = balances;
             this.initial = initial;
@@ -33,12 +56,13 @@ public class MarginExchange {
             this.credit = credit;
         }
 
+        /** Returns the position of an account, which is negative if the account is short. */
         public long position(int account) {
             return positions[account];
         }
 
-        /** Whether the account has less than its position asks for. */
-        public boolean isShort(int account) {
+        /** Returns whether the account's balance is below the maintenance margin of its position. */
+        public boolean isUnderMargined(int account) {
             return balances.balance(account, USD) < Math.abs(positions[account]) * maintenance;
         }
 
@@ -101,7 +125,7 @@ public class MarginExchange {
             }
         }
 
-        /** From a snapshot, or from the policy with the rates before. */
+        /** Restores the state from a snapshot, or takes it over from the previous policy when the margins change. */
         @Override
         public void read(LongSupplier in) {
             long change = maintenance - in.getAsLong();
@@ -115,14 +139,14 @@ public class MarginExchange {
         }
     }
 
-    /** The exchange of a directory; the operator doubles the margins with {@code new ChangePolicy().risk("DOUBLE")}. */
+    /** Opens the exchange. The operator can double the margins with {@code new ChangePolicy().risk("DOUBLE")}. */
     public static EmbeddedExchange open(Path directory) {
         return EmbeddedExchange.open(EmbeddedConfig.builder().directory(directory).engine(EngineConfig.builder()
             .risk("SINGLE", balances -> new Margin(balances, 10, 8, 200))
             .laterRisk("DOUBLE", balances -> new Margin(balances, 20, 16, 200)).conclude()).conclude());
     }
 
-    /** Accounts have the numbers of their sessions. */
+    /** Defines the future, and for each id a participant, a session and a funded account. */
     public static void define(EmbeddedExchange exchange, int... sessions) {
         TradingSession operator = exchange.logon(1, new EventListener() { });
         operator.submit(new DefineInstrument().instrument(FUTURE).tickSize(1).lotSize(1));
@@ -136,10 +160,10 @@ public class MarginExchange {
         }
     }
 
-    /** Takes over the session of an account that is short, cancels its orders and closes its position. */
+    /** If the account is under-margined, takes over its session, cancels its orders and closes its position. */
     public static void liquidate(EmbeddedExchange exchange, int account) {
         Margin margin = (Margin) exchange.riskPolicy();
-        if (margin.isShort(account)) {
+        if (margin.isUnderMargined(account)) {
             TradingSession session = exchange.logon(account, new EventListener() { });
             session.submit(new MassCancel());
             long position = margin.position(account);

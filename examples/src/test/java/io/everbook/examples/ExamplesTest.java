@@ -1,0 +1,105 @@
+package io.everbook.examples;
+
+import io.everbook.engine.EngineConfig;
+import io.everbook.gateway.sandbox.SandboxExchange;
+import io.everbook.gateway.sandbox.SandboxMarket;
+import io.everbook.publish.Readers;
+import io.everbook.publish.ReadersConfig;
+import io.everbook.site.ReaderKind;
+import io.everbook.site.access.NewKey;
+import io.everbook.testkit.PolicyCheck;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** Runs the examples that need no cluster, and checks the output that the manual quotes. */
+@Timeout(120)
+class ExamplesTest {
+    private static final Path ROOT = Path.of(System.getProperty("everbook.root"));
+
+    @TempDir
+    private Path directory;
+
+    @Test
+    void shouldTradeAndRecoverTheBook() throws Exception {
+        assertQuoted("start/embed.md", Output.of(FirstTrade::main, directory),
+            "BUY 20 at 10005", "SELL 20 at 10005", "left at the best offer: 10");
+        assertThat(Output.of(FirstTrade::main, directory)).containsExactly("left at the best offer: 10");
+    }
+
+    @Test
+    void shouldRejectTheOrderThatExceedsTheExposureLimit() throws Exception {
+        assertQuoted("integrate/policies.md", Output.of(ExposureLimit::main, directory),
+            "buy 60: accepted", "buy 50: RISK_REFUSED", "buy 40: accepted");
+    }
+
+    @Test
+    void shouldFindTheFeePolicyByName() {
+        new PolicyCheck(EngineConfig.builder().spotRisk().namedPolicy("fees", "MIN5").conclude()).commands(500).run();
+        assertThat(new MinimumFee().fees().fee(1_000, 100)).isEqualTo(5);
+        assertThat(new MinimumFee().fees().fee(1_000, 100_000)).isEqualTo(100);
+    }
+
+    @Test
+    void shouldPrintEachTradeOfTheJournalOnce() throws Exception {
+        Output.of(FirstTrade::main, directory);
+        final Path journal = directory.resolve("journal");
+
+        assertQuoted("integrate/feeds.md", Output.of(JournalTrades::main, journal), "trade 1: 20 at 10005");
+        assertThat(Output.of(JournalTrades::main, journal)).isEmpty();
+    }
+
+    @Test
+    void shouldLookUpAnOrder() throws Exception {
+        Output.of(FirstTrade::main, directory);
+
+        assertQuoted("integrate/feeds.md", Output.of(OrderLookup::main, directory, 8), "PARTIALLY_FILLED 20 of 30");
+    }
+
+    @Test
+    void shouldPrintBestPricesUntilTheFeedStops() throws Exception {
+        Output.of(FirstTrade::main, directory);
+        final String driver = directory.resolve("driver").toString();
+        final Readers readers = Readers.launch(ReadersConfig.builder().kinds(Set.of(ReaderKind.MARKET_DATA))
+            .journal(directory.resolve("journal")).directory(directory.resolve("readers")).aeronDirectory(driver)
+            .conclude());
+        try (Output output = new Output()) {
+            final CompletableFuture<Void> program = output.start(BestPrices::main, driver);
+            try (readers) {
+                output.await(program, "instrument 7: bid none, offer 10005");
+            }
+            // The subscriber either becomes stale or throws because the media driver has gone.
+            program.exceptionally(failure -> null).get();
+        }
+    }
+
+    @Test
+    void shouldTradeThroughAGatewayByFixAndJson() throws Exception {
+        try (SandboxExchange exchange = new SandboxExchange(
+            directory, SandboxMarket.doors(directory.resolve("gateway"), 0, 0), System.err::println)) {
+            final Path key = Files.writeString(directory.resolve("2.pem"), exchange.addTrader(2).pem());
+            final NewKey password = NewKey.secret();
+            exchange.administer(SandboxMarket.key(2, SandboxMarket.PASSWORD, password));
+
+            assertThat(Output.of(FixOrder::main, exchange.gateway().fixPort(), password.own(), directory.resolve("s")))
+                .singleElement().asString().contains("|35=8|", "|150=0|", "|55=BTC/USDT|");
+            assertThat(Output.of(JsonOrder::main, "http://127.0.0.1:" + exchange.gateway().jsonPort(), key))
+                .satisfiesExactly(placed -> assertThat(placed).contains("\"status\":\"NEW\""),
+                    cancelled -> assertThat(cancelled).contains("\"status\":\"CANCELED\""));
+        }
+    }
+
+    private static void assertQuoted(final String page, final List<String> printed, final String... expected) {
+        assertThat(printed).containsExactly(expected);
+        assertThat(ROOT.resolve("docs").resolve(page)).content(UTF_8).contains(expected);
+    }
+}
