@@ -5,10 +5,10 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>io.everbook</groupId>
   <artifactId>everbook</artifactId>
-  <version>0.1.0-SNAPSHOT</version>
+  <version>0.2.0</version>
   <packaging>pom</packaging>
   <name>Everbook</name>
-  <description>The exchange core that outlives its cloud.</description>
+  <description>An embeddable matching engine with a journal, replicated across sites with Aeron Cluster.</description>
   <licenses>
     <license>
       <name>Apache-2.0</name>
@@ -44,21 +44,25 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
     <maven.compiler.release>17</maven.compiler.release>
-    <!-- The address of the repository that a release is made from; mvn deploy -Dscm.url=… names it. -->
+    <!-- The URL of the source repository. Set it for a release with mvn deploy -Dscm.url=URL. -->
     <scm.url/>
-    <!-- The libraries say false: they alone are installed and deployed, with sources, Javadoc and list of parts. -->
+    <!-- Published modules set this to false. Only they are installed and deployed, with sources, Javadoc and an SBOM. -->
     <unpublished>true</unpublished>
     <maven.install.skip>${unpublished}</maven.install.skip>
     <maven.deploy.skip>${unpublished}</maven.deploy.skip>
     <maven.source.skip>${unpublished}</maven.source.skip>
     <maven.javadoc.skip>${unpublished}</maven.javadoc.skip>
     <cyclonedx.skip>${unpublished}</cyclonedx.skip>
+    <!-- Published modules set the phase to install. They then also install a pom that redirects 0.1.0-SNAPSHOT, the
+         version of earlier releases, to this version. -->
+    <relocation.phase>none</relocation.phase>
+    <relocation.pom>library.xml</relocation.pom>
 
     <aeron.version>1.51.0</aeron.version>
     <agrona.version>2.4.1</agrona.version>
     <sbe.version>1.38.1</sbe.version>
     <chronicle.bom.version>2026.18</chronicle.bom.version>
-    <!-- The one that the Chronicle of the bill of materials above brings. -->
+    <!-- Must equal the version that the Chronicle libraries depend on. -->
     <jnr-ffi.version>2.2.15</jnr-ffi.version>
     <slf4j.version>2.0.18</slf4j.version>
     <picocli.version>4.7.7</picocli.version>
@@ -77,22 +81,22 @@
     <checkstyle.version>12.3.1</checkstyle.version>
     <pitest.version>1.30.2</pitest.version>
 
-    <!-- The one list of packages that the libraries below need at run time. The tests, the manifest of the runnable
-         jar, the start-up check and the manual's text are all made from it or held against it by a test. -->
+    <!-- The JDK packages that Agrona and Chronicle access at run time. The test flags and the jar's manifest are
+         generated from these lists. Tests compare the start-up check and the manual with them. -->
     <jvm.opens>java.base/java.lang java.base/java.lang.reflect java.base/java.util.zip java.base/jdk.internal.misc</jvm.opens>
     <jvm.exports>java.base/jdk.internal.ref java.base/sun.nio.ch jdk.compiler/com.sun.tools.javac.file</jvm.exports>
     <jvm.other>-Dchronicle.analytics.disable=true -Dchronicle.announcer.disable=true</jvm.other>
-    <!-- What JDK 24 and later want in addition, and the same where the build runs on one; empty before. -->
+    <!-- Additional flags for JDK 24 and later. A profile copies them to jvm.flags.newer when the build runs on such a JDK. -->
     <jvm.newer>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</jvm.newer>
     <jvm.flags.newer/>
-    <!-- What the launcher adds, and whoever runs an exchange may: the engine needs no collector that works beside it, and
-         checks what it reads itself. With room for its classes, a site that starts isn't collected whole because of them.
-         Tests do without, so that Agrona's checks find what ours miss. -->
+    <!-- Performance flags that the launcher sets. The engine validates its own input and needs no concurrent garbage
+         collector. The metaspace size avoids a full GC during start-up. Tests run without these flags, so that Agrona's
+         bounds checks can find missing validation. -->
     <jvm.production>-Dagrona.disable.bounds.checks=true -XX:+UseSerialGC -XX:MetaspaceSize=128m</jvm.production>
-    <!-- The launchers' alone. Trials keep the histories of their clients. Collected often, they are copied a little at a
-         time, and a heap that begins large is never collected whole: either paused the clients for longer than sites wait. -->
+    <!-- Heap flags for the launcher scripts. Verification runs keep their clients' histories in memory. A small young
+         generation and a large initial heap keep the clients' GC pauses shorter than the sites' timeouts. -->
     <jvm.heap>-Xmn32m -XX:InitialRAMPercentage=12</jvm.heap>
-    <!-- For the command site. A collection stops a site for as long as it copies, and a small nursery holds little. -->
+    <!-- For the site command. A small young generation keeps GC pauses short. -->
     <jvm.site>-Xmn8m</jvm.site>
     <argLine/>
     <!-- The tests to run, as an expression over the tags of io.everbook.testing.Suite. The default is the fast suite. -->
@@ -220,7 +224,7 @@
         <artifactId>prometheus-metrics-core</artifactId>
         <version>${prometheus.version}</version>
       </dependency>
-      <!-- Text is the one format served: that of protobuf is 2 MB of classes. -->
+      <!-- Only the text format is served. The protobuf format would add 2 MB of classes. -->
       <dependency>
         <groupId>io.prometheus</groupId>
         <artifactId>prometheus-metrics-exporter-httpserver</artifactId>
@@ -285,7 +289,7 @@
           <artifactId>pitest-maven</artifactId>
           <version>${pitest.version}</version>
           <configuration>
-            <!-- The engine's pom says what is mutated. -->
+            <!-- Mutation testing is enabled and configured in the engine's pom. -->
             <skip>true</skip>
           </configuration>
         </plugin>
@@ -309,11 +313,11 @@
             <parameters>true</parameters>
             <showWarnings>true</showWarnings>
             <compilerArgs>
-              <!-- path is left out: manifests of OpenHFT's jars carry dead Class-Path entries. -->
+              <!-- The path check is off because the manifests of OpenHFT's jars have invalid Class-Path entries. -->
               <arg>-Xlint:all,-path</arg>
               <arg>-Werror</arg>
               <arg>-Xdoclint:all/protected</arg>
-              <!-- No program calls the rooms of the engine or a site's doors: one line says there what a reader needs, without tags. -->
+              <!-- Generated code, examples and internal packages do not need complete Javadoc tags. -->
               <arg>-Xdoclint/package:-io.everbook.protocol,-io.everbook.examples,-io.everbook.engine.command,-io.everbook.engine.policy,-io.everbook.engine.partition,-io.everbook.engine.event,-io.everbook.engine.trade,-io.everbook.engine.order,-io.everbook.engine.gate,-io.everbook.engine.phase,-io.everbook.engine.admin,-io.everbook.engine.snapshot,-io.everbook.engine.access,-io.everbook.site.*,-io.everbook.client.*,-io.everbook.gateway.*</arg>
             </compilerArgs>
             <testCompilerArgument>-Xdoclint:none</testCompilerArgument>
@@ -323,8 +327,8 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.6.1</version>
           <configuration>
-            <!-- With assertions on, each queue of Chronicle's that is opened would look through all that ever were.
-                 Unless a JVM may attach to itself, the fuzzer starts a second one to load its agent. -->
+            <!-- With assertions on, Chronicle's orphan tracking scans all earlier queues whenever a queue is opened.
+                 Without allowAttachSelf, the fuzzer starts a second JVM to load its agent. -->
             <argLine>@{argLine} ${jvm.flags.opens} ${jvm.flags.exports} ${jvm.other} ${jvm.flags.newer} -Ddisable.ctl.orphan.tracking=true -Djdk.attach.allowAttachSelf=true</argLine>
             <groups>${everbook.suite}</groups>
             <trimStackTrace>false</trimStackTrace>
@@ -403,7 +407,7 @@
           </execution>
         </executions>
       </plugin>
-      <!-- What is published stands for itself: versions filled in, and no parent to fetch. -->
+      <!-- Published poms are self-contained: they have resolved versions and no parent. -->
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>flatten-maven-plugin</artifactId>
@@ -420,6 +424,44 @@
             <goals>
               <goal>flatten</goal>
             </goals>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <artifactId>maven-resources-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>write-relocation</id>
+            <phase>package</phase>
+            <goals>
+              <goal>copy-resources</goal>
+            </goals>
+            <configuration>
+              <skip>${unpublished}</skip>
+              <outputDirectory>${project.build.directory}/relocation</outputDirectory>
+              <resources>
+                <resource>
+                  <directory>${maven.multiModuleProjectDirectory}/.mvn/relocation</directory>
+                  <filtering>true</filtering>
+                </resource>
+              </resources>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <artifactId>maven-install-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>install-relocation</id>
+            <phase>${relocation.phase}</phase>
+            <goals>
+              <goal>install-file</goal>
+            </goals>
+            <configuration>
+              <file>${project.build.directory}/relocation/${relocation.pom}</file>
+              <pomFile>${project.build.directory}/relocation/${relocation.pom}</pomFile>
+            </configuration>
           </execution>
         </executions>
       </plugin>
@@ -509,7 +551,7 @@
         <everbook.full>true</everbook.full>
       </properties>
     </profile>
-    <!-- Adds Javadoc and a list of parts to what is published. Both are slow, and the list needs the network. -->
+    <!-- Adds Javadoc and an SBOM to the published modules. Both are slow, and the SBOM needs network access. -->
     <profile>
       <id>publish</id>
       <activation>
@@ -519,10 +561,45 @@
       </activation>
       <build>
         <plugins>
+          <!-- Javadoc reads a copy of the supported packages, in which each @Internal declaration is tagged @hidden. -->
+          <plugin>
+            <artifactId>maven-antrun-plugin</artifactId>
+            <version>3.1.0</version>
+            <executions>
+              <execution>
+                <id>supported-sources</id>
+                <phase>package</phase>
+                <goals>
+                  <goal>run</goal>
+                </goals>
+                <configuration>
+                  <skip>${unpublished}</skip>
+                  <target>
+                    <delete dir="${project.build.directory}/supported-sources"/>
+                    <delete dir="${project.build.directory}/reports/apidocs"/>
+                    <delete file="${project.build.directory}/maven-javadoc-plugin-stale-data.txt"/>
+                    <copy todir="${project.build.directory}/supported-sources" encoding="UTF-8">
+                      <fileset dir="src/main/java" erroronmissingdir="false" includes="io/everbook/*/*.java"
+                               excludes="io/everbook/cli/ io/everbook/files/ io/everbook/logging/"/>
+                      <fileset dir="src/main/java" erroronmissingdir="false" includes="io/everbook/cli/Everbook.java"/>
+                      <fileset dir="${project.build.directory}/generated-sources/sbe" erroronmissingdir="false"
+                               includes="io/everbook/protocol/*.java"/>
+                      <filterchain>
+                        <replaceregex pattern="^\s*@Internal$" replace="/** @hidden */"/>
+                      </filterchain>
+                    </copy>
+                  </target>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
           <plugin>
             <artifactId>maven-javadoc-plugin</artifactId>
             <version>3.12.0</version>
             <configuration>
+              <sourcepath>${project.build.directory}/supported-sources</sourcepath>
+              <legacyMode>true</legacyMode>
+              <use>false</use>
               <quiet>true</quiet>
               <!-- The compiler has checked the comments. -->
               <doclint>none</doclint>
@@ -545,12 +622,12 @@
             <version>2.9.1</version>
             <configuration>
               <outputFormat>json</outputFormat>
-              <!-- The same release has the same list. -->
+              <!-- Keeps the SBOM reproducible. -->
               <includeBomSerialNumber>false</includeBomSerialNumber>
             </configuration>
             <executions>
               <execution>
-                <id>parts</id>
+                <id>sbom</id>
                 <phase>verify</phase>
                 <goals>
                   <goal>makeBom</goal>

@@ -129,8 +129,8 @@ skipped_tests() {
         }' {} +
 }
 
-# Runs a command of Everbook as root within a time limit in seconds, and leaves its JSON report in $work/report.
-# The exit code is ignored, because it combines correctness and timing; the callers judge the report.
+# Runs a command of Everbook as root within a timeout in seconds, and leaves its JSON report in $work/report.
+# The exit code is ignored, because it combines correctness and timing; the callers check the report.
 report_of() {
     local seconds=$1
     shift

@@ -40,7 +40,7 @@
     <module name="ParameterNumber">
       <property name="max" value="9"/>
       <property name="ignoreOverriddenMethods" value="true"/>
-      <!-- What programs of an earlier release call, such as the constructor of a record that has grown. -->
+      <!-- Exempts signatures kept for compatibility, such as the old constructor of a record that has grown. -->
       <property name="ignoreAnnotatedBy" value="Deprecated"/>
     </module>
     <module name="TypeName"/>

@@ -5,15 +5,16 @@
   <parent>
     <groupId>io.everbook</groupId>
     <artifactId>everbook</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>0.2.0</version>
   </parent>
   <artifactId>everbook-api</artifactId>
   <name>Everbook API</name>
-  <description>What an embedder calls and an integrator implements, and the codecs of the one SBE schema.</description>
+  <description>Commands, event listeners, policy interfaces and the codecs generated from the SBE schema.</description>
 
   <properties>
     <module.name>io.everbook.api</module.name>
     <unpublished>false</unpublished>
+    <relocation.phase>install</relocation.phase>
   </properties>
 
   <dependencies>
@@ -39,7 +40,7 @@
         <directory>src/main/resources</directory>
         <filtering>true</filtering>
       </resource>
-      <!-- The schema itself, for whoever decodes messages by it at run time or makes codecs of another language. -->
+      <!-- The jar includes the schema, for decoding at run time and for generating codecs in other languages. -->
       <resource>
         <directory>src/main/sbe</directory>
         <targetPath>io/everbook/protocol</targetPath>

@@ -5,7 +5,7 @@
   <parent>
     <groupId>io.everbook</groupId>
     <artifactId>everbook</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>0.2.0</version>
   </parent>
   <artifactId>everbook-bom</artifactId>
   <packaging>pom</packaging>
@@ -14,6 +14,8 @@
 
   <properties>
     <unpublished>false</unpublished>
+    <relocation.phase>install</relocation.phase>
+    <relocation.pom>bom.xml</relocation.pom>
     <cyclonedx.skip>true</cyclonedx.skip>
   </properties>
 

@@ -5,7 +5,7 @@
   <parent>
     <groupId>io.everbook</groupId>
     <artifactId>everbook</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>0.2.0</version>
   </parent>
   <artifactId>everbook-jmh</artifactId>
   <name>Everbook Benchmarks</name>
@@ -39,7 +39,7 @@
       <groupId>exchange.core2</groupId>
       <artifactId>exchange-core</artifactId>
       <version>${exchange-core.version}</version>
-      <!-- Its books need none of what its pipeline does. -->
+      <!-- Only the order books are measured, and they do not need these dependencies. -->
       <exclusions>
         <exclusion>
           <groupId>*</groupId>
@@ -109,7 +109,7 @@
           </execution>
         </executions>
       </plugin>
-      <!-- Runs by itself, with the peers' libraries, which no other jar of ours carries. -->
+      <!-- A runnable jar. It is the only jar that contains the engines that Everbook is compared with. -->
       <plugin>
         <artifactId>maven-shade-plugin</artifactId>
         <executions>

@@ -5,16 +5,17 @@
   <parent>
     <groupId>io.everbook</groupId>
     <artifactId>everbook</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>0.2.0</version>
   </parent>
   <artifactId>everbook-matching-engine</artifactId>
   <name>Everbook Matching Engine</name>
-  <description>The deterministic engine, its journal, and the exchange of one process.</description>
+  <description>The deterministic matching engine, its journal and feeds, and the embedded exchange.</description>
 
   <properties>
     <module.name>io.everbook.engine</module.name>
     <unpublished>false</unpublished>
-    <!-- Test classes in two processes; those of the replication run one after another, since sites measure time. -->
+    <relocation.phase>install</relocation.phase>
+    <!-- Tests run in two JVMs here. The replication modules use one, because sites are sensitive to timing. -->
     <forkCount>2</forkCount>
     <pitest-junit5.version>1.2.3</pitest-junit5.version>
   </properties>
@@ -104,7 +105,7 @@
           </execution>
         </executions>
       </plugin>
-      <!-- What the tests of sites use too. -->
+      <!-- Fixtures that the tests of the site module also use. -->
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>build-helper-maven-plugin</artifactId>
@@ -123,7 +124,7 @@
           </execution>
         </executions>
       </plugin>
-      <!-- Many of the tests wait for processes and disks; those of the outcomes longest, so they begin. -->
+      <!-- Many tests wait for processes and disks. The outcome tests take longest, so they run first. -->
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>

@@ -5,12 +5,12 @@
   <parent>
     <groupId>io.everbook</groupId>
     <artifactId>everbook</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>0.2.0</version>
   </parent>
   <artifactId>everbook-replication-parent</artifactId>
   <packaging>pom</packaging>
   <name>Everbook Replication</name>
-  <description>What clients, sites, operators and rehearsals need of several sites.</description>
+  <description>The parent of the modules for a replicated exchange.</description>
 
   <modules>
     <module>client</module>
@@ -22,7 +22,7 @@
   </modules>
 
   <properties>
-    <!-- The tests share their cores with the sites that they start; the optimizing compiler would take them. -->
+    <!-- The tests share CPU cores with the sites that they start, so the optimising JIT compiler is disabled. -->
     <argLine>-XX:TieredStopAtLevel=1</argLine>
   </properties>
 
@@ -59,7 +59,7 @@
       </testResource>
     </testResources>
     <plugins>
-      <!-- What the tests of several modules use; each compiles it for itself, so that no jar of tests is published. -->
+      <!-- Shared test fixtures. Each module compiles those that it needs, so that no test jar is published. -->
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>build-helper-maven-plugin</artifactId>

@@ -5,15 +5,16 @@
   <parent>
     <groupId>io.everbook</groupId>
     <artifactId>everbook-replication-parent</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>0.2.0</version>
   </parent>
   <artifactId>everbook-client</artifactId>
   <name>Everbook Client</name>
-  <description>A session's connection to an exchange of several sites: failover, resend, gap fill.</description>
+  <description>The client for a replicated exchange, with automatic failover, resending and gap recovery.</description>
 
   <properties>
     <module.name>io.everbook.client</module.name>
     <unpublished>false</unpublished>
+    <relocation.phase>install</relocation.phase>
   </properties>
 
   <dependencies>

@@ -5,15 +5,16 @@
   <parent>
     <groupId>io.everbook</groupId>
     <artifactId>everbook-replication-parent</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>0.2.0</version>
   </parent>
   <artifactId>everbook-console</artifactId>
   <name>Everbook Console</name>
-  <description>Metrics for Prometheus, health, and a page that shows the sites.</description>
+  <description>Prometheus metrics, health checks and the web console.</description>
 
   <properties>
     <module.name>io.everbook.console</module.name>
     <unpublished>false</unpublished>
+    <relocation.phase>install</relocation.phase>
   </properties>
 
   <dependencies>

@@ -5,15 +5,16 @@
   <parent>
     <groupId>io.everbook</groupId>
     <artifactId>everbook-replication-parent</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>0.2.0</version>
   </parent>
   <artifactId>everbook-gateway</artifactId>
   <name>Everbook Gateway</name>
-  <description>FIX and JSON in front of an exchange; holds nothing.</description>
+  <description>A gateway that offers FIX 4.4 and a JSON API over HTTP and WebSocket.</description>
 
   <properties>
     <module.name>io.everbook.gateway</module.name>
     <unpublished>false</unpublished>
+    <relocation.phase>install</relocation.phase>
   </properties>
 
   <dependencies>
@@ -49,7 +50,7 @@
 
   <build>
     <plugins>
-      <!-- The dictionary alone: the jar that has it holds 22 MB of classes for every version of FIX. -->
+      <!-- Unpacks only the FIX 4.4 dictionary. The full jar has 22 MB of classes for all FIX versions. -->
       <plugin>
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>

@@ -5,15 +5,16 @@
   <parent>
     <groupId>io.everbook</groupId>
     <artifactId>everbook-replication-parent</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>0.2.0</version>
   </parent>
   <artifactId>everbook-launcher</artifactId>
   <name>Everbook Launcher</name>
-  <description>The operators' commands: sites, readers, status, switchover, quarantine, journals, feeds.</description>
+  <description>The everbook command line for running and administering an exchange.</description>
 
   <properties>
     <module.name>io.everbook.cli</module.name>
     <unpublished>false</unpublished>
+    <relocation.phase>install</relocation.phase>
   </properties>
 
   <dependencies>

@@ -5,7 +5,7 @@
   <parent>
     <groupId>io.everbook</groupId>
     <artifactId>everbook-replication-parent</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>0.2.0</version>
   </parent>
   <artifactId>everbook-replication</artifactId>
   <name>Everbook Site</name>
@@ -14,6 +14,7 @@
   <properties>
     <module.name>io.everbook.site</module.name>
     <unpublished>false</unpublished>
+    <relocation.phase>install</relocation.phase>
   </properties>
 
   <dependencies>

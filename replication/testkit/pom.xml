@@ -5,15 +5,15 @@
   <parent>
     <groupId>io.everbook</groupId>
     <artifactId>everbook-replication-parent</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>0.2.0</version>
   </parent>
   <artifactId>everbook-rehearsal</artifactId>
-  <name>Everbook Rehearsal</name>
-  <description>Demo, verify, bench and replay, and the networks, disks and crashes that they need; never published.</description>
+  <name>Everbook Test Kit</name>
+  <description>The demo, fault injection, verification, benchmarks and replay. Builds everbook.jar. Not published.</description>
 
   <properties>
     <module.name>io.everbook.rehearsal</module.name>
-    <!-- Where the launcher has always looked for it. -->
+    <!-- Scripts expect the jar at replication/target/everbook.jar. -->
     <everbook.jars>${project.basedir}/../target</everbook.jars>
     <distribution.root>${project.basedir}/../..</distribution.root>
   </properties>
@@ -183,7 +183,7 @@
               </transformers>
             </configuration>
           </execution>
-          <!-- Reads and compares journals without the engine: what it says of them cannot come from recomputing. -->
+          <!-- Compares journals. It excludes the engine, so its results can only come from the stored records. -->
           <execution>
             <id>journal-tool</id>
             <phase>package</phase>
@@ -246,7 +246,7 @@
           </execution>
         </executions>
       </plugin>
-      <!-- Behind the shade plugin, whose jars it packs. -->
+      <!-- Must run after the shade plugin, whose output it packages. -->
       <plugin>
         <artifactId>maven-assembly-plugin</artifactId>
         <executions>
@@ -265,7 +265,7 @@
               <appendAssemblyId>false</appendAssemblyId>
               <attach>false</attach>
               <tarLongFileMode>posix</tarLongFileMode>
-              <!-- The usual ones mean something to the shell. -->
+              <!-- The default delimiters conflict with shell syntax. -->
               <delimiters>
                 <delimiter>{{*}}</delimiter>
               </delimiters>

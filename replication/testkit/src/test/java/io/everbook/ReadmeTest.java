@@ -1,19 +1,18 @@
 package io.everbook;
 
 import io.everbook.api.JvmFlags;
-import io.everbook.testing.Suite;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-import javax.tools.ToolProvider;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -21,28 +20,15 @@ import java.util.stream.Stream;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Holds the README and the manual against the build and the code: what they tell a stranger to type works as they say.
+ * Checks the links, Java code and JVM flags in all Markdown pages. The tests of the examples module run that code.
  */
 class ReadmeTest {
     private static final Path ROOT = Path.of(System.getProperty("everbook.root"));
+    private static final Pattern BLOCK = Pattern.compile("(?ms)^ *```(\\w*)\n(.*?)\n *```$");
+    private static final Pattern LINK = Pattern.compile("\\]\\((?!\\w+:)([^)#]*)#?([^)]*)\\)");
 
     @TempDir
     private Path temporary;
-
-    @Test
-    @Tag(Suite.SYSTEM)
-    void shouldRunTheExampleAsItStandsThere() throws Exception {
-        final String readme = Files.readString(ROOT.resolve("README.md"));
-        final String example = first("(?s)```java\n(.*?)```", readme);
-        assertThat(example.lines().count()).isLessThanOrEqualTo(30);
-
-        final String output = run(compile(example));
-
-        final List<String> promised = Pattern.compile("`([^`]+)`")
-            .matcher(first("It prints (.*)\\.\n", readme)).results().map(match -> match.group(1)).toList();
-        assertThat(promised).hasSize(3);
-        assertThat(output.lines()).isEqualTo(promised);
-    }
 
     @Test
     void shouldListTheFlagsOfTheBuild() throws Exception {
@@ -55,64 +41,91 @@ class ReadmeTest {
     }
 
     @Test
-    void shouldCompileTheExamplesOfTheManual() throws IOException {
-        int examples = 0;
-        for (final Path page : pages()) {
-            final Matcher example = Pattern.compile("(?s)```java\n(.*?)```").matcher(Files.readString(page));
-            while (example.find()) {
-                compile(example.group(1));
-                examples++;
+    void shouldQuoteEveryJavaBlockFromAnExample() throws IOException {
+        final List<List<String>> sources = new ArrayList<>();
+        for (final Path source : files(ROOT.resolve("examples/src/main"), ".java")) {
+            sources.add(unindented(Files.readString(source)));
+        }
+        int blocks = 0;
+        for (final Path page : files(ROOT, ".md")) {
+            final Matcher block = BLOCK.matcher(Files.readString(page));
+            while (block.find()) {
+                if ("java".equals(block.group(1))) {
+                    final List<String> lines = unindented(block.group(2));
+                    assertThat(sources.stream().anyMatch(source -> Collections.indexOfSubList(source, lines) >= 0))
+                        .as("%s has code that is not in any file of examples/:%n%s", page, block.group(2)).isTrue();
+                    blocks++;
+                }
             }
         }
-        assertThat(examples).isPositive();
+        assertThat(blocks).isGreaterThan(10);
     }
 
     @Test
-    void shouldLeadSomewhereWithEachLink() throws IOException {
-        for (final Path page : pages()) {
-            final Matcher link = Pattern.compile("\\]\\((?!http)([^)#]*)#?([^)]*)\\)").matcher(Files.readString(page));
+    void shouldResolveEveryLinkAndAnchor() throws IOException {
+        assertThat(String.join("\n", brokenLinks(ROOT))).isEmpty();
+    }
+
+    @Test
+    void shouldReportBrokenLinksInAnyFolder() throws IOException {
+        Files.writeString(temporary.resolve("a.md"), "# `NO_SPACE`, again\n## Twice\n## Twice\n```sh\n# code\n```\n");
+        Files.writeString(Files.createDirectory(temporary.resolve("sub")).resolve("b.md"),
+            "[x](../a.md#no_space-again) [x](../a.md#twice-1) [x](../a.md#code) [x](#twice) [x](a.md)");
+
+        assertThat(brokenLinks(temporary))
+            .containsExactly("sub/b.md: (../a.md#code)", "sub/b.md: (#twice)", "sub/b.md: (a.md)");
+    }
+
+    private static List<String> brokenLinks(final Path root) throws IOException {
+        final List<String> broken = new ArrayList<>();
+        for (final Path page : files(root, ".md")) {
+            final Matcher link = LINK.matcher(prose(page));
             while (link.find()) {
                 final Path target = link.group(1).isEmpty() ? page : page.resolveSibling(link.group(1));
-                assertThat(target).as("%s: %s", page, link.group()).exists();
-                assertThat(link.group(2).isEmpty() || anchors(target).contains(link.group(2)))
-                    .as("%s: %s", page, link.group()).isTrue();
+                if (!Files.exists(target) || !link.group(2).isEmpty() && !anchors(target).contains(link.group(2))) {
+                    broken.add(root.relativize(page) + ": " + link.group().substring(1));
+                }
             }
         }
+        return broken;
     }
 
-    private static List<Path> pages() throws IOException {
-        try (Stream<Path> manual = Files.walk(ROOT.resolve("docs"))) {
-            return Stream.concat(Stream.of("README.md", "CONTRIBUTING.md", "SECURITY.md").map(ROOT::resolve),
-                manual.filter(file -> file.toString().endsWith(".md"))).toList();
+    /** Returns the anchors that GitHub generates for the headings of a page. Repeated headings are numbered. */
+    private static Set<String> anchors(final Path page) throws IOException {
+        final Set<String> anchors = new HashSet<>();
+        for (final String heading : prose(page).lines().filter(line -> line.matches("#+ .*")).toList()) {
+            final String anchor = heading.replaceFirst("#+ ", "").toLowerCase(Locale.ROOT)
+                .replaceAll("[^\\p{L}0-9_ -]", "").replace(' ', '-');
+            String unique = anchor;
+            for (int n = 1; !anchors.add(unique); n++) {
+                unique = anchor + "-" + n;
+            }
         }
+        return anchors;
     }
 
-    private static List<String> anchors(final Path page) throws IOException {
-        return Files.readAllLines(page).stream().filter(line -> line.startsWith("#"))
-            .map(line -> line.replaceFirst("#+ ", "").toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9 -]", "")
-                .replace(' ', '-')).toList();
+    private static String prose(final Path page) throws IOException {
+        return BLOCK.matcher(Files.readString(page)).replaceAll("");
     }
 
-    private Path compile(final String example) throws IOException {
-        final String name = first("public class (\\w+)", example);
-        final Path source = Files.writeString(temporary.resolve(name + ".java"), example);
-        final int failed = ToolProvider.getSystemJavaCompiler().run(null, null, null,
-            "-Xlint:all", "-Xlint:-path", "-Werror", "-proc:none", "-d", temporary.toString(),
-            "-cp", System.getProperty("java.class.path"), source.toString());
-        assertThat(failed).isZero();
-        return temporary;
+    private static List<String> unindented(final String code) {
+        return code.lines().map(String::strip).toList();
     }
 
-    private static String run(final Path classes) throws IOException, InterruptedException {
-        final List<String> command = new ArrayList<>();
-        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        command.addAll(JvmFlags.required());
-        command.addAll(property("other"));
-        command.addAll(List.of("-cp", classes + ":" + System.getProperty("java.class.path"), "Example"));
-        final Process process = new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT).start();
-        final String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertThat(process.waitFor()).isZero();
-        return output;
+    /** Lists files recursively, except in hidden directories and build output. */
+    private static List<Path> files(final Path directory, final String suffix) throws IOException {
+        final List<Path> found = new ArrayList<>();
+        try (Stream<Path> entries = Files.list(directory)) {
+            for (final Path entry : entries.sorted().toList()) {
+                final String name = entry.getFileName().toString();
+                if (name.endsWith(suffix)) {
+                    found.add(entry);
+                } else if (Files.isDirectory(entry) && !name.matches("\\..*|target|node_modules")) {
+                    found.addAll(files(entry, suffix));
+                }
+            }
+        }
+        return found;
     }
 
     private static List<String> listed() throws IOException {

@@ -27,10 +27,11 @@ class ManualTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = ';', value = {
-        "json/Api.java; integrate/fix.md; (?:open|signed|put)\\(\"([a-z][\\w.]+)\"; `%s`",
-        "json/Api.java; integrate/fix.md; V3 \\+ \"([\\w/]+)\"; /%s`",
-        "json/Fault.java; integrate/fix.md; \\d, (-\\d+)\\); | %s |",
-        "fix/Tags.java; connect.md integrate/fix-orders.md; (?:_ID|_PX|_QTY|PRICE|INST|TIME|TYPE|ECT) = (\\d+)\\W; %s",
+        "json/Api.java; integrate/json.md; (?:open|signed|put)\\(\"([a-z][\\w.]+)\"; `%s`",
+        "json/Api.java; integrate/json.md; V3 \\+ \"([\\w/]+)\"; /%s`",
+        "json/ApiError.java; integrate/json.md; \\d, (-\\d+)\\); | %s |",
+        "fix/Tags.java; integrate/fix.md integrate/fix-orders.md; "
+            + "(?:_ID|_PX|_QTY|PRICE|INST|TIME|TYPE|ECT) = (\\d+)\\W; %s",
         "GatewayProperties.java; operate/gateways.md; (?:required|optional|number)\\(\"([\\w.]+)\"; `%s`"})
     void shouldNameAll(final String source, final String pages, final String pattern, final String shown)
         throws IOException {

@@ -2,13 +2,10 @@ package io.everbook.testkit.verify.gateway;
 
 import io.everbook.cli.support.SystemCommand;
 import io.everbook.gateway.sandbox.GatewayFixture;
-import io.everbook.gateway.sandbox.SandboxMarket;
 import io.everbook.gateway.sandbox.Signer;
-import io.everbook.site.access.NewKey;
 import io.everbook.testing.Suite;
 import io.everbook.testing.Tools;
 import io.everbook.testkit.process.ChildProcess;
-import io.everbook.testkit.process.JavaCommand;
 import io.everbook.testkit.process.RunComponents;
 import io.everbook.testkit.process.SiteProcess;
 import io.everbook.testkit.process.Workspace;
@@ -26,7 +23,7 @@ import java.util.function.Consumer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * The examples of the manual run as they stand there. Those of ccxt need Node.js, whose npm fetches the library.
+ * Runs the curl and ccxt examples of the JSON page. The ccxt tests need Node.js, and install the library with npm.
  */
 @Tag(Suite.SYSTEM)
 class ConnectPageTest extends GatewayFixture {
@@ -34,14 +31,8 @@ class ConnectPageTest extends GatewayFixture {
     private static final long TIMEOUT_MS = 90_000;
 
     @Test
-    void shouldTradeByTheExamplesForQuickFixAndCurl() throws IOException {
+    void shouldTradeByTheCurlExample() throws IOException {
         Tools.assumeInstalled("curl", "openssl");
-        final NewKey password = NewKey.secret();
-        served.administer(SandboxMarket.key(ANN, SandboxMarket.PASSWORD, password));
-
-        assertThat(run(directory, new JavaCommand().of(example("java", directory.resolve("FixExample.java")).toString(),
-            password.own(), directory.resolve("store").toString()), line -> { }))
-                .anyMatch(line -> line.contains("150=0"));
         assertThat(run(directory, List.of("bash", example("sh", directory.resolve("example.sh")).toString()),
             line -> { })).anyMatch(line -> line.contains("\"status\":\"NEW\""));
     }
@@ -93,14 +84,12 @@ class ConnectPageTest extends GatewayFixture {
 
     /** The page's last block of a language, with this exchange's ports and key. */
     private Path example(final String language, final Path file) throws IOException {
-        final String page = Files.readString(ROOT.resolve("docs/integrate/fix.md"));
+        final String page = Files.readString(ROOT.resolve("docs/integrate/json.md"));
         final int start = page.indexOf('\n', page.lastIndexOf("```" + language + '\n'));
         final Path key = Files.writeString(directory.resolve("2.pem"), signers.get(ANN).pem());
         return Files.writeString(file, page.substring(start, page.indexOf("```", start))
-            .replace("9880", Integer.toString(served.gateway().fixPort()))
             .replace("9881", Integer.toString(served.gateway().jsonPort()))
-                .replace("practice/keys/2.pem", key.toString())
-            .replace("=FIX44.xml", "=io/everbook/gateway/fix/FIX44.xml"));
+            .replace("practice/keys/2.pem", key.toString()));
     }
 
     private static List<String> run(final Path logs, final List<String> command, final Consumer<String> onLine)
