@@ -45,8 +45,8 @@ class ExamplesTest {
     @Test
     void shouldFindTheFeePolicyByName() {
         new PolicyCheck(EngineConfig.builder().spotRisk().namedPolicy("fees", "MIN5").conclude()).commands(500).run();
-        assertThat(new MinimumFee().fees().fee(1_000, 100)).isEqualTo(5);
-        assertThat(new MinimumFee().fees().fee(1_000, 100_000)).isEqualTo(100);
+        assertThat(new MinimumFee().fees().due(1_000, 100)).isEqualTo(5);
+        assertThat(new MinimumFee().fees().due(1_000, 100_000)).isEqualTo(100);
     }
 
     @Test
