@@ -598,6 +598,15 @@
             <version>3.12.0</version>
             <configuration>
               <sourcepath>${project.build.directory}/supported-sources</sourcepath>
+              <!-- The module's own jar supplies the classes that the copy leaves out. -->
+              <additionalDependencies>
+                <additionalDependency>
+                  <groupId>${project.groupId}</groupId>
+                  <artifactId>${project.artifactId}</artifactId>
+                  <version>${project.version}</version>
+                </additionalDependency>
+              </additionalDependencies>
+              <doctitle>${project.name} ${project.version}</doctitle>
               <legacyMode>true</legacyMode>
               <use>false</use>
               <quiet>true</quiet>

@@ -8,6 +8,7 @@ import io.everbook.api.NewOrder;
 import io.everbook.api.TradingSession;
 import io.everbook.embedded.EmbeddedConfig;
 import io.everbook.embedded.EmbeddedExchange;
+import io.everbook.engine.BookView;
 import io.everbook.protocol.OrderExecutedDecoder;
 import io.everbook.protocol.Side;
 
@@ -38,7 +39,10 @@ public final class FirstTrade {
             });
             trader.submit(new NewOrder().instrument(7).clientOrderId(0, 1).side(Side.SELL).limit(10_005).quantity(30));
             trader.submit(new NewOrder().instrument(7).clientOrderId(0, 2).side(Side.BUY).market().quantity(20));
-            System.out.println("left at the best offer: " + exchange.book(7).quantity(Side.SELL, 0));
+
+            BookView book = exchange.book(7);
+            long left = book.levels(Side.SELL) > 0 ? book.quantity(Side.SELL, 0) : 0;
+            System.out.println("left at the best offer: " + left);
         }
     }
 }

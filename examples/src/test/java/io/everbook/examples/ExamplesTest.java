@@ -33,7 +33,8 @@ class ExamplesTest {
     void shouldTradeAndRecoverTheBook() throws Exception {
         assertQuoted("start/embed.md", Output.of(FirstTrade::main, directory),
             "BUY 20 at 10005", "SELL 20 at 10005", "left at the best offer: 10");
-        assertThat(Output.of(FirstTrade::main, directory)).containsExactly("left at the best offer: 10");
+        assertQuoted("start/embed.md", Output.of(FirstTrade::main, directory),
+            "BUY 10 at 10005", "SELL 10 at 10005", "left at the best offer: 0");
     }
 
     @Test
