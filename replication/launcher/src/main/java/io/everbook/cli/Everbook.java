@@ -47,7 +47,7 @@ import java.util.stream.Stream;
     description = "The exchange core that outlives its cloud.",
     mixinStandardHelpOptions = true,
     scope = ScopeType.INHERIT,
-    version = "everbook 0.1.0-SNAPSHOT",
+    version = "everbook 0.2.0",
     synopsisSubcommandLabel = "COMMAND",
     footer = {"", "Exit code 0: done. 1: the check failed. 2: wrong use, or not able to check."})
 public final class Everbook implements Runnable {
