@@ -4,7 +4,7 @@ import io.aeron.Aeron;
 import io.aeron.RethrowingErrorHandler;
 
 /**
- * Aeron clients that their owner's duty cycle drives.
+ * Creates Aeron clients whose conductor runs in the duty cycle of their owner.
  */
 final class AeronClients {
     private AeronClients() {

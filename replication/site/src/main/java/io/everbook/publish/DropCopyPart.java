@@ -10,11 +10,11 @@ import org.agrona.DirectBuffer;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Serves drop copies: a subscription for each who asks, with a reader of the journal of its own, which goes no faster
- * than its subscriber takes. A participant subscribes to its own reports; the operator's to all.
+ * Serves drop copy subscriptions on a reader thread. Each subscription has its own journal reader, which advances at
+ * the pace of its subscriber. A participant may subscribe to its own reports, and the operator to all reports.
  *
- * <p>Where a subscriber has got to it keeps itself, so that no name is registered; what the journal holds no more is
- * refused.
+ * <p>Subscribers track their own positions, so they are not registered with the journal. A request for deleted records
+ * is refused.
  */
 final class DropCopyPart implements ReaderPart {
     static final String NAME = "drop-copy";
@@ -52,15 +52,15 @@ final class DropCopyPart implements ReaderPart {
     private final class Subscription implements RequesterSession {
         private final ResponsePublication answers;
         private final ReportBacklog backlog;
-        private final int asker;
+        private final int requester;
         private final JournalReader reader;
         private final DropCopyPublisher publisher;
         private boolean begun;
         private long nextHeartbeatNs;
 
-        private Subscription(final ResponsePublication answers, final int asker) {
+        private Subscription(final ResponsePublication answers, final int requester) {
             this.answers = answers;
-            this.asker = asker;
+            this.requester = requester;
             backlog = new ReportBacklog(answers);
             reader = JournalReader.open(config.journal());
             publisher = new DropCopyPublisher(reader, config.snapshots(), backlog::send);
@@ -69,7 +69,7 @@ final class DropCopyPart implements ReaderPart {
         @Override
         public void onRequest(final DirectBuffer buffer, final int offset, final int length, final long nowNs) {
             backlog.clear();
-            begun = publisher.onRequest(buffer, offset, length, asker);
+            begun = publisher.onRequest(buffer, offset, length, requester);
             nextHeartbeatNs = nowNs;
         }
 

@@ -9,12 +9,13 @@ import org.agrona.CloseHelper;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Subscribes to a site's execution reports over Aeron, as {@link DropCopyReceiver} says: of the firm whose credentials
- * it shows, or of any for the operator's. The execution ids are the same on every site, so that it may go on at another
- * from where it was.
+ * Subscribes to a site's execution reports over Aeron; {@link DropCopyReceiver} describes the delivery. A participant
+ * receives its own reports, and the operator may receive those of any firm. Execution ids are the same on every site,
+ * so a subscriber can resume at another site.
  *
- * <p>One thread, which calls {@link #poll()} in its duty cycle. Nothing blocks; allocates nothing in steady state.
- * Where the media driver is gone, {@link #poll()} throws: create another behind the last execution id.
+ * <p>One thread owns the subscriber and calls {@link #poll()} in its duty cycle. Polling does not block and does not
+ * allocate in steady state. If the media driver is gone, {@link #poll()} throws; create a new subscriber that starts
+ * after the last execution id received.
  */
 public final class DropCopySubscriber implements AutoCloseable {
     private static final long RETRY_NS = TimeUnit.MILLISECONDS.toNanos(200);
@@ -27,14 +28,14 @@ public final class DropCopySubscriber implements AutoCloseable {
     private long nowNs;
 
     /**
-     * Begins to subscribe.
+     * Starts the subscription.
      *
-     * @param config          how the site's readers are reached, with credentials.
-     * @param fromExecutionId the first wanted, from 1.
-     * @param participant     the firm; 0: every firm.
-     * @param session         0: every session of the firm.
-     * @param account         0: every account, and what is of none.
-     * @param listener        told the reports, on the polling thread.
+     * @param config the addresses of the site's readers, and the credentials.
+     * @param fromExecutionId the first execution id to deliver; ids start at 1.
+     * @param participant the firm, or 0 for all firms.
+     * @param session the session, or 0 for all sessions of the firm.
+     * @param account the account, or 0 for all reports, including those without an account.
+     * @param listener receives the reports on the polling thread.
      */
     public DropCopySubscriber(
         final SubscriberConfig config,
@@ -57,9 +58,9 @@ public final class DropCopySubscriber implements AutoCloseable {
     }
 
     /**
-     * Takes what has come, and asks for what is missing.
+     * Delivers received messages to the listener and requests missing ones.
      *
-     * @return how much there was to do.
+     * @return the amount of work done; 0 if there was none.
      */
     public int poll() {
         nowNs = System.nanoTime();
@@ -67,7 +68,7 @@ public final class DropCopySubscriber implements AutoCloseable {
     }
 
     /**
-     * How far it has got.
+     * Returns the receiver, which tracks the progress of the subscription.
      *
      * @return a live view, to be read on the polling thread.
      */

@@ -13,9 +13,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Live packets, to everyone on every transport. Never waits: over UDP the sender goes as fast as the fastest who
- * listens, over IPC one who stopped is left behind, and what can't be sent at once is dropped, counted and asked for
- * again. Not thread safe.
+ * Publishes live market data packets on every transport without blocking. Over UDP the fastest subscriber sets the
+ * pace, and over IPC a stalled subscriber is left behind. A packet that cannot be sent at once is dropped and counted,
+ * and subscribers request it again. Not thread safe.
  */
 final class LivePublications implements PacketSink, AutoCloseable {
     private static final int TRIES = 3;
@@ -51,7 +51,7 @@ final class LivePublications implements PacketSink, AutoCloseable {
         dropped += result == Publication.BACK_PRESSURED || result == Publication.ADMIN_ACTION ? 1 : 0;
     }
 
-    /** Packets that could not be sent at once to those who listened on a transport. */
+    /** The number of packets dropped because of back-pressure. */
     long dropped() {
         return dropped;
     }

@@ -17,11 +17,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * Publishes market data: from a saved state or the journal's first record it catches up in silence, then sends packets
- * as records come, heartbeats, and answers. Its state is saved at an interval, and the journal is told that what is
- * before it isn't needed any more.
+ * Publishes market data on a reader thread. It first catches up from its saved state or from the first journal record
+ * without publishing, and then sends live packets, heartbeats and responses. It saves its state periodically, which
+ * releases the earlier records for retention.
  *
- * <p>A snapshot is taken between two records, on this thread, when someone joins.
+ * <p>When a subscriber joins, this thread takes a book snapshot between two records.
  */
 final class MarketDataPart implements ReaderPart {
     static final String READER_NAME = "market-data";
@@ -43,7 +43,7 @@ final class MarketDataPart implements ReaderPart {
     private long nextHeartbeatNs;
     private long nextSaveNs;
     private long nextTellNs;
-    private long droppedTold;
+    private long droppedReported;
 
     MarketDataPart(final ReadersConfig config) {
         saved = config.directory().resolve("market-data.saved");
@@ -55,7 +55,7 @@ final class MarketDataPart implements ReaderPart {
             live = open(new LivePublications(aeron, config.liveChannels()));
             publisher = begin(config.partition());
             requests = open(new RequestEndpoint(aeron, config.requestChannels(), Streams.MARKET_DATA_REQUESTS,
-                ReaderAuthenticator.open(), messages, (answers, asker) -> new Answers(answers)));
+                ReaderAuthenticator.open(), messages, (answers, requester) -> new Answers(answers)));
         } catch (final Throwable t) {
             CloseHelper.quietCloseAll(opened);
             throw t;
@@ -104,10 +104,10 @@ final class MarketDataPart implements ReaderPart {
     }
 
     private void tellDropped(final long nowNs) {
-        if (live.dropped() > droppedTold && nowNs - nextTellNs >= 0) {
+        if (live.dropped() > droppedReported && nowNs - nextTellNs >= 0) {
             nextTellNs = nowNs + TELL_NS;
-            droppedTold = live.dropped();
-            messages.accept(READER_NAME + ": " + droppedTold + " live packets have been dropped so far because a"
+            droppedReported = live.dropped();
+            messages.accept(READER_NAME + ": " + droppedReported + " live packets have been dropped so far because a"
                 + " subscriber was slow; subscribers request the missing packets again");
         }
     }
@@ -132,7 +132,7 @@ final class MarketDataPart implements ReaderPart {
         return taken;
     }
 
-    /** The position stays on the record that the state is after, by which it is known again. */
+    /** The reader's position stays on the last applied record, which identifies the saved state. */
     private int takeOneAndSave(final long nowNs) {
         if (publisher.poll(1) == 0) {
             return 0;

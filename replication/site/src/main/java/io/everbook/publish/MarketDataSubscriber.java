@@ -12,12 +12,12 @@ import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 
 /**
- * Follows one channel of a site's market data over Aeron: joins at any time, asks for what it misses, and holds the
- * engine's book, as {@link MarketDataReceiver} says. It may follow another site at any time by a subscriber of its own:
- * the packets are the same.
+ * Subscribes to one market data channel of a site over Aeron. It can join at any time, recovers sequence gaps, and
+ * maintains a copy of the books; see {@link MarketDataReceiver}. All sites publish the same packets, so an application
+ * can switch sites at any time by creating another subscriber.
  *
- * <p>One thread, which calls {@link #poll()} in its duty cycle. Nothing blocks; allocates nothing in steady state.
- * Where the media driver is gone, {@link #poll()} throws: create another.
+ * <p>One thread owns the subscriber and calls {@link #poll()} in its duty cycle. Polling does not block and does not
+ * allocate in steady state. If the media driver is gone, {@link #poll()} throws; create a new subscriber.
  */
 public final class MarketDataSubscriber implements AutoCloseable {
     private static final int FRAGMENT_LIMIT = 256;
@@ -31,13 +31,13 @@ public final class MarketDataSubscriber implements AutoCloseable {
     private long nowNs;
 
     /**
-     * Begins to join.
+     * Starts joining the channel.
      *
-     * @param config    how the site's readers are reached.
-     * @param partition to follow.
-     * @param channel   to follow.
-     * @param times     how patient it is.
-     * @param listener  told what is received, on the polling thread.
+     * @param config the addresses of the site's readers.
+     * @param partition the engine's partition.
+     * @param channel the market data channel.
+     * @param times the receiver's timeouts.
+     * @param listener receives the market data on the polling thread.
      */
     public MarketDataSubscriber(
         final SubscriberConfig config,
@@ -58,9 +58,9 @@ public final class MarketDataSubscriber implements AutoCloseable {
     }
 
     /**
-     * Takes what has come, and asks for what is missing.
+     * Delivers received messages to the listener and requests missing ones.
      *
-     * @return how much there was to do.
+     * @return the amount of work done; 0 if there was none.
      */
     public int poll() {
         nowNs = System.nanoTime();
@@ -75,7 +75,7 @@ public final class MarketDataSubscriber implements AutoCloseable {
     }
 
     /**
-     * The books, and how it fares.
+     * Returns the receiver, which holds the books and the state of the subscription.
      *
      * @return a live view, to be read on the polling thread.
      */

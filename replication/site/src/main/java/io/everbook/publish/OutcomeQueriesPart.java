@@ -8,8 +8,8 @@ import org.agrona.DirectBuffer;
 import org.agrona.collections.Long2ObjectHashMap;
 
 /**
- * Answers what became of commands, orders and trades, from the store, beside which it runs. A participant is told of
- * what is its own; who is nobody, of nothing.
+ * Serves queries for the outcomes of commands, orders and trades from the outcome store, on a reader thread. A
+ * participant sees only its own outcomes, and an unauthenticated requester sees none.
  */
 final class OutcomeQueriesPart implements ReaderPart {
     static final String NAME = "outcome-queries";
@@ -17,13 +17,13 @@ final class OutcomeQueriesPart implements ReaderPart {
     private final Long2ObjectHashMap<ResponsePublication> ways = new Long2ObjectHashMap<>();
     private final Aeron aeron;
     private final OutcomeReader reader;
-    private final OutcomeDesk desk;
+    private final OutcomeDesk queries;
     private final RequestEndpoint requests;
     private long lastNumber;
 
     OutcomeQueriesPart(final ReadersConfig config) {
         reader = OutcomeReader.open(config.outcomes());
-        desk = new OutcomeDesk(reader, this::answer);
+        queries = new OutcomeDesk(reader, this::answer);
         aeron = AeronClients.connect(config.queryAeronDirectory(), NAME);
         try {
             requests = new RequestEndpoint(aeron, config.queryChannels(), Streams.OUTCOME_QUERIES,
@@ -43,7 +43,7 @@ final class OutcomeQueriesPart implements ReaderPart {
 
     @Override
     public int doWork(final long nowNs) {
-        return aeron.conductorAgentInvoker().invoke() + requests.poll(nowNs) + desk.poll(nowNs);
+        return aeron.conductorAgentInvoker().invoke() + requests.poll(nowNs) + queries.poll(nowNs);
     }
 
     @Override
@@ -53,17 +53,17 @@ final class OutcomeQueriesPart implements ReaderPart {
 
     private final class Session implements RequesterSession {
         private final long number = ++lastNumber;
-        private final int asker;
+        private final int requester;
 
-        private Session(final ResponsePublication answers, final int asker) {
-            this.asker = asker;
+        private Session(final ResponsePublication answers, final int requester) {
+            this.requester = requester;
             ways.put(number, answers);
         }
 
         @Override
         public void onRequest(final DirectBuffer buffer, final int offset, final int length, final long nowNs) {
-            if (asker >= 0) {
-                desk.take(buffer, offset, length, asker, number, nowNs);
+            if (requester >= 0) {
+                queries.take(buffer, offset, length, requester, number, nowNs);
             }
         }
 

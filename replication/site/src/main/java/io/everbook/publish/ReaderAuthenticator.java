@@ -13,13 +13,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.ToIntFunction;
 
 /**
- * Who may ask a reader, and for whose records: by the keys that the site beside it has written down, and by the
+ * Authenticates requests to a reader and decides whose records they may see. It uses the local site's key file and the
  * configuration. Not thread safe.
  */
 final class ReaderAuthenticator {
-    /** In place of a firm: all of them. */
+    /** The firm id that stands for all firms. */
     static final int EVERY_FIRM = 0;
-    /** In place of a firm: none. */
+    /** The firm id that stands for no firm. */
     static final int NO_FIRM = -1;
 
     private static final CredentialVerifier.Verdict NOBODY = new CredentialVerifier.Verdict(null, null);
@@ -34,7 +34,7 @@ final class ReaderAuthenticator {
         this.firms = firms;
     }
 
-    /** For what everybody may ask: whoever it is, is nobody. */
+    /** Returns an authenticator for public data, which treats every requester as anonymous. */
     static ReaderAuthenticator open() {
         return new ReaderAuthenticator(null, key -> NO_FIRM);
     }
@@ -43,7 +43,7 @@ final class ReaderAuthenticator {
         return new ReaderAuthenticator(config, key -> key.has(KeyRight.DROP_COPY) ? firmOf(key) : NO_FIRM);
     }
 
-    /** Whoever sends commands has to learn what became of them; a gateway to all sessions, of everybody's. */
+    /** A key that can send commands may query their outcomes. A gateway key for all sessions may query all outcomes. */
     static ReaderAuthenticator ofOutcomes(final ReadersConfig config) {
         return new ReaderAuthenticator(config, key -> {
             if (key.hasRole() && key.has(KeyRight.GATEWAY) && key.sessions().isEmpty()) {
@@ -72,17 +72,17 @@ final class ReaderAuthenticator {
             : keeper.request(Claim.of(address.credentials()), source, address.channel(), timeNs()).join();
     }
 
-    /** Whose records a key shows; null is no key. */
+    /** Returns the firm whose records the key may see. The key may be null. */
     int firm(final ParticipantKey key) {
         return key == null ? NO_FIRM : firms.applyAsInt(key);
     }
 
-    /** The keys as they are now; another object whenever they may have changed. */
+    /** Returns the current keys. The instance changes whenever the keys may have changed. */
     Keyring keyring() {
         return keeper == null ? Keyring.NONE : keeper.keyring();
     }
 
-    /** Whether somebody is still who it was taken for: its key is in force; or it had none, and none has come since. */
+    /** Whether an earlier check still holds: the key is still valid, or there was none and the keyring is unchanged. */
     boolean stands(final ParticipantKey key, final Keyring checkedBy) {
         return key == null ? keyring() == checkedBy : keyring().holds(key, timeNs());
     }

@@ -1,7 +1,7 @@
 package io.everbook.publish;
 
 /**
- * A reader at work, made anew where it fails. One thread.
+ * A running reader, which is recreated after a failure. Used by one thread.
  */
 interface ReaderPart extends AutoCloseable {
     /** Does a bounded amount of work. */

@@ -26,18 +26,18 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
- * The readers of a journal at work, each on a thread of its own, with a media driver of their own: in the process of an
- * exchange or a site, or in one beside it. They read the journal and nothing else, so that nothing which befalls them
- * reaches matching or consensus, and the journal may come, grow and be rebuilt as it pleases.
- *
+ * Runs the readers of a journal, each on its own thread, with a dedicated media driver. They can run in the process of
+ * an exchange or a site, or in a separate process on the same machine. A failure of a reader does not affect matching
+ * or consensus, and the readers tolerate a journal that is created later or rebuilt.
  * <ul>
- * <li>OUTCOMES: the store of outcomes, and the answers to who asks it. On a runtime without a compiler it is left
- * out, which the messages are told.</li>
- * <li>MARKET_DATA: live packets, retransmissions and snapshots. Registered with the journal as "market-data".</li>
- * <li>DROP_COPY: a subscription for each who asks.</li>
+ * <li>OUTCOMES maintains the outcome store and serves queries. On a Java runtime without a compiler it is skipped, and
+ * a message reports that.</li>
+ * <li>MARKET_DATA publishes live packets, retransmissions and snapshots. It registers with the journal as
+ * "market-data".</li>
+ * <li>DROP_COPY serves subscriptions to execution reports.</li>
  * </ul>
  *
- * <p>One process of readers a directory. Any thread may close it.
+ * <p>Only one process can run readers in a directory. Any thread may close them.
  */
 public final class Readers implements AutoCloseable {
     private static final int TERM_LENGTH = 1 << 20;
@@ -56,11 +56,11 @@ public final class Readers implements AutoCloseable {
     }
 
     /**
-     * Starts them; what is not there yet, such as the journal, they wait for. They replace readers that a site in this
-     * process has started in the same directory.
+     * Starts the readers, which wait for the journal if it does not exist yet. They replace any readers that a site in
+     * this process has started in the same directory.
      *
      * @param config the settings.
-     * @return the running readers, to be closed.
+     * @return the running readers, which the caller must close.
      * @throws EverbookException if another process runs readers in the directory.
      */
     public static Readers launch(final ReadersConfig config) {
@@ -133,7 +133,7 @@ public final class Readers implements AutoCloseable {
         }
     }
 
-    /** A compiler won't come while the process runs, so its lack is told once, and nothing is tried again. */
+    /** A missing compiler cannot appear while the process runs, so it is reported once without a retry. */
     private void startOutcomes() {
         if (ModuleLayer.boot().findModule("jdk.compiler").isEmpty()) {
             config.messages().accept("outcomes are off: they need a JDK, and this Java runtime has no compiler"

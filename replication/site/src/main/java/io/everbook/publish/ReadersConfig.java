@@ -16,7 +16,7 @@ import java.util.function.Consumer;
 import java.util.function.ToIntFunction;
 
 /**
- * The settings of {@link Readers}: set fluently on a builder, concluded once, unchangeable from then on.
+ * The immutable settings of {@link Readers}. Create them with {@link #builder()} or {@link #of}.
  */
 public final class ReadersConfig {
     private final Builder settings;
@@ -26,7 +26,7 @@ public final class ReadersConfig {
     }
 
     /**
-     * Starts with every setting at its default; journal, directory and Aeron's directory have none.
+     * Creates a builder with default settings. The journal, the directory and the Aeron directory must be set.
      *
      * @return a new builder.
      */
@@ -35,12 +35,12 @@ public final class ReadersConfig {
     }
 
     /**
-     * The settings for the readers of a site, as its configuration has them. What they keep lies beside the site's
-     * directory, with "-readers" behind its name.
+     * Creates a builder from a site's configuration. The readers store their state next to the site's directory, in a
+     * directory of the same name with the suffix "-readers".
      *
-     * @param site  its configuration.
-     * @param kinds which readers.
-     * @return a builder, to be concluded.
+     * @param site the site's configuration.
+     * @param kinds the readers to run.
+     * @return a new builder.
      */
     public static Builder of(final SiteConfig site, final Set<ReaderKind> kinds) {
         final ReaderSettings readers = site.readers();
@@ -65,7 +65,7 @@ public final class ReadersConfig {
         return settings.journal;
     }
 
-    /** Beside the journal, where an embedded exchange and a site have them. */
+    /** Embedded exchanges and sites both keep their snapshots next to the journal. */
     Path snapshots() {
         return settings.journal.resolveSibling("snapshots");
     }
@@ -124,9 +124,7 @@ public final class ReadersConfig {
         return settings.saveIntervalNs;
     }
 
-    /**
-     * Sets what a {@link ReadersConfig} holds. Not thread safe.
-     */
+    /** Builds a {@link ReadersConfig}. Not thread safe. */
     public static final class Builder {
         private static final System.Logger LOGGER = System.getLogger(Readers.class.getName());
 
@@ -148,9 +146,9 @@ public final class ReadersConfig {
         }
 
         /**
-         * Sets which readers run; all unless set.
+         * Sets which readers run. The default is all of them.
          *
-         * @param kinds one at least.
+         * @param kinds at least one reader.
          * @return this.
          */
         public Builder kinds(final Set<ReaderKind> kinds) {
@@ -161,7 +159,7 @@ public final class ReadersConfig {
         /**
          * Sets the journal to follow.
          *
-         * @param journal its directory, which may come later.
+         * @param journal the journal's directory, which need not exist yet.
          * @return this.
          */
         public Builder journal(final Path journal) {
@@ -170,9 +168,9 @@ public final class ReadersConfig {
         }
 
         /**
-         * Sets where the readers keep what they make.
+         * Sets the directory in which the readers store their state.
          *
-         * @param directory of one process of readers at a time.
+         * @param directory a directory that only one process uses at a time.
          * @return this.
          */
         public Builder directory(final Path directory) {
@@ -181,9 +179,9 @@ public final class ReadersConfig {
         }
 
         /**
-         * Sets the journal's partition; 1 unless set.
+         * Sets the journal's partition. The default is 1.
          *
-         * @param partition as the engine's.
+         * @param partition the engine's partition.
          * @return this.
          */
         public Builder partition(final int partition) {
@@ -192,9 +190,10 @@ public final class ReadersConfig {
         }
 
         /**
-         * Sets the directory of the readers' own media driver, emptied at every start; by it subscribers come over IPC.
+         * Sets the directory of the readers' media driver, which IPC subscribers also use. It is emptied at every
+         * start.
          *
-         * @param aeronDirectory of these readers alone, best on /dev/shm.
+         * @param aeronDirectory a directory that is used for nothing else, preferably on /dev/shm.
          * @return this.
          */
         public Builder aeronDirectory(final String aeronDirectory) {
@@ -203,9 +202,9 @@ public final class ReadersConfig {
         }
 
         /**
-         * Sets where subscribers join the live packets over UDP.
+         * Sets the UDP endpoint at which subscribers join live market data.
          *
-         * @param live address:port; null for IPC alone.
+         * @param live address:port, or null for IPC only.
          * @return this.
          */
         public Builder live(final String live) {
@@ -214,9 +213,9 @@ public final class ReadersConfig {
         }
 
         /**
-         * Sets where packets, snapshots and drop copies are asked for over UDP.
+         * Sets the UDP endpoint for retransmission, snapshot and drop copy requests.
          *
-         * @param requests address:port; null for IPC alone.
+         * @param requests address:port, or null for IPC only.
          * @return this.
          */
         public Builder requests(final String requests) {
@@ -225,10 +224,10 @@ public final class ReadersConfig {
         }
 
         /**
-         * Sets where outcomes are asked for, if not where the rest is.
+         * Sets a separate endpoint for outcome queries. By default they use the endpoint of the other requests.
          *
-         * @param driverDirectory of the media driver to use, such as a site's.
-         * @param endpoint        address:port.
+         * @param driverDirectory the directory of the media driver to use, such as a site's.
+         * @param endpoint address:port.
          * @return this.
          */
         public Builder queries(final String driverDirectory, final String endpoint) {
@@ -238,7 +237,7 @@ public final class ReadersConfig {
         }
 
         /**
-         * Sets how much the store of outcomes keeps.
+         * Sets the capacity of the outcome store.
          *
          * @param outcomes the limits.
          * @return this.
@@ -249,9 +248,9 @@ public final class ReadersConfig {
         }
 
         /**
-         * Sets how often the state of market data is saved, so that records before it may go; ten minutes unless set.
+         * Sets how often the market data state is saved, which lets retention delete earlier records.
          *
-         * @param saveIntervalNs in nanoseconds.
+         * @param saveIntervalNs the interval in nanoseconds; the default is ten minutes.
          * @return this.
          */
         public Builder saveIntervalNs(final long saveIntervalNs) {
@@ -260,9 +259,10 @@ public final class ReadersConfig {
         }
 
         /**
-         * Sets who decides whose credentials are shown; all are nobody's unless set, and no drop copy or outcome told.
+         * Sets the function that authenticates requests. By default it accepts no credentials, so no drop copy or
+         * outcome is served.
          *
-         * @param authenticator gives the participant, 0 for nobody.
+         * @param authenticator maps credentials to a participant id, or to 0 if they are wrong.
          * @return this.
          */
         public Builder authenticator(final ToIntFunction<byte[]> authenticator) {
@@ -271,9 +271,9 @@ public final class ReadersConfig {
         }
 
         /**
-         * Sets who is told, on the readers' threads, why a reader can't go on; the log unless set.
+         * Sets the consumer of the readers' warnings and errors. By default they are logged.
          *
-         * @param messages takes each in words; called by several threads.
+         * @param messages called on the readers' threads, so it must be thread safe.
          * @return this.
          */
         public Builder messages(final Consumer<String> messages) {
@@ -282,10 +282,10 @@ public final class ReadersConfig {
         }
 
         /**
-         * Checks the settings and ends the building.
+         * Validates the settings and builds the configuration.
          *
          * @return the settings.
-         * @throws EverbookException naming the setting that is wrong.
+         * @throws EverbookException if a setting is missing or invalid; the message names it.
          */
         public ReadersConfig conclude() {
             Objects.requireNonNull(journal, "journal");
@@ -301,7 +301,7 @@ public final class ReadersConfig {
         }
     }
 
-    /** The directory in which a site keeps what its readers go by. */
+    /** The site's directory, in which the readers find its keys and its generation. */
     Path site() {
         return journal().toAbsolutePath().getParent();
     }

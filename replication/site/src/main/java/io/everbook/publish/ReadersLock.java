@@ -13,8 +13,8 @@ import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.WRITE;
 
 /**
- * One process of readers a directory: a lock that the operating system gives back when the process ends, however it
- * ends.
+ * Ensures that only one process runs readers in a directory. The operating system releases the lock when the process
+ * ends, even after a crash.
  */
 final class ReadersLock implements AutoCloseable {
     private final FileChannel channel;

@@ -18,24 +18,25 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Takes requests on every transport, each behind its return address and in one packet, and keeps a session for each who
- * asks. How many there are at a time is bounded, and how many new ones in a second. When all places are taken, the
- * eldest who doesn't listen to its answers makes way; who finds none is not heard, and asks again. Not thread safe.
+ * Receives requests on every transport and keeps a session for each requester. A request is one packet that starts with
+ * its return address. The number of sessions and the rate of new sessions are limited. When the table is full, the
+ * oldest requester that is not connected to its response stream is evicted. If there is none, the request is dropped
+ * and the requester must retry. Not thread safe.
  */
 final class RequestEndpoint implements AutoCloseable {
-    /** The most who can ask at a time. */
-    static final int ASKERS_MAX = 256;
+    /** The maximum number of concurrent requesters. */
+    static final int REQUESTERS_MAX = 256;
 
     private static final int NEW_PER_SECOND = 500;
     private static final int FRAGMENT_LIMIT = 8;
 
     private final FragmentHandler onFragment = this::onFragment;
-    private final TokenBucket newcomers = new TokenBucket(ASKERS_MAX, NEW_PER_SECOND);
+    private final TokenBucket newcomers = new TokenBucket(REQUESTERS_MAX, NEW_PER_SECOND);
     private final ReturnAddress address = new ReturnAddress();
     private final List<Subscription> subscriptions = new ArrayList<>();
-    private final List<Requester> askers = new ArrayList<>();
+    private final List<Requester> requesters = new ArrayList<>();
     private final Aeron aeron;
-    private final ReaderAuthenticator door;
+    private final ReaderAuthenticator authenticator;
     private final RequesterSession.Factory sessions;
     private final Refusals refusals;
     private long nowNs;
@@ -44,11 +45,11 @@ final class RequestEndpoint implements AutoCloseable {
         final Aeron aeron,
         final List<String> channels,
         final int stream,
-        final ReaderAuthenticator door,
+        final ReaderAuthenticator authenticator,
         final Consumer<String> messages,
         final RequesterSession.Factory sessions) {
         this.aeron = aeron;
-        this.door = door;
+        this.authenticator = authenticator;
         refusals = new Refusals("requests", messages);
         this.sessions = sessions;
         for (final String channel : channels) {
@@ -62,22 +63,22 @@ final class RequestEndpoint implements AutoCloseable {
         for (int i = 0; i < subscriptions.size(); i++) {
             workCount += subscriptions.get(i).poll(onFragment, FRAGMENT_LIMIT);
         }
-        for (int i = askers.size() - 1; i >= 0; i--) {
+        for (int i = requesters.size() - 1; i >= 0; i--) {
             workCount += poll(i);
         }
         return workCount;
     }
 
     private int poll(final int place) {
-        final Requester asker = askers.get(place);
+        final Requester requester = requesters.get(place);
         try {
-            if (!asker.isOver(nowNs) && door.stands(asker.key(), asker.checkedBy())) {
-                return asker.poll(nowNs);
+            if (!requester.isOver(nowNs) && authenticator.stands(requester.key(), requester.checkedBy())) {
+                return requester.poll(nowNs);
             }
         } catch (final Throwable e) {
             refusals.add(e);
         }
-        askers.remove(place).close();
+        requesters.remove(place).close();
         return 1;
     }
 
@@ -89,12 +90,12 @@ final class RequestEndpoint implements AutoCloseable {
         }
         final int addressLength = address.length();
         try {
-            final Requester asker =
+            final Requester requester =
                 find(((Image) header.context()).sourceIdentity(), buffer, offset, addressLength);
-            if (asker != null && !door.mayAsk(asker.key(), nowNs)) {
-                refusals.add("participant " + asker.key().participant() + " has exceeded its request quota");
-            } else if (asker != null) {
-                asker.onRequest(buffer, offset + addressLength, length - addressLength, nowNs);
+            if (requester != null && !authenticator.mayAsk(requester.key(), nowNs)) {
+                refusals.add("participant " + requester.key().participant() + " has exceeded its request quota");
+            } else if (requester != null) {
+                requester.onRequest(buffer, offset + addressLength, length - addressLength, nowNs);
             }
         } catch (final Throwable e) {
             refusals.add(e);
@@ -103,21 +104,21 @@ final class RequestEndpoint implements AutoCloseable {
 
     private Requester find(
         final String source, final DirectBuffer buffer, final int offset, final int addressLength) {
-        for (int i = 0; i < askers.size(); i++) {
-            if (askers.get(i).isAt(buffer, offset, addressLength)) {
-                return askers.get(i);
+        for (int i = 0; i < requesters.size(); i++) {
+            if (requesters.get(i).isAt(buffer, offset, addressLength)) {
+                return requesters.get(i);
             }
         }
         address.read(buffer, offset);
-        final boolean hasRoom = door.hears(source, address) && newcomers.take(nowNs)
-            && (askers.size() < ASKERS_MAX || removeUnheard());
+        final boolean hasRoom = authenticator.hears(source, address) && newcomers.take(nowNs)
+            && (requesters.size() < REQUESTERS_MAX || removeUnheard());
         return hasRoom ? add(source, buffer, offset, addressLength) : null;
     }
 
     private boolean removeUnheard() {
-        for (int i = 0; i < askers.size(); i++) {
-            if (!askers.get(i).isHeard()) {
-                askers.remove(i).close();
+        for (int i = 0; i < requesters.size(); i++) {
+            if (!requesters.get(i).isHeard()) {
+                requesters.remove(i).close();
                 return true;
             }
         }
@@ -126,16 +127,16 @@ final class RequestEndpoint implements AutoCloseable {
 
     private Requester add(
         final String source, final DirectBuffer buffer, final int offset, final int addressLength) {
-        final Keyring keyring = door.keyring();
-        final CredentialVerifier.Verdict verdict = door.check(source, address);
+        final Keyring keyring = authenticator.keyring();
+        final CredentialVerifier.Verdict verdict = authenticator.check(source, address);
         if (verdict.refusal() != null) {
             refusals.add(verdict.refusal(), source);
         }
         final ResponsePublication answers = new ResponsePublication(aeron, address, source);
         try {
-            askers.add(new Requester(buffer, offset, addressLength, answers,
-                sessions.open(answers, door.firm(verdict.key())), verdict.key(), keyring, nowNs));
-            return askers.get(askers.size() - 1);
+            requesters.add(new Requester(buffer, offset, addressLength, answers,
+                sessions.open(answers, authenticator.firm(verdict.key())), verdict.key(), keyring, nowNs));
+            return requesters.get(requesters.size() - 1);
         } catch (final Throwable t) {
             answers.close();
             throw t;
@@ -144,7 +145,7 @@ final class RequestEndpoint implements AutoCloseable {
 
     @Override
     public void close() {
-        CloseHelper.quietCloseAll(askers);
+        CloseHelper.quietCloseAll(requesters);
         CloseHelper.quietCloseAll(subscriptions);
     }
 }

@@ -12,8 +12,8 @@ import org.agrona.ExpandableArrayBuffer;
 import java.nio.charset.StandardCharsets;
 
 /**
- * A subscriber's way to a request endpoint and back. Nothing waits: what can't be sent now is asked for again by who
- * sends. Not thread safe.
+ * A subscriber's request and response streams to a {@link RequestEndpoint}. It never blocks: the caller must repeat a
+ * request that cannot be sent at once. Not thread safe.
  */
 final class RequestLink implements AutoCloseable {
     private static final int FRAGMENT_LIMIT = 64;

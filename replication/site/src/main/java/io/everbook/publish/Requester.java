@@ -10,11 +10,11 @@ import org.agrona.concurrent.UnsafeBuffer;
 import java.util.concurrent.TimeUnit;
 
 /**
- * One who asks, known by its whole return address. What it asks before it can be answered waits until it can, the
- * newest only. Not thread safe.
+ * A client of a {@link RequestEndpoint}, identified by its full return address. Until responses can be sent, only its
+ * latest request is kept. Not thread safe.
  */
 final class Requester implements AutoCloseable {
-    private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(5);
+    private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(5);
     private static final long IDLE_NS = TimeUnit.SECONDS.toNanos(10);
 
     private final UnsafeBuffer address;
@@ -45,7 +45,7 @@ final class Requester implements AutoCloseable {
         lastConnectedNs = nowNs;
     }
 
-    /** What it has shown; null: nothing that counts. */
+    /** The key with which the requester authenticated, or null. */
     ParticipantKey key() {
         return key;
     }
@@ -84,17 +84,17 @@ final class Requester implements AutoCloseable {
         return session.poll(nowNs);
     }
 
-    /** Whether it listens to its answers. */
+    /** Whether the requester is connected to its response stream. */
     boolean isHeard() {
         return answers.isConnected();
     }
 
-    /** Whether it is gone, or hasn't asked for long. */
+    /** Whether the requester has disconnected or has been idle for too long. */
     boolean isOver(final long nowNs) {
         if (answers.isConnected()) {
             lastConnectedNs = nowNs;
         }
-        return nowNs - lastConnectedNs > PATIENCE_NS || !session.isLasting() && nowNs - lastRequestNs > IDLE_NS;
+        return nowNs - lastConnectedNs > TIMEOUT_NS || !session.isLasting() && nowNs - lastRequestNs > IDLE_NS;
     }
 
     @Override

@@ -3,18 +3,18 @@ package io.everbook.publish;
 import org.agrona.DirectBuffer;
 
 /**
- * What is kept of one who asks, for as long as it is there. On the thread of its endpoint.
+ * The state that a reader keeps for one requester. Used by the endpoint's thread.
  */
 interface RequesterSession extends AutoCloseable {
-    /** Takes a request, whatever it may be. */
+    /** Handles a request, which has not been validated yet. */
     void onRequest(DirectBuffer buffer, int offset, int length, long nowNs);
 
-    /** Does what there is to do without a request. */
+    /** Does background work. */
     default int poll(final long nowNs) {
         return 0;
     }
 
-    /** Whether it has something to send without being asked again. */
+    /** Whether the session continues to send without further requests. */
     default boolean isLasting() {
         return false;
     }
@@ -27,11 +27,11 @@ interface RequesterSession extends AutoCloseable {
     @FunctionalInterface
     interface Factory {
         /**
-         * Begins a session.
+         * Opens a session.
          *
-         * @param answers the way back.
-         * @param asker   participant that asks; 0 for the operator's, who may ask for everything; -1 for nobody.
+         * @param answers the publication for responses.
+         * @param requester the participant; 0 for the operator, which may see everything; -1 if unauthenticated.
          */
-        RequesterSession open(ResponsePublication answers, int asker);
+        RequesterSession open(ResponsePublication answers, int requester);
     }
 }

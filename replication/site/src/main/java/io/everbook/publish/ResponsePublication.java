@@ -11,8 +11,8 @@ import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 
 /**
- * The way back to one who asked: a publication to it alone, so that its back-pressure is its own. It never waits; what
- * can't be sent at once is dropped, and asked for again. Not thread safe.
+ * The publication for one requester's responses, so that its back-pressure affects no other requester. It never blocks:
+ * a message that cannot be sent at once is dropped and must be requested again. Not thread safe.
  */
 final class ResponsePublication implements AutoCloseable {
     private static final int TRIES = 3;
@@ -23,9 +23,9 @@ final class ResponsePublication implements AutoCloseable {
     private ExclusivePublication publication;
 
     /**
-     * Begins to make it.
+     * Starts adding the publication.
      *
-     * @throws EverbookException if the address is none that an answer may go to.
+     * @throws EverbookException if responses must not be sent to the address.
      */
     ResponsePublication(final Aeron aeron, final ReturnAddress address, final String source) {
         this.aeron = aeron;

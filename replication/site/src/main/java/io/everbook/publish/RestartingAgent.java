@@ -8,8 +8,8 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Keeps a reader at work: opens it, closes it where it throws, says why, and opens it again a second later. So a
- * journal that isn't there yet, or that its writer is making longer again, is waited for.
+ * Runs a reader and restarts it after a failure: it closes the reader, reports the error, and reopens it a second
+ * later. This also waits for a journal that does not exist yet or is being rebuilt. Runs on the reader's thread.
  */
 final class RestartingAgent implements Agent {
     private static final long RETRY_NS = TimeUnit.SECONDS.toNanos(1);

@@ -11,11 +11,11 @@ import org.agrona.MutableDirectBuffer;
 import java.nio.charset.StandardCharsets;
 
 /**
- * What stands before a request, as the schema's ReturnAddress draws it. Reads what anyone may have sent. Not thread
- * safe.
+ * Encodes and decodes the ReturnAddress message that precedes each request. It treats its input as untrusted. Not
+ * thread safe.
  */
 final class ReturnAddress {
-    /** No address is longer, in bytes. */
+    /** The maximum encoded length in bytes. */
     static final int LENGTH_MAX = 512;
 
     private static final MessageShape SHAPE = MessageShape.of(ReturnAddressDecoder.class);
@@ -26,9 +26,7 @@ final class ReturnAddress {
     private byte[] credentials;
     private int length;
 
-    /**
-     * Reads how long the address is, and whether it is one.
-     */
+    /** Reads the length of the address, and returns whether it is well formed. */
     boolean wrap(final DirectBuffer buffer, final int offset, final int limit) {
         length = SHAPE.measure(buffer, offset, Math.min(LENGTH_MAX, limit));
         return length != MessageShape.REFUSED;
@@ -53,7 +51,7 @@ final class ReturnAddress {
         return decoder.responseStream();
     }
 
-    /** The newest that the asker knows of. */
+    /** The newest generation that the requester knows. */
     int generation() {
         return decoder.pad1();
     }

@@ -4,7 +4,11 @@ import io.everbook.api.internal.Internal;
 import io.everbook.site.SiteConfig;
 import io.everbook.site.lifecycle.ReaderLauncher;
 
-/** Starts the readers of a site in its process. Thread safe. */
+/**
+ * Starts the readers of a site in its process. Thread safe.
+ *
+ * @hidden
+ */
 @Internal
 public final class SiteReaderLauncher implements ReaderLauncher {
     /** Called by the service loader. */

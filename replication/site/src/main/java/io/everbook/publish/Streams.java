@@ -11,7 +11,7 @@ final class Streams {
     /** Requests for packets and snapshots of market data. */
     static final int MARKET_DATA_REQUESTS = 40;
 
-    /** Answers to them, where the asker has an endpoint of its own. */
+    /** Market data responses to a requester that has its own endpoint. */
     static final int ANSWERS = 41;
 
     /** Requests for drop copies. */
@@ -20,7 +20,7 @@ final class Streams {
     /** Queries of outcomes, orders and trades. */
     static final int OUTCOME_QUERIES = 22;
 
-    /** The longest datagram, so that it fits an Ethernet frame with whatever stands around it. */
+    /** The maximum datagram length, which fits into an Ethernet frame together with all headers. */
     static final int MTU_LENGTH = 1_408;
 
     private static final int LIVE = 30;
@@ -31,7 +31,7 @@ final class Streams {
     private Streams() {
     }
 
-    /** Answers over IPC: a stream of the asker's own, apart from all others of the driver. */
+    /** Returns an IPC response stream id that is unique within the media driver. */
     static int ipcAnswers(final long correlationId) {
         return IPC_ANSWERS | (int) correlationId & IPC_ANSWERS - 1;
     }
@@ -42,10 +42,10 @@ final class Streams {
     }
 
     /**
-     * Where live packets are sent: over IPC, where one who stops is left behind after a moment, and over UDP, where the
-     * fastest who listens sets the pace.
+     * Returns the channels for live packets. Over IPC a stalled subscriber is soon left behind, and over UDP the
+     * fastest subscriber sets the pace.
      *
-     * @param endpoint to join over UDP; null: IPC alone.
+     * @param endpoint the UDP endpoint, or null for IPC only.
      */
     static List<String> liveChannels(final String endpoint) {
         final String ipc = "aeron:ipc?" + LIVE_PARAMETERS + "|untethered-window-limit-timeout=100ms";
@@ -54,9 +54,9 @@ final class Streams {
     }
 
     /**
-     * Where requests are taken.
+     * Returns the channels for requests.
      *
-     * @param endpoint over UDP; null: IPC alone.
+     * @param endpoint the UDP endpoint, or null for IPC only.
      */
     static List<String> requestChannels(final String endpoint) {
         return endpoint == null ? List.of("aeron:ipc") : List.of("aeron:ipc", "aeron:udp?endpoint=" + endpoint);

@@ -3,22 +3,23 @@ package io.everbook.publish;
 import io.everbook.site.IpEndpoint;
 
 /**
- * How a subscriber reaches the readers of a site: over IPC where it uses their media driver, over UDP else.
+ * The settings with which a subscriber connects to a site's readers: over IPC if it shares their media driver, and
+ * otherwise over UDP.
  *
- * @param aeronDirectory of the media driver to use: the readers' own for IPC, any of this machine for UDP.
- * @param localAddress   IP address of this machine for what is sent to it; null for IPC.
- * @param live           address:port where market data is joined; null for IPC.
- * @param requests       address:port where packets, snapshots and drop copies are asked for; null for IPC.
- * @param credentials    as {@link io.everbook.client.Credentials} are written; empty for market data.
+ * @param aeronDirectory the media driver's directory: the readers' driver for IPC, any local driver for UDP.
+ * @param localAddress the IP address at which this machine receives data, or null for IPC.
+ * @param live the address:port of live market data, or null for IPC.
+ * @param requests the address:port for retransmission, snapshot and drop copy requests, or null for IPC.
+ * @param credentials encoded {@link io.everbook.client.Credentials}; empty for market data.
  */
 public record SubscriberConfig(
     String aeronDirectory, String localAddress, String live, String requests, byte[] credentials) {
     private static final byte[] NONE = new byte[0];
 
     /**
-     * Over the readers' own media driver.
+     * Creates settings for IPC through the readers' media driver.
      *
-     * @param aeronDirectory of that driver.
+     * @param aeronDirectory the directory of that driver.
      * @return the settings, without credentials.
      */
     public static SubscriberConfig ipc(final String aeronDirectory) {
@@ -26,12 +27,12 @@ public record SubscriberConfig(
     }
 
     /**
-     * Over UDP.
+     * Creates settings for UDP.
      *
-     * @param aeronDirectory of a media driver of this machine.
-     * @param localAddress   IP address of this machine.
-     * @param live           address:port where market data is joined.
-     * @param requests       address:port where packets, snapshots and drop copies are asked for.
+     * @param aeronDirectory the directory of a media driver on this machine.
+     * @param localAddress IP address of this machine.
+     * @param live the address:port of live market data.
+     * @param requests the address:port for retransmission, snapshot and drop copy requests.
      * @return the settings, without credentials.
      */
     public static SubscriberConfig udp(
@@ -42,10 +43,10 @@ public record SubscriberConfig(
     }
 
     /**
-     * As a participant.
+     * Adds a participant's credentials.
      *
-     * @param newCredentials as {@link io.everbook.client.Credentials} are written.
-     * @return the same settings with credentials.
+     * @param newCredentials encoded {@link io.everbook.client.Credentials}.
+     * @return a copy of these settings with the credentials.
      */
     public SubscriberConfig as(final byte[] newCredentials) {
         return new SubscriberConfig(aeronDirectory, localAddress, live, requests, newCredentials);
@@ -56,8 +57,8 @@ public record SubscriberConfig(
     }
 
     /**
-     * One who stops here is left behind and holds nobody up (tether), and a lost packet holds back none behind it,
-     * since the receiver asks again (reliable).
+     * The subscription is untethered, so a stalled subscriber does not block the publisher. It is also unreliable, so a
+     * lost packet does not delay later ones; the receiver requests it itself.
      */
     String liveChannel() {
         return isIpc() ? "aeron:ipc?tether=false"

@@ -8,7 +8,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
- * A reader that ends when the exchange has left its site's last records behind: what they tell isn't so.
+ * Stops a reader when its site is superseded, because the site's last records are then not part of the exchange's
+ * history. Used by the reader's thread.
  */
 final class SupersessionGuard implements ReaderPart {
     private static final long LOOK_NS = TimeUnit.MILLISECONDS.toNanos(250);

@@ -1,4 +1,5 @@
 /**
- * The readers of a journal and the ways to them: market data, drop copy and outcomes over Aeron, and who subscribes.
+ * Publishes market data, drop copy and outcomes from a journal over Aeron, and provides the matching subscribers.
+ * {@link io.everbook.publish.Readers} runs the publishing side.
  */
 package io.everbook.publish;

@@ -9,7 +9,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
 /**
- * What the configurations of all sites have in common: renders it for {@link SiteConfig#agreement()}.
+ * Renders the settings that sites compare with each other, for {@link SiteConfig#agreement()}. Stateless.
+ *
+ * @hidden
  */
 @Internal
 public final class Agreement {
@@ -19,8 +21,8 @@ public final class Agreement {
     }
 
     /**
-     * With {@code log.batches}, which is no setting, a build that takes messages of several commands apart isn't let in
-     * among older ones, which would make one record of each.
+     * The entry {@code log.batches} is not a setting. It keeps a build that splits batched commands from joining older
+     * builds, which would make one record of a whole batch.
      */
     static String render(final SiteConfig config) {
         final StringBuilder text = new StringBuilder();

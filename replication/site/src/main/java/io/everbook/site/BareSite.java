@@ -16,14 +16,16 @@ import io.everbook.site.state.SiteParts;
 import org.agrona.CloseHelper;
 
 /**
- * What a site stands on, without the exchange: driver, archive and consensus module with the very settings of a site,
- * and a service of the caller's. It shows what the exchange adds to the cost of agreeing on a log.
+ * Runs a site's media driver, archive and consensus module with a service supplied by the caller instead of the
+ * exchange. Benchmarks use it as the baseline for the cost of consensus.
  *
- * <p>It neither asks its peers for their configurations nor answers inquiries, and refuses nothing: no exchange must
- * ever be run on it.
+ * <p>It does not compare configurations with its peers, serve inquiries or make the start-up checks, so it must never
+ * host a real exchange.
+ *
+ * @hidden
  */
 public final class BareSite implements AutoCloseable {
-    private final SiteResources ground;
+    private final SiteResources resources;
     private SiteDriverClaim claim;
     private Archive archive;
     private ConsensusModule consensusModule;
@@ -31,16 +33,16 @@ public final class BareSite implements AutoCloseable {
 
     private BareSite(final SiteConfig config, final Halt halt) {
         AeronRelease.require();
-        ground = new SiteResources(config, SiteParts.real(StopPoints.NONE, halt, System.out), () -> halt.halt(0));
+        resources = new SiteResources(config, SiteParts.real(StopPoints.NONE, halt, System.out), () -> halt.halt(0));
     }
 
     /**
-     * Starts it.
+     * Starts the components.
      *
-     * @param config  of the site that it stands for, concluded.
-     * @param service in the exchange's place.
-     * @param halt    what ends the process when a part of it has failed.
-     * @return it, running.
+     * @param config a concluded site configuration.
+     * @param service the service to run instead of the exchange.
+     * @param halt ends the process when a component fails.
+     * @return the running site.
      */
     public static BareSite launch(final SiteConfig config, final ClusteredService service, final Halt halt) {
         final BareSite site = new BareSite(config, halt);
@@ -54,18 +56,19 @@ public final class BareSite implements AutoCloseable {
     }
 
     private void start(final ClusteredService service) {
-        claim = new SiteDriverClaim(ground);
+        claim = new SiteDriverClaim(resources);
         claim.launchDriver();
         final SiteContexts contexts =
-            new SiteContexts(ground, new Nomination(ground.roster(), ground.config.timers(), () -> -1), new Pauses());
-        archive = ArchiveTail.launch(ground.directory.archive(), contexts::archive, () -> { });
-        consensusModule = contexts.launchConsensusModule(ground.state);
+            new SiteContexts(
+                resources, new Nomination(resources.roster(), resources.config.timers(), () -> -1), new Pauses());
+        archive = ArchiveTail.launch(resources.directory.archive(), contexts::archive, () -> { });
+        consensusModule = contexts.launchConsensusModule(resources.state);
         container = ClusteredServiceContainer.launch(contexts.container(service));
     }
 
     @Override
     public void close() {
-        ground.beginClosing();
-        CloseHelper.quietCloseAll(consensusModule, container, archive, ground, claim);
+        resources.beginClosing();
+        CloseHelper.quietCloseAll(consensusModule, container, archive, resources, claim);
     }
 }

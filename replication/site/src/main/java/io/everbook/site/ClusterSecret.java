@@ -17,21 +17,22 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * The secret the sites of a cluster share: it opens their archives to each other and to nobody else.
+ * The secret with which the sites of a cluster authenticate to each other, for example to access each other's archives.
+ * Thread safe.
  */
 public final class ClusterSecret {
     private static final byte[] PRINCIPAL = "site".getBytes(StandardCharsets.US_ASCII);
     private static final byte[] NO_CHALLENGE_RESPONSE = new byte[0];
 
-    /** Every beacon is signed, and to make one takes longer than to use it. */
+    /** Cached because every beacon is signed, and creating a Mac costs more than using it. */
     private final ThreadLocal<Mac> macs = ThreadLocal.withInitial(this::newMac);
     private final byte[] credentials;
     private final ClusterSecret also;
 
     /**
-     * Takes the secret.
+     * Creates a cluster secret.
      *
-     * @param secret in ASCII.
+     * @param secret the secret in ASCII.
      */
     public ClusterSecret(final String secret) {
         this(secret, "");
@@ -42,6 +43,7 @@ public final class ClusterSecret {
      *
      * @param secret presented and accepted.
      * @param also   accepted but never presented; empty for none.
+     * @hidden
      */
     @Internal
     public ClusterSecret(final String secret, final String also) {
@@ -53,6 +55,7 @@ public final class ClusterSecret {
      * {@return whether these are the credentials of a site, compared in constant time}
      *
      * @param encodedCredentials as received.
+     * @hidden
      */
     @Internal
     public boolean opens(final byte[] encodedCredentials) {
@@ -64,6 +67,7 @@ public final class ClusterSecret {
      *
      * @param message as received.
      * @param proof   sent with it.
+     * @hidden
      */
     @Internal
     public boolean proves(final byte[] message, final byte[] proof) {
@@ -74,6 +78,7 @@ public final class ClusterSecret {
      * {@return the proof that a request presents instead of the secret}
      *
      * @param responseChannel the only channel for which the proof is valid.
+     * @hidden
      */
     @Internal
     public byte[] forRequest(final byte[] responseChannel) {
@@ -91,23 +96,31 @@ public final class ClusterSecret {
     }
 
     /**
-     * Proves bytes to be from who has the secret, without showing it.
+     * Signs a message with the cluster secret, without revealing the secret.
      *
-     * @param config  of any site.
-     * @param message the bytes.
-     * @return their HMAC-SHA256.
+     * @param config the configuration of any site.
+     * @param message the bytes to sign.
+     * @return the HMAC-SHA256 of the message.
      */
     public static byte[] sign(final SiteConfig config, final byte[] message) {
         return config.clusterSecret().forRequest(message);
     }
 
-    /** {@return a signer and verifier of whole messages} */
+    /**
+     * {@return a signer and verifier of whole messages}
+     *
+     * @hidden
+     */
     @Internal
     public MessageAuthenticator stamp() {
         return new MessageAuthenticator(this::forRequest, this::proves);
     }
 
-    /** {@return the credentials with which a site connects to its peers} */
+    /**
+     * {@return the credentials with which a site connects to its peers}
+     *
+     * @hidden
+     */
     @Internal
     public CredentialsSupplier supplier() {
         return new CredentialsSupplier() {
@@ -123,13 +136,21 @@ public final class ClusterSecret {
         };
     }
 
-    /** {@return an authenticator that accepts only sites} */
+    /**
+     * {@return an authenticator that accepts only sites}
+     *
+     * @hidden
+     */
     @Internal
     public Authenticator authenticator() {
         return new SiteAuthenticator();
     }
 
-    /** {@return an authorisation service that permits only sites} */
+    /**
+     * {@return an authorisation service that permits only sites}
+     *
+     * @hidden
+     */
     @Internal
     public AuthorisationService authorisation() {
         return (protocolId, actionId, type, encodedPrincipal) -> Arrays.equals(PRINCIPAL, encodedPrincipal);

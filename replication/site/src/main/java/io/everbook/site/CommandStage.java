@@ -7,21 +7,24 @@ import java.util.Locale;
 import java.util.stream.IntStream;
 
 /**
- * Where a command's time goes at the leader. Its status tells a histogram of each stage, of one command in 1,024.
+ * The stages of a command's latency at the leader. The leader samples one command in 1,024 and reports a histogram for
+ * each stage in its status.
+ *
+ * @hidden
  */
 public enum CommandStage {
-    /** From the client's time stamp to the leader's; as exact as their clocks agree. */
+    /** From the client's timestamp to the leader's. The accuracy depends on the offset between their clocks. */
     ARRIVAL,
-    /** From there until a majority holds the command, and the engine is free for it. */
+    /** From the leader's timestamp until the command is committed and the engine is ready to apply it. */
     COMMIT,
-    /** In the engine. */
+    /** Processing in the engine. */
     DECISION,
-    /** Into the journal. */
+    /** Appending to the journal. */
     JOURNAL,
-    /** Until its events are handed to the network, with those of the commands that came with it. */
+    /** Until the events are handed to the network, together with those of the same batch. */
     ANSWER;
 
-    /** The upper bounds of the buckets in microseconds; one more bucket holds what is longer. */
+    /** The upper bounds of the buckets in microseconds. An additional bucket counts longer durations. */
     public static final List<Long> BOUNDS_US = List.of(
         1L, 3L, 10L, 30L, 100L, 300L, 1_000L, 3_000L, 10_000L, 30_000L, 100_000L, 300_000L, 1_000_000L);
 
@@ -36,7 +39,7 @@ public enum CommandStage {
     }
 
     /**
-     * {@return what they took together}
+     * {@return the total time of the sampled commands in this stage, in nanoseconds}
      *
      * @param status of the site.
      */
@@ -48,19 +51,24 @@ public enum CommandStage {
      * {@return the name of a histogram bucket's metric}
      *
      * @param bucket its index.
+     * @hidden
      */
     @Internal
     public String figure(final int bucket) {
         return label() + (bucket < BOUNDS_US.size() ? "UpTo" + BOUNDS_US.get(bucket) + "Us" : "Longer");
     }
 
-    /** {@return the name of the metric that sums this stage's durations} */
+    /**
+     * {@return the name of the metric that sums this stage's durations}
+     *
+     * @hidden
+     */
     @Internal
     public String sumFigure() {
         return label() + "SumNs";
     }
 
-    /** {@return its name in small letters} */
+    /** {@return the name of the stage in lower case} */
     public String label() {
         return name().toLowerCase(Locale.ROOT);
     }

@@ -1,22 +1,23 @@
 package io.everbook.site;
 
 /**
- * A key in which the configurations of two sites differ.
+ * A setting that differs between the configurations of two sites.
  *
- * @param key     as the properties file has it.
- * @param here    the value at the site that compares, secrets as fingerprints; null: it has none.
- * @param site    the other one.
- * @param there   its value.
- * @param refusal why they can't run together, and how that key is changed; empty: they can, while sites restart one
- *                after the other.
+ * @param key the key in the properties file.
+ * @param here the local value, or null if it is not set; a secret is shown as its fingerprint.
+ * @param site the name of the other site.
+ * @param there the value at the other site.
+ * @param refusal why the sites cannot run together and how to change the setting; empty if the difference is allowed
+ *     during a rolling restart.
+ * @hidden
  */
 public record Difference(String key, String here, String site, String there, String refusal) {
-    /** {@return whether the two can run together} */
+    /** {@return whether the two sites can run together} */
     public boolean isAllowed() {
         return refusal.isEmpty();
     }
 
-    /** {@return the key and both values, in words} */
+    /** {@return a description with the key and both values} */
     public String what() {
         return key + " is " + here + " here and " + there + " at " + site;
     }

@@ -1,16 +1,17 @@
 package io.everbook.site;
 
 /**
- * When a leader that is alive but slow hands over, by key {@code gray.<name>}; a limit of 0 switches it off.
+ * The thresholds at which a live but slow leader (a gray failure) starts a switchover. The configuration keys are
+ * {@code gray.<name>}. A threshold must be exceeded in each of five consecutive seconds, and 0 disables it.
  *
- * @param pauseMs    longest pause of its consensus thread, in each of five seconds that follow each other.
- * @param commitMs   longest wait of a part of the log for its commit, likewise.
- * @param intervalMs from one hand-over to the next at least.
+ * @param pauseMs the threshold for a pause of the consensus thread, in milliseconds.
+ * @param commitMs the threshold for the commit latency, in milliseconds.
+ * @param intervalMs the minimum time between two such switchovers, in milliseconds.
  */
 public record GrayLimits(long pauseMs, long commitMs, long intervalMs) {
     /**
-     * Pauses of 150 ms or commits of 300 ms in each of five seconds, at most once in ten minutes. Busy machines have
-     * such a pause now and then; an ill one has them all the time.
+     * The defaults: pauses of 150 ms, commits of 300 ms, and at most one switchover in ten minutes. A busy machine
+     * exceeds these thresholds occasionally, and a degraded machine continuously.
      */
     public static final GrayLimits DEFAULT = new GrayLimits(150, 300, 600_000);
 }

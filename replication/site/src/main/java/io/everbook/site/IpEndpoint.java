@@ -8,8 +8,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Endpoints are literal IP addresses with a port, {@code 10.0.0.1:9000} or {@code [fd00::1]:9000}: a name would need
- * DNS, and nothing on the order path or the failover path may.
+ * Parses and validates endpoints. An endpoint is a literal IP address with a port, such as {@code 10.0.0.1:9000} or
+ * {@code [fd00::1]:9000}. Host names are refused so that neither order entry nor failover depends on DNS. Stateless.
  */
 public final class IpEndpoint {
     private static final Pattern ENDPOINT = Pattern.compile("(?<host>[^\\[\\]:]+|\\[[^\\[\\]]+]):(?<port>[0-9]{1,5})");
@@ -22,11 +22,11 @@ public final class IpEndpoint {
     }
 
     /**
-     * Requires that a setting is an endpoint.
+     * Checks that a setting is a valid endpoint.
      *
-     * @param key      of the setting.
-     * @param endpoint its value.
-     * @throws EverbookException saying what it is instead.
+     * @param key the setting's key, for the error message.
+     * @param endpoint the setting's value.
+     * @throws EverbookException if the value is not an IP address with a port.
      */
     public static void check(final String key, final String endpoint) {
         final Matcher matcher = match(key, endpoint);
@@ -40,7 +40,7 @@ public final class IpEndpoint {
     }
 
     /**
-     * Whether a text is an endpoint.
+     * Tests whether a text is a valid endpoint.
      *
      * @param endpoint the text.
      * @return true if it is address:port.
@@ -56,6 +56,7 @@ public final class IpEndpoint {
      * {@return the address part of an endpoint}
      *
      * @param endpoint as address:port.
+     * @hidden
      */
     @Internal
     public static String host(final String endpoint) {
@@ -63,10 +64,10 @@ public final class IpEndpoint {
     }
 
     /**
-     * {@return the address of a socket there; DNS isn't asked}
+     * {@return the socket address of an endpoint, without a DNS lookup}
      *
      * @param endpoint an IP address and a port.
-     * @throws EverbookException if it is anything else.
+     * @throws EverbookException if the endpoint is not valid.
      */
     public static InetSocketAddress address(final String endpoint) {
         check("endpoint", endpoint);

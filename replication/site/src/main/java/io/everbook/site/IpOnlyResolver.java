@@ -6,8 +6,8 @@ import java.net.InetAddress;
 import java.net.UnknownHostException;
 
 /**
- * Resolves literal IP addresses and nothing else, so that no channel, not even one that a client names for its
- * responses, makes the media driver ask DNS.
+ * An Aeron name resolver that accepts only literal IP addresses. No channel, including a response channel that a client
+ * names, can therefore make the media driver query DNS. Called by the driver's thread.
  */
 public final class IpOnlyResolver implements NameResolverAgent {
     /**

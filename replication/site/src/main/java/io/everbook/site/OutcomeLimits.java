@@ -3,24 +3,26 @@ package io.everbook.site;
 import io.everbook.api.EverbookException;
 
 /**
- * How much a site's store of outcomes keeps. A site's own; a store made under other limits is made again.
+ * The capacity of a site's outcome store. The limits may differ between sites. A store that was created with other
+ * limits is rebuilt.
  *
- * @param perSession          outcomes of each session, its newest; a power of two.
- * @param tradesPerInstrument trades of each instrument, its newest; a power of two.
- * @param endedOrders         orders past their end, those that ended last.
- * @param endedOrdersMs       how long an order is kept past its end, by engine time, in milliseconds.
+ * @param perSession the number of recent command outcomes kept per session; a power of two.
+ * @param tradesPerInstrument the number of recent trades kept per instrument; a power of two.
+ * @param endedOrders the number of recently closed orders kept.
+ * @param endedOrdersMs how long a closed order is kept, in milliseconds of engine time.
  */
 public record OutcomeLimits(int perSession, int tradesPerInstrument, int endedOrders, long endedOrdersMs) {
-    /** 65,536 outcomes, 65,536 trades, 262,144 orders, a day. */
+    /** The defaults: 65,536 outcomes per session, 65,536 trades per instrument, and 262,144 closed orders for a day. */
     public static final OutcomeLimits DEFAULT = new OutcomeLimits(1 << 16, 1 << 16, 1 << 18, 86_400_000);
 
     /**
-     * Checks the limits.
+     * Validates the limits.
      *
-     * @param perSession          outcomes of each session.
-     * @param tradesPerInstrument trades of each instrument.
-     * @param endedOrders         orders past their end.
-     * @param endedOrdersMs       how long, in milliseconds.
+     * @param perSession a power of two.
+     * @param tradesPerInstrument a power of two.
+     * @param endedOrders from 1 to 16,777,216.
+     * @param endedOrdersMs at least 0.
+     * @throws EverbookException if a limit is out of range.
      */
     public OutcomeLimits {
         require(Integer.bitCount(perSession) == 1 && perSession > 0, "perSession", perSession, "a power of two");

@@ -19,14 +19,14 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Lets a connection into the cluster as the participant whose credentials it brings, and rejects every other. Who has a
- * key is put a challenge, and lets itself in by signing it.
+ * Authenticates connections to the cluster. A participant presents its secret, or signs a challenge with its private
+ * key. A site presents the cluster secret and connects as the participant {@link Genesis#SITES}.
  *
- * <p>Requests without a session id of their own, which backups of the log make, are rejected: the ids of two of them
- * would be confused.
+ * <p>Requests without their own session id, such as Aeron's backup queries, are rejected because two of them could not
+ * be distinguished.
  *
- * <p>A site itself, known by the secret of the sites, comes as the participant {@link Genesis#SITES}. Runs on the
- * consensus module's thread, and has credentials checked on another: that may take a tenth of a second.
+ * <p>The authenticator runs on the consensus module's thread. Credentials are verified on another thread, because a
+ * slow digest would stall consensus.
  */
 public final class ParticipantAuthenticator implements Authenticator {
     private static final int MAX_PENDING = 4_096;
@@ -37,9 +37,9 @@ public final class ParticipantAuthenticator implements Authenticator {
     private final SiteState state;
     private final Map<Long, Logon> pending = new LinkedHashMap<>();
     private final Refusals refusals;
-    private final Doorman doorman;
+    private final SessionSources sources;
 
-    /** One that is under way. */
+    /** A logon in progress. */
     private static final class Logon {
         private Claim claim;
         private String source;
@@ -52,11 +52,15 @@ public final class ParticipantAuthenticator implements Authenticator {
         }
     }
 
-    /** Knows those who come, and shows them in. */
+    /**
+     * Finds the network source of a logon and binds the connection to it.
+     *
+     * @hidden
+     */
     @Internal
-    public interface Doorman {
-        /** Knows nobody. */
-        Doorman NONE = new Doorman() {
+    public interface SessionSources {
+        /** An implementation that knows no sources. */
+        SessionSources NONE = new SessionSources() {
             @Override
             public String sourceOf(final long connection) {
                 return "";
@@ -64,7 +68,7 @@ public final class ParticipantAuthenticator implements Authenticator {
 
             @Override
             public void opening(final long connection) {
-                // nobody asks who speaks for it
+                // The owners of connections are not tracked.
             }
         };
 
@@ -86,23 +90,24 @@ public final class ParticipantAuthenticator implements Authenticator {
     /**
      * Creates an authenticator.
      *
-     * @param participants  known.
-     * @param clusterSecret by which sites prove themselves.
+     * @param participants the configured participants.
+     * @param clusterSecret the secret with which sites authenticate.
      */
     public ParticipantAuthenticator(final Participants participants, final ClusterSecret clusterSecret) {
-        this(participants, clusterSecret, new SiteState(), new Refusals("connections", text -> { }), Doorman.NONE,
-            Runnable::run);
+        this(participants, clusterSecret, new SiteState(), new Refusals("connections", text -> { }),
+            SessionSources.NONE, Runnable::run);
     }
 
     /**
-     * Creates an authenticator that tells of those whom it refuses.
+     * Creates an authenticator that also reports refused logons.
      *
-     * @param participants  known.
-     * @param clusterSecret by which sites prove themselves.
-     * @param state         supplies the keys and quotas.
-     * @param refusals      counted here.
-     * @param doorman       of the cluster's connections.
-     * @param checks        runs the checks.
+     * @param participants the configured participants.
+     * @param clusterSecret the secret with which sites authenticate.
+     * @param state supplies the keys and quotas.
+     * @param refusals counts the refused logons.
+     * @param sources tracks the source of each connection.
+     * @param checks runs the checks.
+     * @hidden
      */
     @Internal
     public ParticipantAuthenticator(
@@ -110,11 +115,11 @@ public final class ParticipantAuthenticator implements Authenticator {
         final ClusterSecret clusterSecret,
         final SiteState state,
         final Refusals refusals,
-        final Doorman doorman,
+        final SessionSources sources,
         final Executor checks) {
         this.state = state;
         this.refusals = refusals;
-        this.doorman = doorman;
+        this.sources = sources;
         keeper = new CredentialVerifier(
             claim -> clusterSecret.opens(claim.credentials()) ? Genesis.SITES : participants.authenticate(claim),
             state::keyring, checks);
@@ -128,7 +133,7 @@ public final class ParticipantAuthenticator implements Authenticator {
         }
     }
 
-    /** Called again and again until it answers. */
+    /** Aeron calls this repeatedly until the authenticator has responded. */
     @Override
     public void onConnectedSession(final SessionProxy sessionProxy, final long nowMs) {
         final Logon logon = pending.get(sessionProxy.sessionId());
@@ -137,7 +142,7 @@ public final class ParticipantAuthenticator implements Authenticator {
             return;
         }
         if (logon.source == null) {
-            logon.source = doorman.sourceOf(sessionProxy.sessionId());
+            logon.source = sources.sourceOf(sessionProxy.sessionId());
         }
         if (logon.claim.isSigned()) {
             challenge(sessionProxy, logon);
@@ -150,7 +155,7 @@ public final class ParticipantAuthenticator implements Authenticator {
         if (logon.challenge == null) {
             logon.challenge = new byte[CHALLENGE_LENGTH];
             random.nextBytes(logon.challenge);
-            doorman.opening(session.sessionId());
+            sources.opening(session.sessionId());
         }
         session.challenge(logon.challenge);
     }
@@ -164,7 +169,7 @@ public final class ParticipantAuthenticator implements Authenticator {
         }
     }
 
-    /** Called again and again until it answers. */
+    /** Aeron calls this repeatedly until the authenticator has responded. */
     @Override
     public void onChallengedSession(final SessionProxy sessionProxy, final long nowMs) {
         final Logon logon = pending.get(sessionProxy.sessionId());
@@ -189,7 +194,7 @@ public final class ParticipantAuthenticator implements Authenticator {
         pending.remove(session.sessionId());
         final String refusal = verdict.key() == null ? verdict.refusal() : refusal(verdict.key(), timeNs);
         if (refusal == null) {
-            doorman.opening(session.sessionId());
+            sources.opening(session.sessionId());
             session.authenticate(new Principal(verdict.key().participant(), verdict.key().id()).encode());
         } else {
             refusals.add(refusal, logon.source.isEmpty() ? null : logon.source);

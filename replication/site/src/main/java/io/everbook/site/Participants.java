@@ -14,13 +14,13 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The participants, and what each proves itself by: a secret, of which sites keep a digest, or a key of its own.
+ * The participants in a site's configuration, with the secret digests or public keys that authenticate them.
  *
- * <p>{@link Credentials} are ASCII {@code participant:secret}; who has a key shows what it signed in place of the
- * secret. Digests are compared in constant time. Immutable and safe for several threads.
+ * <p>{@link Credentials} are ASCII {@code participant:secret}; a participant with a private key sends a signature
+ * instead of the secret. Digests are compared in constant time. Immutable and thread safe.
  */
 public final class Participants {
-    /** {@link #authenticate(byte[])}: the credentials are nobody's. */
+    /** The result of {@link #authenticate(byte[])} for credentials that match no participant. */
     public static final int NOBODY = 0;
 
     private final Map<Integer, Proofs> proofs;
@@ -30,11 +30,13 @@ public final class Participants {
     }
 
     /**
-     * Takes what they prove themselves by.
+     * Parses the {@code auth.*} values of a configuration.
      *
-     * @param texts for each participant, as a configuration holds it: SHA-256 of its secret in hexadecimal,
-     *              {@code pbkdf2:ITERATIONS:SALT:HASH}, {@code ed25519:} and its public key, or several between commas.
+     * @param texts the value for each participant id: the SHA-256 of a secret in hexadecimal,
+     *     {@code pbkdf2:ITERATIONS:SALT:HASH}, {@code ed25519:} followed by a public key, or several of these separated
+     *     by commas.
      * @return the participants.
+     * @throws EverbookException if an id or a value is invalid.
      */
     public static Participants of(final Map<Integer, String> texts) {
         final Map<Integer, Proofs> proofs = new TreeMap<>();
@@ -48,9 +50,9 @@ public final class Participants {
     }
 
     /**
-     * The digest of a secret, as a configuration may hold it.
+     * Computes the SHA-256 digest of a secret, for use in a configuration.
      *
-     * @param secret of a participant.
+     * @param secret a participant's secret.
      * @return 64 hexadecimal digits.
      */
     public static String digest(final String secret) {
@@ -58,19 +60,20 @@ public final class Participants {
     }
 
     /**
-     * A digest of a secret that can't be guessed from it in good time, as a configuration should hold it.
+     * Computes a salted PBKDF2 digest of a secret. Prefer it in a configuration, because it makes offline guessing
+     * slow.
      *
-     * @param secret of a participant.
-     * @return {@code pbkdf2:ITERATIONS:SALT:HASH}, another one each time.
+     * @param secret a participant's secret.
+     * @return {@code pbkdf2:ITERATIONS:SALT:HASH}, with a new salt on every call.
      */
     public static String slowDigest(final String secret) {
         return SecretDigest.slow(secret);
     }
 
     /**
-     * Whose credentials these are.
+     * Finds the participant to which credentials belong.
      *
-     * @param credentials ASCII {@code participant:secret}, or what {@link Credentials#forRequest} makes of a key.
+     * @param credentials ASCII {@code participant:secret}, or the result of {@link Credentials#forRequest}.
      * @return the participant, or {@link #NOBODY}.
      */
     public int authenticate(final byte[] credentials) {
@@ -81,6 +84,7 @@ public final class Participants {
      * {@return the participant's id, or {@code NOBODY} if the credentials are wrong}
      *
      * @param claim presented at logon.
+     * @hidden
      */
     @Internal
     public int authenticate(final Claim claim) {
@@ -88,7 +92,7 @@ public final class Participants {
     }
 
     /**
-     * Whom the configuration names.
+     * Lists the configured participants.
      *
      * @return their ids, in ascending order.
      */
@@ -97,19 +101,17 @@ public final class Participants {
     }
 
     /**
-     * Whether a request may be answered at a channel: what was signed is good for one address alone.
+     * Tests whether a response may be sent to a channel. A signature is valid for one response address only.
      *
-     * @param credentials of the request, which {@link #authenticate} knows.
-     * @param channel     that it names for the answers.
-     * @return true but for what somebody else has signed for his own answers.
+     * @param credentials the request's credentials, which {@link #authenticate} has accepted.
+     * @param channel the response channel that the request names.
+     * @return false if the credentials were signed for another address.
      */
     public static boolean areFor(final byte[] credentials, final String channel) {
         return Claim.of(credentials).isFor(Credentials.endpoint(channel));
     }
 
-    /**
-     * A line for each; one for all where those would be too long.
-     */
+    /** Returns one line per participant, or a single summary line if that would exceed the length. */
     String canonical(final int maxLength) {
         final StringBuilder text = new StringBuilder();
         proofs.forEach((participant, known) -> text.append("auth.").append(participant).append('=')

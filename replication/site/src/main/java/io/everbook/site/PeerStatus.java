@@ -18,28 +18,28 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * A site's answer to the question for its status.
+ * A site's response to a status request.
  *
- * @param correlationId   of the question.
- * @param member          that answered.
- * @param name            of the site.
- * @param role            one of {@link RoleProbe}'s.
- * @param leader          the member that leads, -1 if it isn't known.
- * @param sequence        of its newest record.
- * @param chain           that record's checksum.
- * @param epoch           of its newest term.
- * @param logPosition     up to which it has applied the log.
- * @param commitPosition  up to which it knows the log committed.
- * @param clockNs         its clock when it answered.
- * @param wallNs          its machine's clock at the same moment.
- * @param logicVersion    of its engine's rules.
- * @param maxLogicVersion that its binary knows.
- * @param caughtUp        whether it has held, since its start, all that the leader then had.
- * @param fresh           whether its directory held nothing of a cluster when it started.
- * @param logStart        where the log in its archive begins; what lies below was deleted.
- * @param notReady        why it is not ready; empty: it is.
- * @param configuration   as {@link SiteConfig#agreement()} renders it.
- * @param figures         what it counts, by name; an older site tells none.
+ * @param correlationId the correlation id of the request.
+ * @param member the id of the responding site.
+ * @param name the site's name.
+ * @param role the code of the site's role; see {@link #roleName()}.
+ * @param leader the leader's id, or -1 if it is unknown.
+ * @param sequence the sequence of the site's last record.
+ * @param chain the chain checksum at that sequence.
+ * @param epoch the epoch of the site's latest term.
+ * @param logPosition the position up to which the site has applied the log.
+ * @param commitPosition the position up to which the site knows the log to be committed.
+ * @param clockNs the site's clock at the time of the response, in nanoseconds since 1970.
+ * @param wallNs the machine's clock at the same time.
+ * @param logicVersion the logic version in force.
+ * @param maxLogicVersion the highest logic version that the site's build supports.
+ * @param caughtUp whether the site has caught up with the leader since it started.
+ * @param fresh whether the site started without cluster data.
+ * @param logStart the first position of the log that has not been purged.
+ * @param notReady why the site is not ready; empty if it is ready.
+ * @param configuration the settings that sites compare; see {@link SiteConfig#agreement()}.
+ * @param figures the site's metrics by name; empty for a site of the first release.
  */
 public record PeerStatus(
     long correlationId,
@@ -62,54 +62,86 @@ public record PeerStatus(
     String notReady,
     String configuration,
     Map<String, Long> figures) {
-    /** Metric: the generation's number. */
+    /**
+     * Metric: the generation's number.
+     *
+     * @hidden
+     */
     @Internal
     public static final String GENERATION = "generation";
-    /** The figure that a site reports if its build compares histories by ancestry. */
+    /**
+     * The metric that a site reports if its build compares histories by ancestry.
+     *
+     * @hidden
+     */
     @Internal
     public static final String PROTOCOL = "protocolVersion";
-    /** Metric: the generation's members, as a bit mask. */
+    /**
+     * Metric: the generation's members, as a bit mask.
+     *
+     * @hidden
+     */
     @Internal
     public static final String MEMBERS = "generationMembers";
-    /** Metric: the designated standby. */
+    /**
+     * Metric: the designated standby.
+     *
+     * @hidden
+     */
     @Internal
     public static final String HEIR = "heir";
-    /** Metric: what prevents a promotion. */
+    /**
+     * Metric: what prevents a promotion.
+     *
+     * @hidden
+     */
     @Internal
     public static final String OBSTACLE = "promotionObstacle";
-    /** Metric: when a promotion was last rehearsed successfully. */
+    /**
+     * Metric: the time of the last successful promotion drill.
+     *
+     * @hidden
+     */
     @Internal
     public static final String PROVEN = "promotionProvenMs";
-    /** Metric: whether the site is a standby. */
+    /**
+     * Metric: whether the site is a standby.
+     *
+     * @hidden
+     */
     @Internal
     public static final String STANDBY = "standby";
-    /** Metric: whether instruments wait to be reopened. */
+    /**
+     * Metric: whether instruments wait to be reopened.
+     *
+     * @hidden
+     */
     @Internal
     public static final String REOPENING = "reopening";
 
     /**
-     * A status without figures, as sites of the first release send it.
+     * Creates a status without metrics, as sites of the first release send it.
      *
-     * @param correlationId   of the question.
-     * @param member          that answered.
-     * @param name            of the site.
-     * @param role            one of {@link RoleProbe}'s.
-     * @param leader          the member that leads, -1 if it isn't known.
-     * @param sequence        of its newest record.
-     * @param chain           that record's checksum.
-     * @param epoch           of its newest term.
-     * @param logPosition     up to which it has applied the log.
-     * @param commitPosition  up to which it knows the log committed.
-     * @param clockNs         its clock when it answered.
-     * @param wallNs          its machine's clock at the same moment.
-     * @param logicVersion    of its engine's rules.
-     * @param maxLogicVersion that its binary knows.
-     * @param caughtUp        whether it has held, since its start, all that the leader then had.
-     * @param fresh           whether its directory held nothing of a cluster when it started.
-     * @param logStart        where the log in its archive begins.
-     * @param notReady        why it isn't ready; empty: it is.
-     * @param configuration   what all sites must agree on.
-     * @deprecated give its figures too.
+     * @param correlationId the correlation id of the request.
+     * @param member the id of the responding site.
+     * @param name the site's name.
+     * @param role the code of the site's role; see {@link #roleName()}.
+     * @param leader the leader's id, or -1 if it is unknown.
+     * @param sequence the sequence of the site's last record.
+     * @param chain the chain checksum at that sequence.
+     * @param epoch the epoch of the site's latest term.
+     * @param logPosition the position up to which the site has applied the log.
+     * @param commitPosition the position up to which the site knows the log to be committed.
+     * @param clockNs the site's clock at the time of the response, in nanoseconds since 1970.
+     * @param wallNs the machine's clock at the same time.
+     * @param logicVersion the logic version in force.
+     * @param maxLogicVersion the highest logic version that the site's build supports.
+     * @param caughtUp whether the site has caught up with the leader since it started.
+     * @param fresh whether the site started without cluster data.
+     * @param logStart the first position of the log that has not been purged.
+     * @param notReady why the site is not ready; empty if it is ready.
+     * @param configuration the settings that sites compare; see {@link SiteConfig#agreement()}.
+     * @deprecated use the constructor that also takes the metrics.
      */
     @Deprecated
     public PeerStatus(
@@ -137,18 +169,18 @@ public record PeerStatus(
     }
 
     /**
-     * Whether the site leads.
+     * Tests whether the site is the leader.
      *
-     * @return true if it said so.
+     * @return true if the site reported that role.
      */
     public boolean leads() {
         return role == RoleProbe.LEADER;
     }
 
     /**
-     * The site's role.
+     * Returns the name of the site's role.
      *
-     * @return STARTING, FOLLOWER, CANDIDATE or LEADER.
+     * @return STARTING, FOLLOWER, CANDIDATE, LEADER, STANDBY or SUPERSEDED; UNKNOWN for any other code.
      */
     public String roleName() {
         return RoleProbe.name(role);
@@ -160,21 +192,21 @@ public record PeerStatus(
     }
 
     /**
-     * {@return the sites that vote in that generation}
+     * {@return the voting members of the site's generation}
      *
-     * @param config of any site.
+     * @param config the configuration of any site.
      */
     public List<SiteMember> members(final SiteConfig config) {
         return generation() == 0 ? config.members() : Roster.among(
             KnownSites.union(SiteList.toldBy(this).sites(), config.known().ever()), figures.get(MEMBERS).intValue());
     }
 
-    /** {@return the id of the standby that has the right to be promoted; -1: none has} */
+    /** {@return the id of the standby that holds the promotion right, or -1 if there is none} */
     public int heir() {
         return figures.getOrDefault(HEIR, -1L).intValue();
     }
 
-    /** {@return how the site follows; null unless it is a standby} */
+    /** {@return the replication status of a standby, or null if the site is not a standby} */
     public StandbyStatus standby() {
         final long provenMs = figures.getOrDefault(PROVEN, 0L);
         return role != Beacon.STANDBY ? null : new StandbyStatus(
@@ -198,6 +230,7 @@ public record PeerStatus(
      * @param buffer that holds it.
      * @param offset of its header.
      * @param length in bytes.
+     * @hidden
      */
     @Internal
     public static PeerStatus decode(final DirectBuffer buffer, final int offset, final int length) {

@@ -19,10 +19,10 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The commands that a site skips, by sequence, because they broke an invariant (design rule 21). It can't be a command,
- * since the log can't advance; so each site has the list in its directory, and all compare its digest before they vote.
- * An entry is never removed: every replay of the log has to skip it again.
- *
+ * The sequences of the commands that a site skips because they violated an invariant (design rule 21). The list cannot
+ * be changed by a command, because the log cannot advance past the failure. Each site therefore stores it in its
+ * directory, and the sites compare its digest before they vote. An entry is never removed, since every replay of the
+ * log must skip the same commands.
  * <pre>
  * 4711 2026-03-01T10:00:00Z the operator's reason
  * digest=0123456789abcdef                                       of the sequences, in ascending order
@@ -43,11 +43,11 @@ public final class Quarantine {
     }
 
     /**
-     * Reads a site's list.
+     * Reads a site's quarantine list.
      *
-     * @param siteDirectory of the site.
+     * @param siteDirectory the site's directory.
      * @return the list, empty if there is none.
-     * @throws EverbookException if it is damaged.
+     * @throws EverbookException if the file is damaged or unreadable.
      */
     public static Quarantine load(final Path siteDirectory) {
         final Path file = siteDirectory.resolve(FILE);
@@ -74,11 +74,11 @@ public final class Quarantine {
     }
 
     /**
-     * The list with one command more, written into the site's directory; the site must not run.
+     * Adds a command and writes the new list to the site's directory. The site must be stopped.
      *
-     * @param siteDirectory of the site.
-     * @param sequence      of the command.
-     * @param reason        the operator's, on one line.
+     * @param siteDirectory the site's directory.
+     * @param sequence the command's sequence.
+     * @param reason the operator's reason, on one line.
      * @return the new list.
      */
     public Quarantine add(final Path siteDirectory, final long sequence, final String reason) {
@@ -90,10 +90,10 @@ public final class Quarantine {
     }
 
     /**
-     * Whether a command is to be skipped.
+     * Tests whether a command is quarantined.
      *
-     * @param sequence of the command.
-     * @return true if so.
+     * @param sequence the command's sequence.
+     * @return true if the site skips it.
      */
     public boolean contains(final long sequence) {
         for (final long each : sequences) {
@@ -104,29 +104,25 @@ public final class Quarantine {
         return false;
     }
 
-    /**
-     * The sequences that are skipped.
-     *
-     * @return in ascending order.
-     */
+    /** {@return the quarantined sequences in ascending order} */
     public List<Long> sequences() {
         return new ArrayList<>(entries.keySet());
     }
 
     /**
-     * When and why a command was put on the list.
+     * Returns when and why a command was quarantined.
      *
      * @param sequence one of {@link #sequences()}.
-     * @return the time, a space, and the operator's words.
+     * @return the time, a space and the operator's reason.
      */
     public String entry(final long sequence) {
         return entries.get(sequence);
     }
 
     /**
-     * What the sites compare.
+     * Returns the digest that sites compare. It covers only the sequences.
      *
-     * @return 16 hexadecimal digits, over the sequences alone.
+     * @return 16 hexadecimal digits.
      */
     public String digest() {
         final UnsafeBuffer buffer = new UnsafeBuffer(new byte[sequences.length * Long.BYTES]);

@@ -8,22 +8,22 @@ import java.util.Locale;
 import java.util.Set;
 
 /**
- * What reads a site's journal besides its inquiry agent.
+ * The readers that can follow a site's journal.
  */
 public enum ReaderKind {
-    /** Keeps what became of commands, orders and trades, and answers who asks. */
+    /** Stores the outcomes of commands, orders and trades, and serves queries for them. */
     OUTCOMES,
     /** Publishes market data. */
     MARKET_DATA,
-    /** Publishes execution reports to those who subscribe. */
+    /** Publishes execution reports to subscribers. */
     DROP_COPY;
 
     /**
-     * Reads a list of kinds.
+     * Parses a comma-separated list of readers.
      *
-     * @param text such as {@code outcomes,market-data,drop-copy}; empty: none.
+     * @param text a list such as {@code outcomes,market-data,drop-copy}; may be empty.
      * @return the kinds.
-     * @throws EverbookException if one is unknown.
+     * @throws EverbookException if a name is unknown.
      */
     public static Set<ReaderKind> parseAll(final String text) {
         final Set<ReaderKind> kinds = EnumSet.noneOf(ReaderKind.class);

@@ -5,24 +5,25 @@ import io.everbook.api.EverbookException;
 import java.util.Set;
 
 /**
- * What a site's configuration says of the readers of its journal. A site's own; the sites need not agree.
+ * The settings of a site's journal readers. They may differ between sites.
  *
- * @param inProcess      which run on threads of the site's process; the others may run in a process beside it.
- * @param aeronDirectory of their media driver; null: the site's with {@code -readers} behind it.
- * @param live           address:port where market data is joined over UDP; null: IPC alone.
- * @param requests       address:port where packets, snapshots and drop copies are asked for; null: IPC alone.
- * @param outcomes       how much the store of outcomes keeps.
+ * @param inProcess the readers that run in the site's process; others can run in a separate process.
+ * @param aeronDirectory the directory of the readers' media driver, or null for the site's with the suffix
+ *     {@code -readers}.
+ * @param live the UDP address:port of live market data, or null for IPC only.
+ * @param requests the UDP address:port for retransmission, snapshot and drop copy requests, or null for IPC only.
+ * @param outcomes the capacity of the outcome store.
  */
 public record ReaderSettings(
     Set<ReaderKind> inProcess, String aeronDirectory, String live, String requests, OutcomeLimits outcomes) {
-    /** No reader in the process, and IPC alone. */
+    /** The default: no readers in the site's process, and IPC only. */
     public static final ReaderSettings NONE = new ReaderSettings(Set.of(), null, null, null, OutcomeLimits.DEFAULT);
 
     /**
-     * The directory of the readers' media driver.
+     * Resolves the directory of the readers' media driver.
      *
-     * @param site whose readers they are.
-     * @return as set, or the site's with {@code -readers} behind it.
+     * @param site the site's configuration.
+     * @return the configured directory, or the site's with the suffix {@code -readers}.
      */
     public String aeronDirectory(final SiteConfig site) {
         return aeronDirectory == null ? site.aeronDirectory() + "-readers" : aeronDirectory;

@@ -33,17 +33,19 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * One site in one process. A member has a media driver, an archive, a consensus module, the exchange as the clustered
- * service, and the inquiry agent, each on a thread of its own. A standby has the driver, the inquiry agent and the
- * exchange. A promotion or a planned move makes one of the other while the process runs.
- * The readers that its configuration lists start and end with it.
+ * A running site: one replica of the exchange in one process.
+ *
+ * <p>A member runs a media driver, an archive, a consensus module, the exchange as the clustered service, and the
+ * inquiry agent, each on its own thread. A standby runs the driver, the inquiry agent and the exchange. A promotion or
+ * a planned migration changes the role without a restart. The readers that the configuration lists start and stop with
+ * the site.
  */
 public final class Site implements AutoCloseable {
     private static final Log LOGGER = Log.of(Site.class);
     private static final long CLOSE_TIMEOUT_SECONDS = 60;
 
     private final CountDownLatch ended = new CountDownLatch(1);
-    private final SiteResources ground;
+    private final SiteResources resources;
     private final SiteRoleAgent duties;
     private SiteDriverClaim claim;
     private AutoCloseable readers;
@@ -52,17 +54,19 @@ public final class Site implements AutoCloseable {
         JvmFlags.require();
         AeronRelease.require();
         config.engine().requirePolicies();
-        ground = new SiteResources(config, parts, ended::countDown);
-        duties = new SiteRoleAgent(ground);
+        resources = new SiteResources(config, parts, ended::countDown);
+        duties = new SiteRoleAgent(resources);
     }
 
     /**
-     * Starts a site; returns when it follows as a standby, or votes, for which the other sites must have answered.
-     * If it can't go on later it ends the process; the lines that tell its state go to the standard output.
+     * Starts a site and blocks until it follows as a standby or votes as a member. A member votes only after enough
+     * other sites have responded. Status lines go to standard output.
      *
-     * @param config concluded.
+     * <p>A later fatal error halts the JVM. To prevent that, use {@link #launch(SiteConfig, FatalErrorHandler)}.
+     *
+     * @param config a concluded configuration.
      * @return the running site.
-     * @throws EverbookException if it must not run, saying why.
+     * @throws EverbookException if the site refuses to start.
      */
     public static Site launch(final SiteConfig config) {
         return launch(config, StopPoints.NONE, Halt.PROCESS, System.out);
@@ -74,10 +78,10 @@ public final class Site implements AutoCloseable {
      * closed first, which releases its ports and its directory. If that takes over a minute, the handler is called
      * anyway.
      *
-     * @param config  concluded.
+     * @param config a concluded configuration.
      * @param handler is called if the site fails after this method has returned.
      * @return the running site.
-     * @throws EverbookException if it must not run, or fails while it starts.
+     * @throws EverbookException if the site refuses to start or fails while starting.
      */
     public static Site launch(final SiteConfig config, final FatalErrorHandler handler) {
         final Halt halt = Objects.requireNonNull(handler) == FatalErrorHandler.HALT ? Halt.PROCESS : status -> { };
@@ -85,14 +89,14 @@ public final class Site implements AutoCloseable {
     }
 
     /**
-     * Starts a site; returns when it follows as a standby, or votes, for which the other sites must have answered.
+     * Starts a site like {@link #launch(SiteConfig)}, with hooks for tests.
      *
-     * @param config     concluded.
-     * @param stopPoints reached on the way; {@link StopPoints#NONE} outside tests.
-     * @param halt       what ends the process when the site can't go on; {@link Halt#PROCESS} outside tests.
-     * @param out        for the lines that tell its state.
+     * @param config a concluded configuration.
+     * @param stopPoints fault injection points; {@link StopPoints#NONE} outside tests.
+     * @param halt called after a fatal error; {@link Halt#PROCESS} outside tests.
+     * @param out receives the status lines.
      * @return the running site.
-     * @throws EverbookException if it must not run, saying why.
+     * @throws EverbookException if the site refuses to start.
      */
     public static Site launch(
         final SiteConfig config, final StopPoints stopPoints, final Halt halt, final PrintStream out) {
@@ -100,15 +104,15 @@ public final class Site implements AutoCloseable {
     }
 
     /**
-     * Starts a site on another clock than the machine's own.
+     * Starts a site with hooks for tests and a substitute for the machine's clock.
      *
-     * @param config     concluded.
-     * @param stopPoints reached on the way.
-     * @param halt       what ends the process when the site can't go on.
-     * @param out        for the lines that tell its state.
-     * @param wall       in place of the machine's clock.
+     * @param config a concluded configuration.
+     * @param stopPoints fault injection points.
+     * @param halt called after a fatal error.
+     * @param out receives the status lines.
+     * @param wall the wall clock to use.
      * @return the running site.
-     * @throws EverbookException if it must not run, saying why.
+     * @throws EverbookException if the site refuses to start.
      */
     public static Site launch(
         final SiteConfig config,
@@ -129,14 +133,14 @@ public final class Site implements AutoCloseable {
             site.start();
         } catch (final FatalSiteError ex) {
             try (site) {
-                site.ground.halt.report(1, ex.getCause());
+                site.resources.halt.report(1, ex.getCause());
                 throw new EverbookException(EverbookException.Category.FATAL, ex.getMessage(), ex.getCause());
             }
         } catch (final Throwable ex) {
             site.close();
             throw ex;
         }
-        site.ground.halt.failure().thenAccept(cause -> site.closeAfterFailure(handler, cause));
+        site.resources.halt.failure().thenAccept(cause -> site.closeAfterFailure(handler, cause));
         return site;
     }
 
@@ -154,11 +158,11 @@ public final class Site implements AutoCloseable {
     }
 
     /**
-     * Runs a site in this process until it is told to end or can't go on: the whole of the {@code site} command.
+     * Runs a site in this process until it is stopped or fails, as {@code everbook site} does.
      *
      * @param configFile the site's properties file.
-     * @param stopPoints reached on the way; {@link StopPoints#NONE} outside tests.
-     * @return the exit status: 0 ended as asked, 2 refused to run.
+     * @param stopPoints fault injection points; {@link StopPoints#NONE} outside tests.
+     * @return the exit status: 0 after a requested stop, 2 if the site refused to run.
      */
     public static int run(final Path configFile, final StopPoints stopPoints) {
         return run(configFile, SiteParts.real(stopPoints, Halt.PROCESS, System.out));
@@ -170,6 +174,7 @@ public final class Site implements AutoCloseable {
      * @param configFile  the site's properties.
      * @param onAbandoned then receives the name of a site to seed it from.
      * @return the exit code.
+     * @hidden
      */
     @Internal
     public static int runUntilAbandoned(final Path configFile, final Consumer<String> onAbandoned) {
@@ -184,7 +189,7 @@ public final class Site implements AutoCloseable {
     private static int run(final Path configFile, final SiteParts parts, final Consumer<Site> wait) {
         try (Site site = launch(SiteConfig.load(configFile), parts)) {
             warnOfReaders(SiteProperties.fileOfSecret(configFile));
-            KeyFileAgent.warnOfConfigured(site.ground.config, site.ground.state.keyring(), LOGGER);
+            KeyFileAgent.warnOfConfigured(site.resources.config, site.resources.state.keyring(), LOGGER);
             final Thread hook = new Thread(site::close, "site-close");
             Runtime.getRuntime().addShutdownHook(hook);
             wait.accept(site);
@@ -211,22 +216,22 @@ public final class Site implements AutoCloseable {
     }
 
     /**
-     * The newest sequence that the site has applied; any thread may ask.
+     * Returns the sequence of the last record that the site has applied. Thread safe.
      *
-     * @return 0 before the first.
+     * @return the sequence, or 0 before the first record.
      */
     public long sequence() {
-        return ground.state.read().sequence();
+        return resources.state.read().sequence();
     }
 
     /**
-     * How long no command is answered when the leader is lost, by the time limits in force; any thread may ask.
+     * Estimates the failover time after the loss of the leader, from the timeouts in force. Thread safe.
      *
-     * @return nanoseconds, about.
+     * @return the estimate in nanoseconds.
      */
     public long promisedGapNs() {
         final MemberRuntime membership = duties.membership();
-        return membership == null ? ground.config.timers().gapNs() : membership.promisedGapNs();
+        return membership == null ? resources.config.timers().gapNs() : membership.promisedGapNs();
     }
 
     /**
@@ -243,9 +248,9 @@ public final class Site implements AutoCloseable {
     @Override
     public void close() {
         synchronized (ended) {
-            if (!ground.isClosing()) {
-                ground.beginClosing();
-                CloseHelper.closeAll(duties, readers, ground, claim);
+            if (!resources.isClosing()) {
+                resources.beginClosing();
+                CloseHelper.closeAll(duties, readers, resources, claim);
             }
         }
         ended.countDown();
@@ -253,11 +258,11 @@ public final class Site implements AutoCloseable {
 
     /** One more interval passes, so that readers notice the end and the other branch becomes ready. */
     private void awaitAbandonment(final Consumer<String> onAbandoned) {
-        final GenerationState shared = ground.state.standing();
+        final GenerationState shared = resources.state.standing();
         try {
             for (boolean isAbandoned = false; !ended.await(2, TimeUnit.SECONDS); isAbandoned = shared.isAbandoned()) {
                 if (isAbandoned) {
-                    onAbandoned.accept(ground.config.known().name(shared.generation().founder()));
+                    onAbandoned.accept(resources.config.known().name(shared.generation().founder()));
                     return;
                 }
             }
@@ -267,19 +272,19 @@ public final class Site implements AutoCloseable {
     }
 
     private void start() {
-        new TunnelCheck().run(ground.config, ground.reporter, LOGGER);
-        claim = new SiteDriverClaim(ground);
-        readers = ReaderLauncher.launchConfigured(ground.config);
+        new TunnelCheck().run(resources.config, resources.reporter, LOGGER);
+        claim = new SiteDriverClaim(resources);
+        readers = ReaderLauncher.launchConfigured(resources.config);
         warmUp();
         claim.launchDriver();
         duties.start();
     }
 
     private void warmUp() {
-        if (ground.warmsUp()) {
-            ground.reporter.say("role=STARTING warming up");
-            final long commands = JitWarmUp.run(ground.config, ground.config.warmUpNs());
-            ground.reporter.say("role=STARTING warmed up by " + commands + " commands");
+        if (resources.warmsUp()) {
+            resources.reporter.say("role=STARTING warming up");
+            final long commands = JitWarmUp.run(resources.config, resources.config.warmUpNs());
+            resources.reporter.say("role=STARTING warmed up by " + commands + " commands");
         }
     }
 }

@@ -16,19 +16,20 @@ import java.nio.file.Path;
 import java.util.stream.Stream;
 
 /**
- * Makes what an embedded exchange has stored the first state of sites. That exchange must have run with the sites'
- * engine, {@link EngineConfig#amongSites} included; each member is given a copy of the same directory.
+ * Initialises a site from the data of an embedded exchange. The exchange must have run with the same engine settings as
+ * the sites, including {@link EngineConfig#amongSites}. Initialise every member from a copy of the same directory.
+ * Stateless.
  */
 public final class SiteBeginning {
     private SiteBeginning() {
     }
 
     /**
-     * Fills a site's directory, so that the sites' log begins behind the exchange's last record.
+     * Fills a site's directory so that the cluster's log starts after the exchange's last record.
      *
-     * @param config   of a site whose directory is empty.
+     * @param config the configuration of a site whose directory is empty.
      * @param exchange the directory of an embedded exchange that is closed, and must never be opened again.
-     * @throws EverbookException if either isn't so, or the engines differ.
+     * @throws EverbookException if the directory is not empty, the exchange is open, or the engine settings differ.
      */
     public static void prepare(final SiteConfig config, final Path exchange) {
         config.engine().requirePolicies();

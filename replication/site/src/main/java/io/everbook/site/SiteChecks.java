@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * What a site's configuration must keep to. Each refusal names its key.
+ * Validates a site's configuration. Each error names the key. Stateless.
  */
 final class SiteChecks {
     private SiteChecks() {

@@ -11,8 +11,9 @@ import org.agrona.concurrent.SystemNanoClock;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The clock of the log and of elections, a {@link SteadyClock}: a step of the machine's clock, forward or back, neither
- * starts an election nor makes engine time jump. One thread moves it, the consensus module's; any other may read it.
+ * The clock for log timestamps and elections. It is a {@link SteadyClock}, so a step of the machine's clock in either
+ * direction neither starts an election nor makes engine time jump. The consensus module's thread advances it, and any
+ * thread may read it.
  */
 public final class SiteClock implements ClusterClock {
     private final EpochNanoClock wall;
@@ -26,10 +27,10 @@ public final class SiteClock implements ClusterClock {
     }
 
     /**
-     * Creates a clock on given clocks.
+     * Creates a clock from the given time sources.
      *
-     * @param wall      to start from and to be slewed toward.
-     * @param monotonic to move by.
+     * @param wall supplies the initial time and the time toward which the clock is slewed.
+     * @param monotonic measures elapsed time.
      */
     public SiteClock(final EpochNanoClock wall, final NanoClock monotonic) {
         this.wall = wall;
@@ -50,6 +51,7 @@ public final class SiteClock implements ClusterClock {
      * Reads the clock without moving it; any thread.
      *
      * @return nanoseconds since the epoch.
+     * @hidden
      */
     @Internal
     public long readNs() {
@@ -60,6 +62,7 @@ public final class SiteClock implements ClusterClock {
      * Reads the machine's clock, which this one is slewed toward; any thread.
      *
      * @return nanoseconds since the epoch.
+     * @hidden
      */
     @Internal
     public long wallNs() {

@@ -14,9 +14,9 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/** The settings of one site: fluent until {@link #conclude()}, then fixed. Sites compare {@link #agreement()}. */
+/** A site's settings. One thread sets them and calls {@link #conclude()}, after which they cannot change. */
 public final class SiteConfig {
-    /** The longest message, in bytes, that is handed to the engine; what is longer is cut to it. */
+    /** The maximum length in bytes of a message for the engine. Longer messages are truncated. */
     public static final int MAX_MESSAGE_LENGTH = 1_032;
 
     private String name;
@@ -52,7 +52,7 @@ public final class SiteConfig {
     /**
      * Reads a configuration from a properties file and concludes it.
      *
-     * @param file with the keys that {@link SiteProperties} lists.
+     * @param file the site's properties file; the manual's configuration reference lists the keys.
      * @return the configuration.
      */
     public static SiteConfig load(final Path file) {
@@ -62,8 +62,8 @@ public final class SiteConfig {
     /**
      * Reads a configuration whose engine has policies that the caller supplies in code.
      *
-     * @param file   with the keys that {@link SiteProperties} lists.
-     * @param engine registers them, after what the file sets.
+     * @param file the site's properties file.
+     * @param engine registers the policies, after the file's settings have been applied.
      * @return the configuration, concluded.
      */
     public static SiteConfig load(final Path file, final Consumer<EngineConfig.Builder> engine) {
@@ -73,7 +73,7 @@ public final class SiteConfig {
     /**
      * Sets the site's name.
      *
-     * @param name such as the provider's.
+     * @param name the name under which the site is listed, such as that of its provider.
      * @return this.
      */
     public SiteConfig name(final String name) {
@@ -87,9 +87,9 @@ public final class SiteConfig {
     }
 
     /**
-     * Sets which of the members this site is.
+     * Sets this site's id.
      *
-     * @param member an id among the members.
+     * @param member the id under which the site is listed as a member or standby.
      * @return this.
      */
     public SiteConfig member(final int member) {
@@ -97,7 +97,7 @@ public final class SiteConfig {
         return this;
     }
 
-    /** {@return which of the members this site is} */
+    /** {@return this site's id} */
     public int member() {
         return member;
     }
@@ -105,7 +105,7 @@ public final class SiteConfig {
     /**
      * Sets the directory that keeps the site's state: journal, snapshots, archive, cluster.
      *
-     * @param directory made if absent; used by one process at a time.
+     * @param directory a directory for this site only; it is created if it does not exist.
      * @return this.
      */
     public SiteConfig directory(final Path directory) {
@@ -119,9 +119,9 @@ public final class SiteConfig {
     }
 
     /**
-     * Sets the media driver's directory, best on /dev/shm. It is emptied at every start.
+     * Sets the media driver's directory, which is emptied at every start.
      *
-     * @param aeronDirectory of this site alone.
+     * @param aeronDirectory a directory that is used for nothing else, preferably on /dev/shm.
      * @return this.
      */
     public SiteConfig aeronDirectory(final String aeronDirectory) {
@@ -137,7 +137,7 @@ public final class SiteConfig {
     /**
      * Sets the members of the cluster.
      *
-     * @param members all sites that vote, this one included.
+     * @param members the initial voting members, including this site unless it is a standby.
      * @return this.
      */
     public SiteConfig members(final List<SiteMember> members) {
@@ -145,13 +145,13 @@ public final class SiteConfig {
         return this;
     }
 
-    /** {@return all sites that vote} */
+    /** {@return the configured voting members} */
     public List<SiteMember> members() {
         return members;
     }
 
     /**
-     * Sets the sites that follow without a vote.
+     * Sets the standbys, which replicate the journal without voting.
      *
      * @param standbys the settings.
      * @return this.
@@ -161,12 +161,12 @@ public final class SiteConfig {
         return this;
     }
 
-    /** {@return the sites that follow without a vote} */
+    /** {@return the standby settings} */
     public StandbySettings standbys() {
         return standbys;
     }
 
-    /** {@return the members, then the standbys; or those that {@code replace} has told this site since} */
+    /** {@return the configured members and standbys, or the newer list from {@code replace}} */
     public List<SiteMember> sites() {
         return known == null ? KnownSites.configured(this) : known.list().sites();
     }
@@ -177,15 +177,15 @@ public final class SiteConfig {
         return known;
     }
 
-    /** {@return this site among them} */
+    /** {@return this site's entry in the list of sites} */
     public SiteMember self() {
         return SiteMember.find(KnownSites.configured(this), member);
     }
 
     /**
-     * Sets the engine's bounds.
+     * Sets the engine's limits and policies.
      *
-     * @param engine the bounds.
+     * @param engine the engine's configuration.
      * @return this.
      */
     public SiteConfig engine(final EngineConfig engine) {
@@ -193,15 +193,15 @@ public final class SiteConfig {
         return this;
     }
 
-    /** {@return the engine's bounds} */
+    /** {@return the engine's configuration} */
     public EngineConfig engine() {
         return engine;
     }
 
     /**
-     * Sets the time limits.
+     * Sets the timeouts for heartbeats, elections and sessions.
      *
-     * @param timers the limits.
+     * @param timers the timeouts.
      * @return this.
      */
     public SiteConfig timers(final SiteTimers timers) {
@@ -210,7 +210,7 @@ public final class SiteConfig {
     }
 
     /**
-     * Sets when this site, as a slow leader, hands over.
+     * Sets the thresholds at which this site, as a slow leader, starts a switchover.
      *
      * @param gray the limits.
      * @return this.
@@ -220,13 +220,13 @@ public final class SiteConfig {
         return this;
     }
 
-    /** {@return when this site, as a slow leader, hands over} */
+    /** {@return the thresholds at which a slow leader starts a switchover} */
     public GrayLimits gray() {
         return gray;
     }
 
     /**
-     * Sets which readers follow its journal in its process, and how readers are reached.
+     * Sets the readers that run in the site's process, and their endpoints.
      *
      * @param readers the settings.
      * @return this.
@@ -236,20 +236,20 @@ public final class SiteConfig {
         return this;
     }
 
-    /** {@return which readers follow its journal in its process, and how readers are reached} */
+    /** {@return the settings of the journal readers} */
     public ReaderSettings readers() {
         return readers;
     }
 
-    /** {@return the time limits} */
+    /** {@return the timeouts} */
     public SiteTimers timers() {
         return timers;
     }
 
     /**
-     * Lets a participant in by a secret.
+     * Allows a participant to authenticate with a secret.
      *
-     * @param participant    the participant.
+     * @param participant the participant.
      * @param hexSecretDigest the SHA-256 of its secret, in hexadecimal.
      * @return this.
      */
@@ -266,7 +266,7 @@ public final class SiteConfig {
     /**
      * Sets the secret that the sites share.
      *
-     * @param secret in ASCII, not empty.
+     * @param secret a non-empty ASCII text.
      * @return this.
      */
     public SiteConfig clusterSecret(final String secret) {
@@ -274,10 +274,10 @@ public final class SiteConfig {
     }
 
     /**
-     * Sets the secret while it turns over.
+     * Sets the cluster secret during a rotation.
      *
-     * @param secret that this site shows.
-     * @param also   that it accepts too; empty: none.
+     * @param secret the secret that this site presents and accepts.
+     * @param also a second secret that it accepts, or an empty string.
      * @return this.
      */
     public SiteConfig clusterSecret(final String secret, final String also) {
@@ -292,9 +292,9 @@ public final class SiteConfig {
     }
 
     /**
-     * Sets what an acknowledgement waits for.
+     * Sets how durable a command must be before it is acknowledged.
      *
-     * @param durability the choice.
+     * @param durability the durability level.
      * @return this.
      */
     public SiteConfig durability(final SiteDurability durability) {
@@ -302,14 +302,14 @@ public final class SiteConfig {
         return this;
     }
 
-    /** {@return what an acknowledgement waits for} */
+    /** {@return the durability level} */
     public SiteDurability durability() {
         return durability;
     }
 
     /**
-     * Lets members that may have lost acknowledged commands start a new generation. It counts for one start.
-     * @param acceptsLostTail true to accept the loss, of which clients are told.
+     * Lets members that may have lost acknowledged commands start a new generation. It applies to one start.
+     * @param acceptsLostTail true to accept the loss, which is reported to clients.
      * @return this.
      */
     public SiteConfig acceptsLostTail(final boolean acceptsLostTail) {
@@ -323,9 +323,9 @@ public final class SiteConfig {
     }
 
     /**
-     * Sets how often each site reports to the log what it holds, for the others to compare.
+     * Sets how often the site reports its checksums through the log, so that divergence is detected.
      *
-     * @param milliseconds 0: never, except once on every connection to a leader.
+     * @param milliseconds the interval, or 0 to report only once per connection to a leader.
      * @return this.
      */
     public SiteConfig divergenceIntervalMs(final long milliseconds) {
@@ -334,24 +334,24 @@ public final class SiteConfig {
     }
 
     /**
-     * Does what {@link #divergenceIntervalMs} does.
-     * @param milliseconds as there.
+     * Equivalent to {@link #divergenceIntervalMs}.
+     * @param milliseconds the interval.
      * @return this.
-     * @deprecated its name tells no unit.
+     * @deprecated use {@link #divergenceIntervalMs}, whose name states the unit.
      */
     @Deprecated
     public SiteConfig divergenceInterval(final long milliseconds) {
         return divergenceIntervalMs(milliseconds);
     }
 
-    /** {@return how often each site reports to the log what it holds, in nanoseconds; 0: once for each leader} */
+    /** {@return the interval between checksum reports in nanoseconds, or 0 for one report per leader} */
     public long divergenceIntervalNs() {
         return divergenceIntervalNs;
     }
 
     /**
-     * Sets how long the threads that send heartbeats sleep at most where they find nothing to do; the others three
-     * times as long. Work wakes them. The less they sleep, the more of its cores a site at rest takes.
+     * Sets the maximum idle sleep of the threads that send heartbeats. Other threads sleep up to three times as long.
+     * New work wakes a thread early. A lower value makes an idle site use more CPU.
      *
      * @param microseconds from 1 to 10,000.
      * @return this.
@@ -363,10 +363,10 @@ public final class SiteConfig {
     }
 
     /**
-     * Does what {@link #idleUs} does.
-     * @param microseconds as there.
+     * Equivalent to {@link #idleUs}.
+     * @param microseconds the maximum sleep.
      * @return this.
-     * @deprecated its name tells no unit.
+     * @deprecated use {@link #idleUs}, whose name states the unit.
      */
     @Deprecated
     public SiteConfig idle(final int microseconds) {
@@ -374,9 +374,9 @@ public final class SiteConfig {
     }
 
     /**
-     * Sets how long it trades on an exchange of its own before it joins, to have its code compiled; not after a crash.
+     * Sets how long the site warms up the JIT on a temporary exchange before it joins. It is skipped after a crash.
      *
-     * @param milliseconds 3,000 unless set; 0: not at all.
+     * @param milliseconds the duration, or 0 for no warm-up; the default is 3,000.
      * @return this.
      */
     public SiteConfig warmUpMs(final long milliseconds) {
@@ -384,7 +384,7 @@ public final class SiteConfig {
         return this;
     }
 
-    /** {@return how long a thread of the site sleeps at most where it finds nothing to do, in nanoseconds} */
+    /** {@return the maximum idle sleep of the threads that send heartbeats, in nanoseconds} */
     public long idleNs() {
         return idleNs;
     }
@@ -398,7 +398,7 @@ public final class SiteConfig {
     /**
      * Sets when snapshots are taken and how many are kept.
      *
-     * @param rule of this site; the interval counts on the one that leads.
+     * @param rule this site's snapshot interval and the number of snapshots to keep.
      * @return this.
      */
     public SiteConfig snapshots(final SnapshotRule rule) {
@@ -412,10 +412,10 @@ public final class SiteConfig {
     }
 
     /**
-     * Sets how much time a file of the journal spans: a day unless set. A journal that is there keeps its own.
+     * Sets the period that one journal file covers. The default is a day. An existing journal keeps its cycle.
      *
-     * @param cycle HOURLY above a sustained 40,000 commands a second, for a file takes at most 4.29 thousand million;
-     *              MINUTELY where {@link #retention} keeps little.
+     * @param cycle use HOURLY above a sustained 40,000 commands per second, since a file holds at most 4.29 billion
+     *     records; use MINUTELY with a short {@link #retention}.
      * @return this.
      */
     public SiteConfig journalCycle(final JournalCycle cycle) {
@@ -429,10 +429,10 @@ public final class SiteConfig {
     }
 
     /**
-     * Sets how long the journal keeps its records: a file is deleted once all it holds is older, the kept snapshots
-     * cover it, and no registered reader needs it. Clients that were away for longer can't be told what they missed.
+     * Sets the journal's retention period. A file is deleted when all its records are older, the retained snapshots
+     * cover it, and no registered reader needs it. Clients cannot recover events from deleted files.
      *
-     * @param minutes by the records' times and by the machine's clock; 0, the default: nothing is deleted.
+     * @param minutes the period, by both record time and the machine's clock; 0, the default, keeps everything.
      * @return this.
      */
     public SiteConfig retention(final long minutes) {
@@ -440,14 +440,14 @@ public final class SiteConfig {
         return this;
     }
 
-    /** {@return what of the journal may be deleted; null: nothing} */
+    /** {@return the journal's retention policy, or null if nothing is deleted} */
     public Retention retention() {
         return retentionMinutes == 0 ? null
             : new Retention(TimeUnit.MINUTES.toNanos(retentionMinutes), snapshots.keep());
     }
 
     /**
-     * Sets the length of a term of the log.
+     * Sets the length of the log's Aeron term buffers.
      *
      * @param length in bytes, a power of two from 64 KiB to 1 GiB.
      * @return this.
@@ -457,21 +457,21 @@ public final class SiteConfig {
         return this;
     }
 
-    /** {@return the length of a term of the log, in bytes} */
+    /** {@return the length of the log's Aeron term buffers, in bytes} */
     public int logTermLength() {
         return logTermLength;
     }
 
-    /** {@return the commands that this site skips, as its directory says; null before {@link #conclude()}} */
+    /** {@return the quarantine list from the site's directory, or null before {@link #conclude()}} */
     public Quarantine quarantine() {
         return quarantine;
     }
 
     /**
-     * Checks every setting and fixes it.
+     * Validates the settings and makes them read-only.
      *
      * @return this.
-     * @throws EverbookException naming the key that is missing or wrong.
+     * @throws EverbookException if a setting is missing or invalid; the message names its key.
      */
     public SiteConfig conclude() {
         SiteChecks.whole(this, !secretDigests.isEmpty());
@@ -488,7 +488,7 @@ public final class SiteConfig {
         return agreement;
     }
 
-    /** {@return the IP address at which this site is asked} */
+    /** {@return the IP address of this site's inquiry port} */
     public String host() {
         return self().inquiryHost();
     }

@@ -1,18 +1,18 @@
 package io.everbook.site;
 
 /**
- * What has happened to a command when its session receives the acknowledgement.
+ * How durable a command is when its session receives the acknowledgement.
  */
 public enum SiteDurability {
     /**
-     * A majority of sites hold the command in memory, their page caches. Survives the abrupt loss of a minority of
-     * sites, power included, provided that no further site fails until the returned one has caught up; does not
-     * survive the loss of power at a majority at once.
+     * A majority of the members hold the command in their page caches. It survives a crash or power failure of a
+     * minority, provided that no further member fails before the returning member has caught up. It may be lost if a
+     * majority loses power at the same time.
      */
     MEMORY_QUORUM(0),
     /**
-     * A majority of sites have forced the command to disk. Survives the loss of power at every site at once, as far as
-     * the disks keep their promise.
+     * A majority of the members have synced the command to disk (fsync). It survives a simultaneous power failure at
+     * all sites, provided that the disks honour fsync.
      */
     DISK_QUORUM(1);
 
@@ -23,9 +23,9 @@ public enum SiteDurability {
     }
 
     /**
-     * The level for archive, catalogue and consensus module.
+     * Returns Aeron's file sync level for the archive, its catalogue and the consensus module.
      *
-     * @return 0: never forced; 1: data is forced before a position moves.
+     * @return 0 if data is never synced, or 1 if it is synced before a position advances.
      */
     public int fileSyncLevel() {
         return fileSyncLevel;

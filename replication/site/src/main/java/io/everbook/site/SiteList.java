@@ -20,58 +20,62 @@ import java.util.stream.Stream;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 /**
- * Which sites an exchange has, with a vote or without. Configurations name them at first; every {@code replace} issues
- * a list with a higher number, which the sites keep and tell each other.
+ * The list of an exchange's members and standbys. The first list comes from the configuration. Each {@code replace}
+ * issues a list with a higher number, which the sites store and send to each other. Immutable.
  *
- * @param number 0: that of a configuration.
- * @param sites  in the order in which standbys get the right to be promoted.
+ * @param number the list's version; 0 for the configured list.
+ * @param sites the sites, in the order in which standbys are given the promotion right.
  */
 public record SiteList(int number, List<SiteMember> sites) {
-    /** Once the rules are of this logic version, no site runs a build that knows of no lists. */
+    /** The first logic version at which every site is known to support lists of sites. */
     public static final int LOGIC_VERSION = 6;
 
-    /** The layout against which a received list is validated. */
+    /**
+     * The layout against which a received list is validated.
+     *
+     * @hidden
+     */
     @Internal
     public static final MessageShape SHAPE = MessageShape.of(SiteListDecoder.class);
 
-    /** With its header and its stamp it fills a packet. */
+    /** Together with its header and HMAC, a list of this length fills one packet. */
     private static final int LENGTH_MAX = 1_300;
     private static final String TOLD = "cluster.sites=";
 
     /**
-     * Takes the list.
+     * Creates a list.
      *
-     * @param number 0: that of a configuration.
-     * @param sites  are copied.
+     * @param number the list's version; 0 for the configured list.
+     * @param sites the sites, which are copied.
      */
     public SiteList {
         sites = List.copyOf(sites);
     }
 
     /**
-     * {@return the newest that a configuration or one of the sites has}
+     * {@return the newest list found in a configuration or in the sites' statuses}
      *
-     * @param config  of any site.
-     * @param answers of the sites.
+     * @param config the configuration of any site.
+     * @param answers the sites' statuses.
      */
     public static SiteList newest(final SiteConfig config, final Collection<PeerStatus> answers) {
         return newest(config.known().list(), answers);
     }
 
     /**
-     * {@return the newest of a list and those that the sites have}
+     * {@return the newest among a known list and the lists in the sites' statuses}
      *
-     * @param known   the list.
-     * @param answers of the sites.
+     * @param known the list.
+     * @param answers the sites' statuses.
      */
     public static SiteList newest(final SiteList known, final Collection<PeerStatus> answers) {
         return answers.stream().map(SiteList::toldBy).reduce(known, (a, b) -> b.number > a.number ? b : a);
     }
 
     /**
-     * {@return the list that a site has; number 0 and empty where it goes by its configuration}
+     * {@return the list that a site reports; empty, with number 0, if the site uses its configured list}
      *
-     * @param status its answer.
+     * @param status the site's status.
      */
     public static SiteList toldBy(final PeerStatus status) {
         return status.configuration().lines().filter(line -> line.startsWith(TOLD)).findFirst()
@@ -79,10 +83,10 @@ public record SiteList(int number, List<SiteMember> sites) {
     }
 
     /**
-     * {@return the list that follows this one}
+     * {@return the next version of this list}
      *
-     * @param others the sites from then on.
-     * @throws EverbookException if two of them share an id, a name or an endpoint, or they are too many for a packet.
+     * @param others the sites of the new list.
+     * @throws EverbookException if two sites share an id, a name or an endpoint, or the list exceeds one packet.
      */
     public SiteList next(final List<SiteMember> others) {
         final Set<String> taken = new HashSet<>();
@@ -102,19 +106,19 @@ public record SiteList(int number, List<SiteMember> sites) {
     }
 
     /**
-     * {@return the site of a name, if it is listed}
+     * {@return the site with the given name, if it is listed}
      *
-     * @param name of the site.
+     * @param name the site's name.
      */
     public Optional<SiteMember> find(final String name) {
         return sites.stream().filter(site -> site.name().equals(name)).findFirst();
     }
 
     /**
-     * Writes the message that tells it, without a stamp.
+     * Encodes the list as an unsigned message.
      *
-     * @param buffer to its beginning.
-     * @return the length.
+     * @param buffer receives the message at offset 0.
+     * @return the length in bytes.
      */
     public int encode(final MutableDirectBuffer buffer) {
         final byte[] text = text();
@@ -127,6 +131,7 @@ public record SiteList(int number, List<SiteMember> sites) {
      *
      * @param buffer that holds it.
      * @param offset of its header.
+     * @hidden
      */
     @Internal
     public static SiteList decode(final DirectBuffer buffer, final int offset) {
@@ -141,19 +146,28 @@ public record SiteList(int number, List<SiteMember> sites) {
      * {@return whether a site of this name and id is listed}
      *
      * @param site whose addresses are ignored.
+     * @hidden
      */
     @Internal
     public boolean has(final SiteMember site) {
         return find(site.name()).filter(listed -> listed.id() == site.id()).isPresent();
     }
 
-    /** {@return the line after the agreement in a status; empty for a configured list, as older builds expect} */
+    /**
+     * {@return the line after the agreement in a status; empty for a configured list, as older builds expect}
+     *
+     * @hidden
+     */
     @Internal
     public String told() {
         return number == 0 ? "" : TOLD + render() + '\n';
     }
 
-    /** {@return the list as one line of text} */
+    /**
+     * {@return the list as one line of text}
+     *
+     * @hidden
+     */
     @Internal
     public String render() {
         return number + " " + SiteMember.renderAll(sites);
@@ -163,6 +177,7 @@ public record SiteList(int number, List<SiteMember> sites) {
      * {@return the list that a line describes}
      *
      * @param text as {@link #render} writes it.
+     * @hidden
      */
     @Internal
     public static SiteList parse(final String text) {

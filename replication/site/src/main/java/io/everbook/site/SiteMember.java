@@ -14,16 +14,16 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * One site of the quorum and the endpoints it is reached at, each an IP address and a port.
+ * The identity and endpoints of a member or standby. Each endpoint is an IP address with a port.
  *
- * @param id        the member's id, from 0.
- * @param name      the site's name, such as its provider's.
- * @param ingress   where clients send commands.
- * @param consensus where members talk about leadership.
- * @param log       where the log is replicated to.
- * @param catchup   where missing parts of the log are replayed to.
- * @param archive   where the archive is controlled.
- * @param inquiry   where status and replays are asked for.
+ * @param id the member's id, from 0.
+ * @param name the site's name, such as its provider's.
+ * @param ingress the endpoint for client commands.
+ * @param consensus the endpoint for elections and other consensus messages.
+ * @param log the endpoint that receives the replicated log.
+ * @param catchup the endpoint that receives missed parts of the log.
+ * @param archive the archive's control endpoint.
+ * @param inquiry the endpoint for status, replay, copy and admin requests.
  */
 public record SiteMember(
     int id,
@@ -42,10 +42,11 @@ public record SiteMember(
     /**
      * Parses the members of a cluster.
      *
-     * @param text of {@code name=id@address:port}, whose endpoints are at that port and the five behind it, or of
-     *             {@code id,name,ingress,consensus,log,catchup,archive,inquiry}, every endpoint {@code address:port};
-     *             with {@code ;} between members.
+     * @param text entries separated by {@code ;}. An entry is either {@code name=id@address:port}, which uses six
+     *     consecutive ports, or {@code id,name,ingress,consensus,log,catchup,archive,inquiry} with each endpoint as
+     *     {@code address:port}.
      * @return the members, in the order given.
+     * @throws EverbookException if an entry is malformed.
      */
     public static List<SiteMember> parseAll(final String text) {
         final List<SiteMember> members = new ArrayList<>();
@@ -97,6 +98,7 @@ public record SiteMember(
      *
      * @param members to search.
      * @param id      to find.
+     * @hidden
      */
     @Internal
     public static SiteMember find(final List<SiteMember> members, final int id) {
@@ -109,6 +111,7 @@ public record SiteMember(
      *
      * @param members to search.
      * @param name    to find.
+     * @hidden
      */
     @Internal
     public static SiteMember find(final List<SiteMember> members, final String name) {
@@ -116,7 +119,7 @@ public record SiteMember(
             () -> new EverbookException("there is no site " + name + " among cluster.members"));
     }
 
-    /** That no id comes twice, and that the site itself is among them by the name it has. */
+    /** Checks that the ids are unique and that this site is listed under its own name. */
     static void check(final List<SiteMember> members, final int self, final String selfName) {
         final Set<Integer> ids = new HashSet<>();
         for (final SiteMember each : members) {
@@ -159,19 +162,31 @@ public record SiteMember(
         return Stream.of(ingress, consensus, log, catchup, archive, inquiry);
     }
 
-    /** {@return this member in the syntax of Aeron's member list} */
+    /**
+     * {@return this member in the syntax of Aeron's member list}
+     *
+     * @hidden
+     */
     @Internal
     public String renderForConsensus() {
         return id + "," + ingress + "," + consensus + "," + log + "," + catchup + "," + archive;
     }
 
-    /** {@return the IP address of the archive port} */
+    /**
+     * {@return the IP address of the archive port}
+     *
+     * @hidden
+     */
     @Internal
     public String archiveHost() {
         return IpEndpoint.host(archive);
     }
 
-    /** {@return the IP address of the inquiry port} */
+    /**
+     * {@return the IP address of the inquiry port}
+     *
+     * @hidden
+     */
     @Internal
     public String inquiryHost() {
         return IpEndpoint.host(inquiry);

@@ -15,39 +15,11 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * Reads a site's configuration from a properties file.
+ * Reads a site's configuration from a properties file. {@code docs/reference/configuration.md} describes the keys.
  *
- * <pre>
- * site.name             its name, as cluster.members has it
- * site.member           its id among cluster.members
- * site.dir              its directory
- * site.aeronDir         its media driver's directory, best on /dev/shm
- * site.acceptLostTail   true: the operator's word after a power cut (default false)
- * site.idleUs           microseconds that idle threads sleep at most (default 6000), see {@link SiteConfig#idle}
- * cluster.members       name=id@address:port; ... that port and the five behind it
- * site.role, cluster.standbys, standby.sources, standby.catchUp, site.coldStart   see {@link StandbySettings}
- * cluster.secret        shared by the sites; or cluster.secretFile, which holds it; or else EVERBOOK_CLUSTER_SECRET
- * cluster.secretAlso    accepted too, while the secret turns over; or cluster.secretAlsoFile, which holds it
- * auth.PARTICIPANT      SHA-256 of the participant's secret, in hexadecimal
- * divergence.interval   milliseconds between a site's reports to the log (default 1000); 0: none while connected
- * durability            MEMORY_QUORUM (default) or DISK_QUORUM
- * engine.NAME           partition, maxOrders, maxParticipants, maxSessions, maxConnections, maxInstruments, maxAccounts
- * engine.risk           NONE (default); SPOT: accounts trade what they own; POSITION: without owning; or a provider
- * engine.fees, engine.allocation   the name of a {@link io.everbook.api.PolicyProvider}
- * engine.laterRisk, engine.laterFees, engine.laterAllocation   names that ChangePolicy can put in force
- * timers.profile        AUTO (default), LAN, METRO or WAN, see {@link TimerProfile}
- * snapshot.interval, snapshot.keep   when snapshots are taken and how many stay, see {@link SnapshotRule}
- * journal.cycle         DAILY (default), HOURLY or MINUTELY: the time that a file of a new journal spans
- * retention.minutes     how long the journal keeps its records (default 0: for ever), see {@link SiteConfig#retention}
- * log.termLength        bytes, a power of two from 65536 (default 16777216): the log is deleted in such pieces
- * gray.pauseMs, gray.commitMs, gray.intervalMs   when a slow leader hands over, see {@link GrayLimits}
- * timers.NAME           milliseconds, in place of the profile's, see {@link SiteTimers}
- * readers               which readers run on threads of the site's process: outcomes, market-data, drop-copy (none)
- * outcomes.NAME         how much the store of outcomes keeps, see {@link OutcomeLimits}
- * readers.aeronDir, readers.live, readers.requests   how they are reached, see {@link ReaderSettings}
- * </pre>
+ * <p>An unknown key is an error, so that a misspelt setting is not silently ignored. Stateless.
  *
- * <p>A key that isn't listed is refused, since a setting that goes unread is worse than one that is missing.
+ * @hidden
  */
 @Internal
 public final class SiteProperties {
@@ -73,7 +45,7 @@ public final class SiteProperties {
         return of(read(file), policies);
     }
 
-    /** The file that holds the sites' secret; null: the environment does. */
+    /** Returns the file that contains the cluster secret, or null if the secret comes from the environment. */
     static Path fileOfSecret(final Path file) {
         final Properties properties = read(file);
         if (properties.containsKey(SECRET_FILE)) {
@@ -210,7 +182,7 @@ public final class SiteProperties {
         }
     }
 
-    /** Files that say anything else have always been taken. */
+    /** Other values only cause a warning, because earlier releases accepted them. */
     private static boolean flag(final String key, final String value) {
         if (!value.matches("(?i)true|false")) {
             LOGGER.warn(key + "=" + value + " is neither true nor false and is treated as false");

@@ -11,29 +11,29 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * What an operator does to a site that doesn't run: each holds the site's lock while it works.
+ * Repair operations on a stopped site. Each operation holds the lock of the site's directory while it runs.
  */
 public final class SiteRepair {
     private SiteRepair() {
     }
 
     /**
-     * What a quarantine came to.
+     * The result of quarantining a command.
      *
-     * @param list       the site's list from now on.
+     * @param list the site's new quarantine list.
      * @param wasFailure whether the site recorded that it halted at that sequence.
      */
     public record Quarantined(Quarantine list, boolean wasFailure) {
     }
 
     /**
-     * Has a site skip a command from its next start on.
+     * Quarantines a command, so that the site skips it from its next start.
      *
-     * @param config   of the site.
-     * @param sequence of the command.
-     * @param reason   the operator's.
-     * @return what came of it.
-     * @throws EverbookException if the site runs, or its journal holds the command as decided.
+     * @param config the site's configuration.
+     * @param sequence the command's sequence.
+     * @param reason the operator's reason.
+     * @return the result.
+     * @throws EverbookException if the site is running, or the command is already decided in its journal.
      */
     public static Quarantined quarantine(final SiteConfig config, final long sequence, final String reason) {
         try (SiteDirectory directory = SiteDirectory.open(config.directory())) {

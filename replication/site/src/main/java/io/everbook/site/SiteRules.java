@@ -9,20 +9,24 @@ import io.everbook.site.state.Roster;
 
 import java.util.List;
 
-/** What a site holds its machine and its peers to, for whoever wants to know before it starts. */
+/**
+ * A site's requirements on its machine and its peers, for tools that check them before the site starts.
+ *
+ * @hidden
+ */
 public final class SiteRules {
-    /** The longest packet that sites send, in bytes of UDP's payload. */
+    /** The largest UDP payload that sites send, in bytes. */
     public static final int PACKET_LENGTH = SiteDriver.MTU_LENGTH;
-    /** What a site asks for as each buffer of its sockets, in bytes. */
+    /** The socket buffer size that a site requests, in bytes. */
     public static final int SOCKET_BUFFER = SiteDriver.SOCKET_BUFFER;
-    /** A site whose clock is further from its peers' is not ready. */
+    /** The largest clock offset from its peers at which a site is still ready, in nanoseconds. */
     public static final long CLOCK_LIMIT_NS = ClockSkew.LIMIT_NS;
 
     private SiteRules() {
     }
 
     /**
-     * {@return the longest round trip between members at which elections end}
+     * {@return the longest round trip between members at which elections succeed, in nanoseconds}
      *
      * @param config of a site.
      */
@@ -31,7 +35,7 @@ public final class SiteRules {
     }
 
     /**
-     * {@return the sites that vote, as far as a site's directory knows: those of its file until they were changed}
+     * {@return the voting members according to the site's directory; initially the configured members}
      *
      * @param config of the site on this machine.
      */
@@ -40,27 +44,27 @@ public final class SiteRules {
     }
 
     /**
-     * {@return the first setting that two members must share and don't, in words; null if there is none}
+     * {@return a description of the first setting that must match and does not, or null}
      *
-     * @param config of one.
-     * @param other what the other told to the machine of a site.
+     * @param config one member's configuration.
+     * @param other the other member's status, requested from a site's machine.
      */
     public static String difference(final SiteConfig config, final PeerStatus other) {
         return differences(config, other).stream().findFirst().map(Difference::what).orElse(null);
     }
 
     /**
-     * {@return every key in which a configuration differs from that of a site that runs}
+     * {@return all differences between a configuration and that of a running site}
      *
      * @param config of a site.
-     * @param other  the answer of the site.
+     * @param other the running site's status.
      */
     public static List<Difference> differences(final SiteConfig config, final PeerStatus other) {
         return Comparison.of(config.agreement(), other);
     }
 
     /**
-     * {@return why what this machine sends to the other sites isn't known to go through a tunnel; null if it does}
+     * {@return why traffic to the other sites may not go through a tunnel, or null if it does}
      *
      * @param config of the site on this machine.
      */

@@ -20,16 +20,15 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
- * Makes a site whose disk was lost ready to come back.
+ * Prepares a site that has lost its data to be rebuilt from a peer, as {@code --seed-from} does.
  *
- * <p>As long as the log is whole on its peer, from its first byte, the site starts as an empty member that waits for a
- * leader, catches up with its log, and computes journal and state anew. Where the peer has deleted the log's beginning,
- * the site first copies the rest of the log with the newest snapshot ({@code LogSeed}), and then the journal's records
- * up to that ({@code MissingRecords}), which is recomputed. Here the peer is asked for its sequence and chain, which
- * the site is held to when it comes to that sequence, and for where its log begins. Until the site has caught up it
- * starts only where a leader answers, since it lost what it had acknowledged and whom it had voted for.
+ * <p>If the peer still has the whole log, the site starts as an empty member, waits for a leader, replays the log and
+ * recomputes its journal and state. If the peer has purged the start of the log, the site first copies the remaining
+ * log with the newest snapshot, and then the journal records up to that snapshot.
  *
- * <p>What a site holds of a generation that is over is put aside first, as evidence.
+ * <p>This class records where the peer's log starts, and the peer's sequence and chain, which the site verifies when it
+ * reaches that sequence. Until it has caught up, the site starts only if a leader responds, because it has forgotten
+ * its acknowledgements and votes. Data from a generation that has ended is first moved aside as evidence.
  */
 public final class SiteSeed {
     private static final Log LOGGER = Log.of(SiteSeed.class);
@@ -41,18 +40,23 @@ public final class SiteSeed {
     }
 
     /**
-     * What a site is held to.
+     * The peer's state at the time of seeding, against which the site is verified.
      *
-     * @param peer       that said it.
-     * @param sequence   of a record.
-     * @param chain      that record's checksum.
-     * @param logStart   where the peer's log begins.
-     * @param logEnd     up to where it is committed.
+     * @param peer the peer's name.
+     * @param sequence of a record.
+     * @param chain that record's checksum.
+     * @param logStart where the peer's log begins.
+     * @param logEnd the peer's commit position.
      * @param generation to which that log belongs.
+     * @hidden
      */
     @Internal
     public record Promise(String peer, long sequence, long chain, long logStart, long logEnd, int generation) {
-        /** For a site that was not seeded. */
+        /**
+         * For a site that was not seeded.
+         *
+         * @hidden
+         */
         @Internal
         public static final Promise NONE = new Promise("", 0, 0, 0, 0, 0);
 
@@ -60,6 +64,7 @@ public final class SiteSeed {
          * {@return this, or {@link #NONE} in another generation, whose records can differ}
          *
          * @param now the current generation.
+         * @hidden
          */
         @Internal
         public Promise in(final Generation now) {
@@ -71,6 +76,7 @@ public final class SiteSeed {
          *
          * @param atSequence of a record.
          * @param atChain    its chained checksum.
+         * @hidden
          */
         @Internal
         public void require(final long atSequence, final long atChain) {
@@ -84,11 +90,11 @@ public final class SiteSeed {
     }
 
     /**
-     * Prepares the directory of a site.
+     * Prepares a site's directory for seeding. Call it before the site starts.
      *
-     * @param config of the site.
-     * @param peer   the name of a running site that is ready.
-     * @throws EverbookException if the directory isn't empty, or the peer isn't ready.
+     * @param config the site's configuration.
+     * @param peer the name of a running site that is ready.
+     * @throws EverbookException if the directory is not empty or the peer is not ready.
      */
     public static void prepare(final SiteConfig config, final String peer) {
         config.engine().requirePolicies();
@@ -126,7 +132,7 @@ public final class SiteSeed {
             || !Generation.superseded(directory).isEmpty();
     }
 
-    /** The site is marked first, and the mark moves last: what a kill leaves is never taken for a site. */
+    /** The marker is written first and moved last, so a crash never leaves a directory that looks usable. */
     private static void keepAsEvidence(final Path directory, final int generation) {
         try (SiteDirectory locked = SiteDirectory.open(directory)) {
             if (Generation.superseded(directory).isEmpty()) {
@@ -158,6 +164,7 @@ public final class SiteSeed {
      * {@return what the seed promised, or {@link Promise#NONE}}
      *
      * @param directory of the site.
+     * @hidden
      */
     @Internal
     public static Promise read(final Path directory) {

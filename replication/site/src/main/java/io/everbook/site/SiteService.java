@@ -57,27 +57,26 @@ import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
 
 /**
- * The exchange as Aeron Cluster's service: what the log brings becomes records, and on the leader their events leave.
+ * The exchange as an Aeron clustered service. It turns log entries into records, and the leader sends their events.
  *
- * <p>Every callback catches Throwable, records sequence, log position and cause, and halts the process (design rule 4):
- * Aeron has advanced past the message by then, so that going on would skip it on this site alone. Whatever a record
- * holds is a function of the log: time and position are those of the log, and connections and terms enter as commands
- * of the log (rule 2). Nothing is offered to the cluster from here (rule 3).
+ * <p>Every callback catches Throwable, records the sequence, log position and cause, and halts (design rule 4). Aeron
+ * has already advanced past the message, so continuing would skip it on this site only. A record depends only on the
+ * log, which supplies time, position, connections and terms (rule 2). The service never offers messages to the cluster
+ * (rule 3).
  *
- * <p>A message may bring several commands. Each is a record of its own, with the message's time and log position, and
- * none of them knows of the others: a site that ended between two of them finds the first in its journal when the log
- * brings the message again, and appends the rest.
+ * <p>Each command of a batch becomes an independent record with the message's time and log position. A site that
+ * stopped within a batch finds the first records in its journal during replay, and appends the rest.
  *
- * <p>Once its generation ends, by a record that hands over or by word of a promotion, it passes over the rest of the
- * log: nothing of that is decided or answered, and clients send it to the next generation.
+ * <p>After a planned migration or a promotion has ended the generation, the service ignores the rest of the log, and
+ * clients resend those commands to the next generation. All methods run on the service's thread.
  *
- * <p>All methods run on the service's thread.
+ * @hidden
  */
 public final class SiteService implements ClusteredService {
-    /** The connection of a message whose connection the service isn't told: bound to no session. */
+    /** The id used when Aeron supplies no connection for a message. It is bound to no session. */
     private static final long UNKNOWN_CONNECTION = -1;
     private static final long LOG = 0;
-    /** No message may follow where a term of the log ends: what is committed last may be padding. */
+    /** At the end of a term buffer, the last committed bytes may be padding instead of a message. */
     private static final int TERM_LENGTH_MIN = LogBufferDescriptor.TERM_MIN_LENGTH;
 
     private final SiteRecords.Factory factory;
@@ -109,15 +108,15 @@ public final class SiteService implements ClusteredService {
     /**
      * Creates the service.
      *
-     * @param factory    of the records, called once at start, on the service's thread.
-     * @param state      kept up to date for other threads.
-     * @param stopPoints reached on the way.
-     * @param failures   where the cause of a halt is recorded.
+     * @param factory of the records, called once at start, on the service's thread.
+     * @param state kept up to date for other threads.
+     * @param stopPoints fault injection points.
+     * @param failures where the cause of a halt is recorded.
      * @param divergence compares this site's records with what others report.
-     * @param snapshots  of the log, when they are due.
-     * @param moves      sees the planned moves of the leadership.
-     * @param side       of the cluster, that the service uses.
-     * @param halt       what ends the process.
+     * @param snapshots of the log, when they are due.
+     * @param moves observes switchovers.
+     * @param side supplies the commit position and the egress.
+     * @param halt what ends the process.
      */
     @Internal
     public SiteService(
@@ -306,8 +305,8 @@ public final class SiteService implements ClusteredService {
     }
 
     /**
-     * A generation's first record has the time of the last, so that no call ends before an outage can halt it. Then the
-     * connections of the one before are closed: after a planned move as after a cold start, with time to come back.
+     * A generation's first record repeats the last timestamp, so that no auction ends before an outage halts it. The
+     * old connections are then closed, with time to reconnect after a planned migration or a cold start.
      */
     private void beginTerm(final long timestamp, final long term, final int leader) {
         final Generation generation = state.standing().generation();
@@ -323,7 +322,7 @@ public final class SiteService implements ClusteredService {
         process(timestamp, records.commands().termStarted(Epoch.of(generation.number(), term), leader));
     }
 
-    /** What the log tells may end a connection: it gets what was for it first. */
+    /** A log event may close a connection, so its pending events are sent first. */
     private void process(final long timestamp, final int length) {
         flush();
         process(timestamp, LOG, records.commands().buffer(), 0, length);
@@ -360,7 +359,7 @@ public final class SiteService implements ClusteredService {
         }
     }
 
-    /** What is done once a message, however many commands it brought. */
+    /** Runs once per message, however many commands it contained. */
     private void complete(final long timestamp) {
         if (state.standing().isEnding()) {
             tell();
@@ -381,7 +380,7 @@ public final class SiteService implements ClusteredService {
         tell();
     }
 
-    /** Most commands of a site itself, a report say, tell no client anything. */
+    /** Most of a site's own commands, such as reports, produce no events for clients. */
     private void publish(final long connection, final int commandLength) {
         final EventBuffer events = records.events();
         if (events.eventsLength() > 0) {
@@ -398,7 +397,7 @@ public final class SiteService implements ClusteredService {
         followers.follows(session.id(), records.engine().venue().hasRight(session.id(), KeyRight.JOURNAL));
     }
 
-    /** Who gets the records has the events in them. */
+    /** A connection that subscribes to records already receives the events inside them. */
     private long listenerOf(final int session) {
         final long connection = records.engine().connectionOf(session);
         return followers.follows(connection) ? 0 : connection;
@@ -433,14 +432,14 @@ public final class SiteService implements ClusteredService {
         }
     }
 
-    /** Connections are told to hold, behind the events of what came before. */
+    /** Clients are asked to pause only after the events of earlier commands have been sent. */
     private boolean isMoved(final long timestamp, final DirectBuffer buffer, final int offset) {
         flush();
         final boolean takesTwo = state.keyring().view().approvals().contains(MoveLeaderDecoder.TEMPLATE_ID);
         return moves.onApplied(cluster, streams, records.sequence(), timestamp, buffer, offset, takesTwo);
     }
 
-    /** Behind the events of all that was decided, clients are told where the next generation is; sites know. */
+    /** After the last events, redirects clients to the next generation. Sites already know it. */
     private void sendAway() {
         if (cluster.role() == Cluster.Role.LEADER) {
             flush();
@@ -461,7 +460,7 @@ public final class SiteService implements ClusteredService {
         streams.close(connection);
     }
 
-    /** The engine's snapshots are finished beside this thread. */
+    /** Engine snapshots complete on another thread. */
     private void noteHash(final long timeNs) {
         final SiteState.Hashed newest = state.hashed();
         if (newest != hashed) {

@@ -18,7 +18,7 @@ import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 
 /**
- * Asks all sites of a configuration for their status, from a process that is no site.
+ * Queries the status of all sites once, from outside a site. The methods block the calling thread.
  */
 public final class SiteStatuses {
     private static final int RESPONSE_STREAM = 23;
@@ -27,25 +27,25 @@ public final class SiteStatuses {
     }
 
     /**
-     * Asks, and waits for the answers.
+     * Queries all sites and waits for their responses.
      *
-     * @param config    of any of the sites.
-     * @param ownHost   IP address of this machine, that the sites can answer to.
-     * @param timeoutNs after which a site counts as silent.
-     * @return what each site answered, by member; those that were silent are not in it.
+     * @param config the configuration of any site.
+     * @param ownHost the IP address at which the sites can reach this machine.
+     * @param timeoutNs the maximum wait in nanoseconds.
+     * @return the statuses by site id, without the sites that did not respond.
      */
     public static Map<Integer, PeerStatus> ask(final SiteConfig config, final String ownHost, final long timeoutNs) {
         return ask(config.known().list(), config.clusterSecret()::forRequest, ownHost, timeoutNs);
     }
 
     /**
-     * Asks as the holder of a key with the right STATUS, and waits for the answers.
+     * Queries sites with a key that has the STATUS right, and waits for their responses.
      *
-     * @param sites       whom to ask.
-     * @param credentials of the key.
-     * @param ownHost     this machine's address, as the sites reach it.
-     * @param timeoutNs   how long to wait for all.
-     * @return by member; a site that is silent, or doesn't take the key, is missing.
+     * @param sites the sites to query.
+     * @param credentials the key's credentials.
+     * @param ownHost this machine's address, as the sites reach it.
+     * @param timeoutNs the maximum total wait in nanoseconds.
+     * @return the statuses by site id, without the sites that did not respond or refused the key.
      */
     public static Map<Integer, PeerStatus> ask(
         final List<SiteMember> sites, final Credentials credentials, final String ownHost, final long timeoutNs) {
@@ -71,7 +71,7 @@ public final class SiteStatuses {
         return answers;
     }
 
-    /** Where a site tells of a newer list, it is the sites of that which are asked. */
+    /** If a site reports a newer list of sites, the sites on that list are queried. */
     private static void await(
         final SiteList known,
         final StatusInquiry inquiry,

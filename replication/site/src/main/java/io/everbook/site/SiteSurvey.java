@@ -17,8 +17,8 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * Keeps asking all sites for their status, each twice a second. It has no thread: whoever owns it polls, every 50 ms at
- * least.
+ * Continuously queries the status of every site, twice per second. It has no thread of its own: one thread must call
+ * {@link #poll()} at least every 50 ms.
  */
 public final class SiteSurvey implements AutoCloseable {
     private static final int RESPONSE_STREAM = 23;
@@ -37,10 +37,10 @@ public final class SiteSurvey implements AutoCloseable {
     }
 
     /**
-     * Opens a media driver of its own.
+     * Creates a survey with its own media driver.
      *
-     * @param config of any site, for the addresses and the sites' secret.
-     * @param ownHost the address of this machine, for the answers.
+     * @param config the configuration of any site, which supplies the addresses and the cluster secret.
+     * @param ownHost the IP address at which the sites can reach this machine.
      */
     public SiteSurvey(final SiteConfig config, final String ownHost) {
         list = config.known().list();
@@ -53,7 +53,7 @@ public final class SiteSurvey implements AutoCloseable {
         }
     }
 
-    /** A site that can't be reached shows by its silence: that the driver can't send to it is no news. */
+    /** Send failures are not reported, because the missing response already shows that a site is unreachable. */
     private void connect(final String ownHost) {
         driver = PrivateDrivers.launchEmbedded(SiteStatuses.context().threadingMode(ThreadingMode.INVOKER)
             .termBufferSparseFile(true).errorHandler(unreachable -> { }));
@@ -69,10 +69,10 @@ public final class SiteSurvey implements AutoCloseable {
     }
 
     /**
-     * Asks if it is time, and takes what has come.
+     * Sends the queries that are due and processes responses.
      *
-     * @return how much was done.
-     * @throws EverbookException if it wasn't polled for so long that its driver gave it up: make a new one.
+     * @return the amount of work done.
+     * @throws EverbookException if the media driver timed out because the survey was not polled; create a new survey.
      */
     public int poll() {
         if (aeron.isClosed()) {
@@ -90,21 +90,21 @@ public final class SiteSurvey implements AutoCloseable {
     }
 
     /**
-     * Asks sites that aren't listed too, or listed ones at other addresses.
+     * Also queries sites that are not listed, or listed sites at other addresses.
      *
-     * @param sites in place of those that were given before.
+     * @param sites the additional sites, which replace those of an earlier call.
      */
     public void alsoAsk(final List<SiteMember> sites) {
         more = List.copyOf(sites);
         sites.forEach(site -> answers.remove(site.id()));
     }
 
-    /** {@return the newest list of sites that the configuration or any answer had} */
+    /** {@return the newest list of sites found in the configuration or in any response} */
     public SiteList list() {
         return list;
     }
 
-    /** {@return the newest answer of each site that has answered in the last two seconds, by its id} */
+    /** {@return the latest status of each site that has responded in the last two seconds, by site id} */
     public Map<Integer, PeerStatus> statuses() {
         final long nowNs = System.nanoTime();
         answers.values().removeIf(answer -> nowNs - answer.atNs() > STALE_NS);

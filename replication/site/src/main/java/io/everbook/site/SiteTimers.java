@@ -10,10 +10,8 @@ import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The time limits that sites share, in milliseconds, by key {@code timers.<name>}: those of a {@link TimerProfile},
- * where the arithmetic is, unless set one by one.
- *
- * <p>Immutable.
+ * The timeouts and intervals of a site. They default to the values of a {@link TimerProfile}, and each can be
+ * overridden in milliseconds with the key {@code timers.<name>}. Immutable.
  */
 public final class SiteTimers {
     private static final long JOINING_NS = TimeUnit.MILLISECONDS.toNanos(100);
@@ -36,21 +34,23 @@ public final class SiteTimers {
     }
 
     /**
-     * Takes the timers of the default profile and replaces what is given.
+     * Creates the timers of the default profile with overrides.
      *
-     * @param milliseconds by name, without the prefix {@code timers.}; may be empty.
+     * @param milliseconds the overrides by name, without the prefix {@code timers.}; may be empty.
      * @return the timers.
+     * @throws EverbookException if a name is unknown or a value is too small.
      */
     public static SiteTimers of(final Map<String, Long> milliseconds) {
         return of(TimerProfile.AUTO, milliseconds);
     }
 
     /**
-     * Takes the timers of a profile and replaces what is given.
+     * Creates the timers of a profile with overrides.
      *
-     * @param profile      to start from.
-     * @param milliseconds by name, without the prefix {@code timers.}; may be empty.
+     * @param profile supplies the defaults.
+     * @param milliseconds the overrides by name, without the prefix {@code timers.}; may be empty.
      * @return the timers.
+     * @throws EverbookException if a name is unknown or a value is too small.
      */
     public static SiteTimers of(final TimerProfile profile, final Map<String, Long> milliseconds) {
         final Map<String, Long> merged = new LinkedHashMap<>(profile.milliseconds());
@@ -65,17 +65,22 @@ public final class SiteTimers {
         return new SiteTimers(merged, profile == TimerProfile.AUTO);
     }
 
-    /** {@return whether these are minimum timeouts, which grow on slow machines} */
+    /**
+     * {@return whether these are minimum timeouts, which grow on slow machines}
+     *
+     * @hidden
+     */
     @Internal
     public boolean isFitted() {
         return isFitted;
     }
 
     /**
-     * The same timers with wider limits for who counts as lost and for ballots.
+     * Returns these timers with longer heartbeat and election timeouts.
      *
-     * @param factor by which they grow, yet not beyond those of {@link TimerProfile#WAN}.
+     * @param factor the multiplier; the results are capped at the values of {@link TimerProfile#WAN}.
      * @return the timers.
+     * @hidden
      */
     @Internal
     public SiteTimers widened(final double factor) {
@@ -86,7 +91,11 @@ public final class SiteTimers {
         return new SiteTimers(wide, isFitted);
     }
 
-    /** {@return the longest timeouts that can come into force} */
+    /**
+     * {@return the longest timeouts that can come into force}
+     *
+     * @hidden
+     */
     @Internal
     public SiteTimers widest() {
         return isFitted ? widened(Long.MAX_VALUE) : this;
@@ -97,10 +106,10 @@ public final class SiteTimers {
     }
 
     /**
-     * How long no command is answered when the leader is killed, by these limits: until the others notice its silence,
-     * one of them asks for votes and has counted them, all have joined its log and clients have found it.
+     * Estimates the failover time after a leader crash. It includes failure detection, the election, joining the new
+     * log, and the reconnection of clients.
      *
-     * @return nanoseconds, about.
+     * @return the estimate in nanoseconds.
      */
     public long gapNs() {
         return heartbeatTimeoutNs() + statusIntervalNs() + HALF_BALLOTS_A_GAP * electionTimeoutNs() / 2 + JOINING_NS;
@@ -113,90 +122,54 @@ public final class SiteTimers {
         }
     }
 
-    /**
-     * How often a leader without other traffic is heard.
-     *
-     * @return nanoseconds.
-     */
+    /** {@return the interval between the heartbeats of an idle leader, in nanoseconds} */
     public long heartbeatIntervalNs() {
         return ns("heartbeatInterval");
     }
 
-    /**
-     * How long a silent leader stays leader.
-     *
-     * @return nanoseconds.
-     */
+    /** {@return the time without heartbeats after which the leader is considered lost, in nanoseconds} */
     public long heartbeatTimeoutNs() {
         return ns("heartbeatTimeout");
     }
 
-    /**
-     * How long a ballot stays open for members that don't vote.
-     *
-     * @return nanoseconds.
-     */
+    /** {@return how long a ballot waits for missing votes, in nanoseconds} */
     public long electionTimeoutNs() {
         return ns("electionTimeout");
     }
 
-    /**
-     * How often members tell their state during an election.
-     *
-     * @return nanoseconds.
-     */
+    /** {@return the interval at which members send their state during an election, in nanoseconds} */
     public long statusIntervalNs() {
         return ns("statusInterval");
     }
 
-    /**
-     * How long a starting member waits for all the others before a quorum suffices.
-     *
-     * @return nanoseconds.
-     */
+    /** {@return how long a starting member waits for all members before a quorum suffices, in nanoseconds} */
     public long canvassTimeoutNs() {
         return ns("canvassTimeout");
     }
 
-    /**
-     * How long a silent connection of a client stays open.
-     *
-     * @return nanoseconds.
-     */
+    /** {@return the time without messages after which a client connection is closed, in nanoseconds} */
     public long sessionTimeoutNs() {
         return ns("sessionTimeout");
     }
 
-    /**
-     * How often the media driver looks after its own time limits.
-     *
-     * @return nanoseconds.
-     */
+    /** {@return the interval at which the media driver checks its timeouts, in nanoseconds} */
     public long driverIntervalNs() {
         return ns("driverInterval");
     }
 
-    /**
-     * How long a stream that went silent counts as alive.
-     *
-     * @return nanoseconds.
-     */
+    /** {@return the time without packets after which an incoming stream is closed, in nanoseconds} */
     public long imageLivenessNs() {
         return driverNs("imageLiveness");
     }
 
-    /**
-     * How long a publication counts as connected without hearing from its receivers.
-     *
-     * @return nanoseconds.
-     */
+    /** {@return how long a publication stays connected without status messages from receivers, in nanoseconds} */
     public long publicationConnectionNs() {
         return driverNs("publicationConnection");
     }
 
     /**
-     * How long a site that leaves keeps its media driver after its consensus module closed, so that the others learn
-     * of it and elect at once.
+     * Returns how long a stopping site keeps its media driver running after its consensus module has closed. The delay
+     * lets the other members notice the shutdown and start an election at once.
      *
      * @return nanoseconds.
      */
@@ -204,7 +177,7 @@ public final class SiteTimers {
         return ns("leave");
     }
 
-    /** A stream's limits are fixed when it begins, so they are as wide from the start as they may have to be. */
+    /** A stream's timeouts are fixed when it opens, so they start at the largest value that may be needed. */
     private long driverNs(final String name) {
         return Math.max(ns(name), isFitted ? TimeUnit.MILLISECONDS.toNanos(widest(name)) : 0);
     }

@@ -3,22 +3,24 @@ package io.everbook.site;
 import io.everbook.api.EverbookException;
 
 /**
- * When a site's state is written out and how much is kept, by key {@code snapshot.<name>}.
+ * The schedule and retention of a site's snapshots. The configuration keys are {@code snapshot.<name>}.
  *
- * @param intervalMs between snapshots of all sites, taken at its multiples of the clock; 0: only when an operator asks.
- * @param keep       how many snapshots stay, of the engine and of the log; the log is deleted below the oldest of them.
+ * @param intervalMs the interval in milliseconds; snapshots are taken when the clock passes a multiple of it. With 0
+ *     they are taken only on an operator's request.
+ * @param keep the number of engine and log snapshots to keep. The log is purged up to the oldest of them.
  */
 public record SnapshotRule(long intervalMs, int keep) {
-    /** Every hour, of which the last three are kept. */
+    /** The default: one snapshot per hour, of which the last three are kept. */
     public static final SnapshotRule DEFAULT = new SnapshotRule(3_600_000, 3);
 
     private static final long INTERVAL_MIN_MS = 1_000;
 
     /**
-     * Checks the rule.
+     * Validates the rule.
      *
-     * @param intervalMs 0, or at least a second.
-     * @param keep       at least 2: the newest may turn out damaged.
+     * @param intervalMs 0, or at least 1,000.
+     * @param keep at least 2, because the newest snapshot may be damaged.
+     * @throws EverbookException if a value is out of range.
      */
     public SnapshotRule {
         if (intervalMs != 0 && intervalMs < INTERVAL_MIN_MS || keep < 2) {

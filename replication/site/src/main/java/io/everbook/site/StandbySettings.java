@@ -6,19 +6,20 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * What a site's configuration says of standbys. No part of the agreement, so that they are added site by site.
+ * A site's settings for standbys. Sites do not compare them, so standbys can be added in a rolling restart.
  *
- * @param isStandby  {@code site.role}: whether this site is among them. It says how the exchange begins; a promotion or
- *                   a planned move changes who votes, and no file.
- * @param sites      {@code cluster.standbys}, the same on all sites.
- * @param sources    {@code standby.sources}: the names of those that this site prefers to copy from, best first.
- * @param catchUp    {@code standby.catchUp}: how many records a second this site sends a standby that is behind, on
- *                   top of the new ones.
- * @param coldOutage {@code site.coldStart}: whether instruments wait for a plan after a majority has started anew.
+ * @param isStandby {@code site.role}: whether this site is initially a standby. A promotion or a planned migration
+ *     changes the role without changing the file.
+ * @param sites {@code cluster.standbys}, the same on all sites.
+ * @param sources {@code standby.sources}: the names of the sites to replicate from, in order of preference.
+ * @param catchUp {@code standby.catchUp}: how many old records per second this site sends to a lagging standby, in
+ *     addition to new records.
+ * @param coldOutage {@code site.coldStart}: whether instruments wait for a reopening plan after a majority of the
+ *     members has restarted.
  */
 public record StandbySettings(
     boolean isStandby, List<SiteMember> sites, List<String> sources, int catchUp, boolean coldOutage) {
-    /** A member of an exchange without standbys. */
+    /** The settings of a member of an exchange without standbys. */
     public static final StandbySettings NONE = new StandbySettings(false, List.of(), List.of(), 20_000, false);
 
     StandbySettings with(final String key, final String value) {

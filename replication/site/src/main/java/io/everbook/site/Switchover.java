@@ -24,9 +24,9 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.IntConsumer;
 
 /**
- * Moves the leadership of a cluster to a named site, from outside: asks the sites for their state, refuses where the
- * target could not take over at once, asks the leader for the move by a command proven with the secret of the sites,
- * and watches what comes of it. One thread.
+ * Performs a switchover: a planned transfer of the leadership to another member. It queries the sites, refuses if the
+ * target could not take over at once, sends the leader a request authenticated with the cluster secret, and waits for
+ * the result. The methods block. Not thread safe.
  */
 public final class Switchover implements AutoCloseable {
     private static final int RESPONSE_STREAM = 24;
@@ -47,11 +47,11 @@ public final class Switchover implements AutoCloseable {
     private long newLeaderNs;
 
     /**
-     * Opens it.
+     * Connects to a media driver.
      *
-     * @param config         of any of the sites; names the members and holds their secret.
-     * @param ownHost        this machine's IP address, as the sites can reach it; null for that of the configured site.
-     * @param aeronDirectory of a running media driver.
+     * @param config the configuration of any site, which supplies the members and the cluster secret.
+     * @param ownHost this machine's IP address, as the sites can reach it; null for that of the configured site.
+     * @param aeronDirectory the directory of a running media driver.
      */
     public Switchover(final SiteConfig config, final String ownHost, final String aeronDirectory) {
         this.config = config;
@@ -69,21 +69,21 @@ public final class Switchover implements AutoCloseable {
     }
 
     /**
-     * What came of a move.
+     * The result of a switchover.
      *
-     * @param from  that led before.
-     * @param to    that leads now.
-     * @param moved whether that is the site that was to.
-     * @param gapMs from when connections were told to hold until the new leader told them to go on.
-     * @param epoch of the new leader.
+     * @param from the name of the previous leader.
+     * @param to the name of the new leader.
+     * @param moved whether the new leader is the requested target.
+     * @param gapMs the time from the request that clients pause until the new leader let them resume, in milliseconds.
+     * @param epoch the new leader's epoch.
      */
     public record Moved(String from, String to, boolean moved, double gapMs, long epoch) {
     }
 
     /**
-     * The sites' states, as they answer within a moment.
+     * Queries the sites and waits briefly for their responses.
      *
-     * @return by member; a site that doesn't answer is missing.
+     * @return the statuses by site id, without the sites that did not respond.
      */
     public Map<Integer, PeerStatus> states() {
         answers.clear();
@@ -92,11 +92,11 @@ public final class Switchover implements AutoCloseable {
     }
 
     /**
-     * Moves the leadership.
+     * Transfers the leadership and waits for the new leader.
      *
-     * @param target a site's name; null for the one after the leader in the members' order.
-     * @return what came of it.
-     * @throws EverbookException if it is refused, saying why; nothing was done then.
+     * @param target the name of the new leader, or null for the member listed after the current leader.
+     * @return the result.
+     * @throws EverbookException if the switchover is refused, or no new leader is seen in time.
      */
     public Moved move(final String target) {
         return move(target,
@@ -104,14 +104,14 @@ public final class Switchover implements AutoCloseable {
     }
 
     /**
-     * Moves the leadership at a person's word.
+     * Transfers the leadership with a command that the caller sends under a person's key.
      *
-     * @param target the name of the site that is to lead; null: the next one.
-     * @param asker  sends a {@link io.everbook.api.MoveLeader} for a member, and throws unless that is accepted.
-     * @return what came of it.
-     * @throws EverbookException if it is refused, saying why; nothing was done then.
+     * @param target the name of the new leader, or null for the member listed after the current leader.
+     * @param sender sends a {@link io.everbook.api.MoveLeader} for a member, and throws unless that is accepted.
+     * @return the result.
+     * @throws EverbookException if the switchover is refused, or no new leader is seen in time.
      */
-    public Moved move(final String target, final IntConsumer asker) {
+    public Moved move(final String target, final IntConsumer sender) {
         final Map<Integer, PeerStatus> before = states();
         final PeerStatus leader = before.values().stream().filter(PeerStatus::leads)
             .max((a, b) -> Long.compare(a.epoch(), b.epoch()))
@@ -122,7 +122,7 @@ public final class Switchover implements AutoCloseable {
         }
         holdNs = 0;
         newLeaderNs = 0;
-        asker.accept(next.member());
+        sender.accept(next.member());
         return await(leader, next);
     }
 
@@ -141,7 +141,7 @@ public final class Switchover implements AutoCloseable {
             TimeUnit.NANOSECONDS.toMicros(newLeaderNs - holdNs) / 1e3, now.epoch());
     }
 
-    /** It asks no site for its state until the clients have had their time to come back: they go first. */
+    /** Sends no status queries until clients have had time to reconnect, so as not to delay them. */
     private boolean awaitNewLeader() {
         nextAskNs = System.nanoTime() + MOVE_NS;
         final boolean isTold = pollUntil(() -> newLeaderNs != 0, MOVE_NS);
@@ -154,7 +154,7 @@ public final class Switchover implements AutoCloseable {
             .max((a, b) -> Long.compare(a.epoch(), b.epoch())).orElse(null);
     }
 
-    /** Of the newest generation that has answered. */
+    /** The members of the newest generation that any site has reported. */
     private List<SiteMember> members() {
         return answers.values().stream().max(Comparator.comparingInt(PeerStatus::generation))
             .map(newest -> newest.members(config)).orElse(config.members());

@@ -9,32 +9,28 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Time limits that belong together, for sites so far from each other; set by {@code timers.profile}, and any single
- * timer beside it.
- *
- * <p>What a kill of the leader costs, from the last answer to the first:
- *
+ * A consistent set of timeouts for a given distance between members. Select it with {@code timers.profile}; individual
+ * timers can still be overridden. The failover time after a leader crash is budgeted as follows:
  * <pre>
  *                                               LAN   METRO     WAN
- *   heartbeat timeout       silence is noticed  200     300   1,000 ms
+ *   heartbeat timeout       failure detection   200     300   1,000 ms
  *   status interval         candidates compare    5      10      50
- *   election timeout / 2    at most, who is first 10     30     200
+ *   election timeout / 2    nomination, at most   10     30     200
  *   votes                   a round trip          7      20     133
  *   joining the new log                          80     100     300
  *   the clients' logon      two round trips      30      50     250
- *   together, about                             330     510   1,950
+ *   total, about                                330     510   1,950
  *   (heartbeat interval)                         15      20      50
  * </pre>
  *
- * <p>And what a profile asks for in return. A leader that is silent for longer than the heartbeat timeout is voted
- * out although it lives, so no pause of a site may come near it. Heartbeats are sent at the interval, one may be lost,
- * and a round trip passes before the leader knows of its followers: heartbeat timeout − 2 × heartbeat interval −
- * {@link #maxRoundTripNs() the longest round trip} is left for {@link #maxPauseNs() the longest pause}. And a ballot
- * that ends before the votes are back elects nobody: a vote takes a round trip, twice as much again is left for busy
- * machines, so that the election timeout is three round trips.
+ * <p>Shorter timeouts tolerate shorter pauses, because a live leader that sends nothing for the heartbeat timeout is
+ * replaced. Allowing for one lost heartbeat and one round trip, {@link #maxPauseNs() the longest tolerated pause} is
+ * heartbeat timeout − 2 × heartbeat interval − {@link #maxRoundTripNs() the longest round trip}. The election timeout
+ * is three round trips: one for the vote, and two as a margin for busy machines.
  *
- * <p>Nobody knows the pauses of a machine that has neighbours. So {@link #AUTO} begins as quick as {@link #LAN}, learns
- * them, and widens its limits up to five times, to 1,000 ms and ballots of 100: a kill then costs 1.3 s at most.
+ * <p>Pauses on shared machines are unpredictable. {@link #AUTO} therefore starts with the values of {@link #LAN},
+ * measures the pauses, and raises its timeouts by a factor of up to five, to a heartbeat timeout of 1,000 ms and an
+ * election timeout of 100 ms. The failover budget is then 1.3 s.
  */
 public enum TimerProfile {
     /** Sites in one building or zone: round trips up to 6 ms, pauses up to 163 ms. */
@@ -43,7 +39,7 @@ public enum TimerProfile {
     METRO(20, 300, 60, 10, 1_000, 600, 600),
     /** Sites of a continent: round trips up to 133 ms, pauses up to 766 ms. */
     WAN(50, 1_000, 400, 50, 3_000, 2_000, 2_000),
-    /** As LAN on quiet machines, with wider limits where silences of living members ask for them: the default. */
+    /** The default: starts like LAN, and raises the timeouts when heartbeats of live members arrive late. */
     AUTO(15, 200, 20, 5, 1_000, 400, 400);
 
     private static final int ROUND_TRIPS_A_BALLOT = 3;
@@ -70,20 +66,12 @@ public enum TimerProfile {
         milliseconds.put("leave", 700L);
     }
 
-    /**
-     * The longest round trip between two sites with which elections end.
-     *
-     * @return nanoseconds.
-     */
+    /** {@return the longest round trip between members at which elections succeed, in nanoseconds} */
     public long maxRoundTripNs() {
         return maxRoundTripNs(SiteTimers.of(this, Map.of()));
     }
 
-    /**
-     * The longest pause of a site that starts no election.
-     *
-     * @return nanoseconds.
-     */
+    /** {@return the longest pause of a site that does not cause an election, in nanoseconds} */
     public long maxPauseNs() {
         return maxPauseNs(SiteTimers.of(this, Map.of()));
     }
@@ -92,6 +80,7 @@ public enum TimerProfile {
      * {@return the longest tolerated round trip between members}
      *
      * @param timers in force.
+     * @hidden
      */
     @Internal
     public static long maxRoundTripNs(final SiteTimers timers) {
@@ -102,6 +91,7 @@ public enum TimerProfile {
      * {@return the longest pause of a leader that causes no election}
      *
      * @param timers in force.
+     * @hidden
      */
     @Internal
     public static long maxPauseNs(final SiteTimers timers) {
@@ -114,6 +104,7 @@ public enum TimerProfile {
      * @param roundTripNs measured between two sites, nanoseconds.
      * @param pauseNs     measured at a site, nanoseconds.
      * @return the profile, null if none is.
+     * @hidden
      */
     @Internal
     public static TimerProfile safeFor(final long roundTripNs, final long pauseNs) {
@@ -142,6 +133,7 @@ public enum TimerProfile {
      * {@return a duration in whole milliseconds}
      *
      * @param nanoseconds the duration.
+     * @hidden
      */
     @Internal
     public static long millis(final long nanoseconds) {

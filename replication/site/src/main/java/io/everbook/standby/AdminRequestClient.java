@@ -43,7 +43,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 /**
- * Brings an operator's order to sites, over a media driver of its own.
+ * Sends an operator's admin requests to sites through its own media driver. Not thread safe.
  */
 final class AdminRequestClient implements AutoCloseable {
     private static final MessageShape ANSWER = MessageShape.of(StandbyAnswerDecoder.class);
@@ -51,7 +51,7 @@ final class AdminRequestClient implements AutoCloseable {
     private static final int RESPONSE_STREAM = 28;
     private static final long REACH_NS = TimeUnit.SECONDS.toNanos(3);
     private static final long ANSWER_NS = TimeUnit.SECONDS.toNanos(60);
-    /** It runs beside sites that need the processors just then. */
+    /** Polling is slow because sites on the same machine need the CPU during a request. */
     private static final long POLL_MS = 5;
 
     private final FragmentAssembler assembler = new FragmentAssembler(this::onFragment);
@@ -67,14 +67,14 @@ final class AdminRequestClient implements AutoCloseable {
     private AdminRequest.Answer answer;
     private long correlationId;
 
-    /** The person is null where the log is to name none. */
+    /** The person is null if the request is not attributed to a person. */
     AdminRequestClient(final SiteConfig config, final String host, final Credentials person) {
         this.config = config;
         this.host = host;
         this.person = person;
     }
 
-    /** Waits for what comes of it; where no answer does, says what is known. */
+    /** Waits for the result. Without a response, the result states whether the site may have acted. */
     AdminRequest.Answer ask(final SiteMember site, final AdminRequest order) {
         return ask(site, order, to -> true);
     }
@@ -109,9 +109,9 @@ final class AdminRequestClient implements AutoCloseable {
     boolean tell(final List<SiteMember> sites, final SiteList list, final BooleanSupplier until) {
         final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer();
         final int length = stamp().put(buffer, list.encode(buffer));
-        final List<ExclusivePublication> untold = new ArrayList<>(sites.stream().map(this::toward).toList());
+        final List<ExclusivePublication> suppressed = new ArrayList<>(sites.stream().map(this::toward).toList());
         return holds(() -> {
-            untold.removeIf(to -> to.offer(buffer, 0, length) > 0);
+            suppressed.removeIf(to -> to.offer(buffer, 0, length) > 0);
             return until.getAsBoolean();
         }, 2 * REACH_NS);
     }
@@ -158,8 +158,8 @@ final class AdminRequestClient implements AutoCloseable {
         }
     }
 
-    private static boolean holds(final BooleanSupplier condition, final long patienceNs) {
-        for (final long startNs = System.nanoTime(); System.nanoTime() - startNs < patienceNs;) {
+    private static boolean holds(final BooleanSupplier condition, final long timeoutNs) {
+        for (final long startNs = System.nanoTime(); System.nanoTime() - startNs < timeoutNs;) {
             if (condition.getAsBoolean()) {
                 return true;
             }

@@ -36,10 +36,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Proves a standby while it goes on following: a copy of its newest snapshot and of the records behind it is started in
- * this process, promoted as in earnest, and traded on by two test sessions. The copy has a secret of its own and knows
- * loopback alone, so that no site and no customer hears of it. Runs on the standby's machine, and takes the memory of a
- * site.
+ * Tests that a standby can be promoted, while the standby continues to replicate. The drill copies its newest snapshot
+ * and the later records, starts the copy in this process, promotes it, and trades on it with two test sessions. The
+ * copy has its own secret and uses only loopback, so it cannot affect other sites or clients.
+ *
+ * <p>Run the drill on the standby's machine. It needs as much memory as a site. Not thread safe.
  */
 public final class Drill {
     private final String secret = UUID.randomUUID().toString();
@@ -48,30 +49,30 @@ public final class Drill {
     private int session = Genesis.OPERATOR_SESSION;
 
     /**
-     * What a drill has shown.
+     * The result of a successful drill.
      *
-     * @param time      when it ended.
-     * @param sequence  the last record of the copy.
-     * @param leaderMs  from the order until the copy led.
-     * @param notTraded why the test sessions couldn't trade, though commands were decided; empty: they traded.
+     * @param time when the drill ended.
+     * @param sequence the sequence of the copy's last record.
+     * @param leaderMs the time from the promotion request until the copy was the leader, in milliseconds.
+     * @param notTraded why the test sessions could not trade although commands were decided; empty if they traded.
      */
     public record Proof(Instant time, long sequence, long leaderMs, String notTraded) {
     }
 
     /**
-     * Prepares it.
+     * Creates a drill.
      *
-     * @param config of the standby, with the policies that it runs with.
+     * @param config the standby's configuration, including its policies.
      */
     public Drill(final SiteConfig config) {
         this.config = config;
     }
 
     /**
-     * Logs on to the copy by a key, as is needed where the operator's {@code auth.1} is revoked.
+     * Sets the operator key with which the drill logs on. It is required if {@code auth.1} is revoked.
      *
-     * @param key              the secret or the private key, of one that is taken from loopback.
-     * @param operatorsSession that it opens, with the roles SYSTEM and MARKET_OPS.
+     * @param key the secret or private key of a key that is accepted from loopback.
+     * @param operatorsSession a session for which the key is authorised, with the roles SYSTEM and MARKET_OPS.
      * @return this.
      */
     public Drill operator(final String key, final int operatorsSession) {
@@ -81,10 +82,10 @@ public final class Drill {
     }
 
     /**
-     * Runs it, and notes the time for the standby's status.
+     * Runs the drill on the calling thread, and records its time for the standby's status.
      *
-     * @return what it has shown.
-     * @throws EverbookException if the copy didn't come to decide commands.
+     * @return the result.
+     * @throws EverbookException if the copy did not start to decide commands.
      */
     public Proof run() {
         config.engine().requirePolicies();
@@ -116,7 +117,7 @@ public final class Drill {
         }
     }
 
-    /** Of drills that were killed. */
+    /** Deletes the files of drills that were killed. */
     private void removeLeftovers() throws IOException {
         try (Stream<Path> files = Files.list(config.directory())) {
             files.map(Path::toFile).filter(file -> file.getName().matches("drill-[0-9]{1,9}")
@@ -160,7 +161,7 @@ public final class Drill {
         }
     }
 
-    /** All sites keep their names and ids, and get ports of loopback that nobody listens to. */
+    /** All sites keep their names and ids, but get unused loopback ports. */
     private SiteConfig isolated(final Path copy) throws IOException {
         final Iterator<String> ports = Loopback.endpoints(config.sites().size());
         final UnaryOperator<SiteMember> moved = site -> new SiteMember(site.id(), site.name(),

@@ -3,15 +3,15 @@ package io.everbook.standby;
 import io.everbook.api.EverbookException;
 
 /**
- * What a {@link SiteChange} comes to.
+ * A {@link SiteChange} resolved against the current list of sites.
  *
- * @param coming  at the addresses that they are to have.
- * @param leaving without those that only move.
- * @param members those that vote in the end.
- * @param keeps   whether the leaving stay as standbys.
+ * @param coming the sites to add, with their new addresses.
+ * @param leaving the sites to remove, without those that only change their address.
+ * @param members the voting members after the change.
+ * @param keeps whether the removed sites remain as standbys.
  */
 record Plan(SiteSet coming, SiteSet leaving, SiteSet members, boolean keeps) {
-    /** The members that are there all the way, and so must be well all the way. */
+    /** The members that remain throughout the change, and must stay healthy during it. */
     SiteSet staying() {
         return members.without(coming);
     }

@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.function.ToIntFunction;
 
 /**
- * How a standby is to become the exchange. By default the quorum is gone, it starts alone, and instruments wait for a
- * plan that re-opens them.
+ * The options for promoting a standby. By default the quorum must be lost, the standby becomes the only member, and
+ * instruments are halted until a reopening plan runs. Not thread safe.
  */
 public final class Promotion {
     private final Attribution mandate;
@@ -19,18 +19,18 @@ public final class Promotion {
     private boolean keepsTrading;
 
     /**
-     * Creates it.
+     * Creates the default options.
      *
-     * @param reason for the log, up to 256 bytes of UTF-8.
+     * @param reason the reason to record in the log, up to 256 bytes of UTF-8.
      */
     public Promotion(final String reason) {
         mandate = Standby.mandate(reason);
     }
 
     /**
-     * Has the members hand over, with nothing lost and no halt.
+     * Selects a planned migration, in which the running members hand over without data loss or a trading halt.
      *
-     * @param planned true: they run.
+     * @param planned true for a planned migration.
      * @return this.
      */
     public Promotion planned(final boolean planned) {
@@ -39,9 +39,9 @@ public final class Promotion {
     }
 
     /**
-     * Names the sites that vote from now on; all others follow.
+     * Sets the voting members of the new generation. All other sites become standbys.
      *
-     * @param names with the one that is promoted; none: that one alone.
+     * @param names the members, including the promoted site; empty for that site only.
      * @return this.
      */
     public Promotion members(final List<String> names) {
@@ -50,8 +50,8 @@ public final class Promotion {
     }
 
     /**
-     * Does without the right to be promoted. If another site leads or is promoted unheard, two exchanges acknowledge
-     * orders, and all that one of them did is lost.
+     * Promotes the site even without the promotion right. This risks a split brain: if an unreachable site is the
+     * leader or is also promoted, two exchanges acknowledge orders, and everything that one of them decides is lost.
      *
      * @param force true to take that risk.
      * @return this.
@@ -62,9 +62,10 @@ public final class Promotion {
     }
 
     /**
-     * Leaves instruments as they were. An order whose cancel was lost may then trade before its owner knows.
+     * Keeps instruments in their trading states instead of halting them. An order whose cancellation was lost may then
+     * trade before its owner learns of the loss.
      *
-     * @param keepTrading true for no halt.
+     * @param keepTrading true to continue trading.
      * @return this.
      */
     public Promotion keepTrading(final boolean keepTrading) {
@@ -72,7 +73,7 @@ public final class Promotion {
         return this;
     }
 
-    /** Whether the standby that has the right is meant, where none is named. */
+    /** Whether the default target is the standby that holds the promotion right. */
     boolean isForTheHeir() {
         return !isPlanned && !isForced;
     }

@@ -7,19 +7,20 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * What a promoted site knows of the end of the generation before.
+ * The result of a promotion, with what the promoted site knows about the end of the previous generation.
  *
- * @param site         that was promoted.
- * @param generation   that it began.
- * @param members      that vote in it.
- * @param received     when the order reached the site, by its clock.
- * @param leaderMs     from then until one of them led.
+ * @param site the name of the promoted site.
+ * @param generation the number of the new generation.
+ * @param members the voting members of the new generation.
+ * @param received when the site received the request, by its own clock.
+ * @param leaderMs the time from then until a leader was elected, in milliseconds.
  * @param lastSequence the last record that was kept.
- * @param behind       how many more any site had told of. What the members decided after their last word comes on top.
- * @param outage       whether instruments wait for a plan.
- * @param sessions     where each stood; none after a planned move.
- * @param cut          whether there are more sessions than an answer holds.
- * @param file         on that site, with all of it.
+ * @param behind how many further records any site had announced. Records that the old members decided after their last
+ *     beacon are lost in addition.
+ * @param outage whether instruments wait for a reopening plan.
+ * @param sessions the position of each session; empty after a planned migration.
+ * @param cut whether the list of sessions was truncated to fit into the response.
+ * @param file the path of the complete report on the promoted site.
  */
 public record PromotionReport(
     String site,
@@ -37,14 +38,14 @@ public record PromotionReport(
         + " keptCommand (\\d+) knownCommand (\\d+) keptEvent (\\d+)$");
 
     /**
-     * One session. Whatever it was told above the kept numbers is lost, and nothing else.
+     * The position of one session. Its commands and events above the kept numbers are lost, and all others are kept.
      *
-     * @param session      its id.
-     * @param participant  whose it is.
-     * @param loggedOn     whether it was, at the last record.
-     * @param keptCommand  its last command that was kept.
-     * @param knownCommand its last that a member had told of.
-     * @param keptEvent    its last event that was kept.
+     * @param session the session id.
+     * @param participant the session's participant.
+     * @param loggedOn whether the session was logged on at the last kept record.
+     * @param keptCommand the number of its last kept command.
+     * @param knownCommand the highest command number that a member had announced.
+     * @param keptEvent the number of its last kept event.
      */
     public record Session(
         int session, int participant, boolean loggedOn, long keptCommand, long knownCommand, long keptEvent) {

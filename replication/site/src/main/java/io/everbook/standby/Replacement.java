@@ -22,13 +22,13 @@ import java.util.function.Supplier;
 import static io.everbook.standby.Plan.require;
 
 /**
- * Changes the sites of an exchange while it runs. New ones follow as standbys until they are level, the members hand
- * over to the new members at one record of their log, and those that leave are taken off the list. Each step goes by
- * what the sites say, so the same change, asked for again, goes on where it was broken off. Not thread-safe.
+ * Adds, removes or replaces sites while the exchange runs. New sites replicate as standbys until they have caught up.
+ * The members then hand over to the new members in a planned migration, and the old sites are removed from the list.
+ * Each step is derived from the sites' current status, so repeating an interrupted change resumes it. Not thread safe.
  */
 public final class Replacement {
     /** Longer than an election takes. */
-    private static final Duration PATIENCE = Duration.ofSeconds(15);
+    private static final Duration TIMEOUT = Duration.ofSeconds(15);
     private static final Duration ANSWERS = Duration.ofSeconds(3);
     private static final Duration PROGRESS = Duration.ofSeconds(5);
 
@@ -42,9 +42,9 @@ public final class Replacement {
     private Attribution mandate;
 
     /**
-     * Prepares it.
+     * Creates a replacement.
      *
-     * @param config of any site: names the others, and holds their secret.
+     * @param config the configuration of any site, which supplies the addresses and the cluster secret.
      */
     public Replacement(final SiteConfig config) {
         this.config = config;
@@ -52,9 +52,9 @@ public final class Replacement {
     }
 
     /**
-     * Sets this machine's address, for the answers.
+     * Sets the address at which this machine receives responses.
      *
-     * @param address that of the configuration's site unless set.
+     * @param address an IP address; the default is that of the configured site.
      * @return this.
      */
     public Replacement host(final String address) {
@@ -63,9 +63,9 @@ public final class Replacement {
     }
 
     /**
-     * Has the log name a person for the hand-over.
+     * Attributes the request to a person in the log.
      *
-     * @param credentials of a SYSTEM key of the operator.
+     * @param credentials the credentials of a SYSTEM key of the operator.
      * @return this.
      */
     public Replacement person(final Credentials credentials) {
@@ -74,20 +74,20 @@ public final class Replacement {
     }
 
     /**
-     * Sets how long a new site may take to start, and again to catch up.
+     * Sets the timeout for a new site to start. The same timeout applies again to its catch-up.
      *
-     * @param patience ten minutes unless set.
+     * @param timeout the timeout; the default is ten minutes.
      * @return this.
      */
-    public Replacement waitFor(final Duration patience) {
-        wait = patience;
+    public Replacement waitFor(final Duration timeout) {
+        wait = timeout;
         return this;
     }
 
     /**
-     * Sets who is told each step, what to type on a new site, and the way back.
+     * Sets the consumer of progress messages, which include the commands to set up a new site and to undo a step.
      *
-     * @param lines takes them, one by one.
+     * @param lines receives one line per call.
      * @return this.
      */
     public Replacement progress(final Consumer<String> lines) {
@@ -96,11 +96,11 @@ public final class Replacement {
     }
 
     /**
-     * Carries a change out.
+     * Applies a change and blocks until it is complete.
      *
-     * @param change of the sites.
-     * @return the sites that vote in the end.
-     * @throws EverbookException if a step can't be taken, saying why; the exchange runs on as the last step left it.
+     * @param change the sites to add and remove.
+     * @return the voting members after the change.
+     * @throws EverbookException if a step fails. The exchange continues in the state after the last completed step.
      */
     public List<SiteMember> run(final SiteChange change) {
         try (ReplacementStatusPoller onlooker = new ReplacementStatusPoller(config, host)) {
@@ -135,7 +135,7 @@ public final class Replacement {
         return plan;
     }
 
-    /** Nobody hears of a site before it runs: members that start wait for word from every one that is listed. */
+    /** A site is listed only once it runs, because starting members wait for every listed standby. */
     private void welcome(final Plan plan, final SiteSet unlisted) {
         if (!unlisted.isEmpty()) {
             sites.alsoAsk(unlisted);
@@ -177,7 +177,7 @@ public final class Replacement {
                 .orElse(members.all().get(0)), new AdminRequest(StandbyAction.MOVE, members.bits(), false, false,
                 change.mandate()));
             told.handedOver(plan, before, members, report.lastSequence());
-            sites.sees(() -> sites.members().isSameAs(members), PATIENCE);
+            sites.sees(() -> sites.members().isSameAs(members), TIMEOUT);
         }
     }
 
@@ -195,7 +195,7 @@ public final class Replacement {
         return answer.join().text();
     }
 
-    /** Only once the new members are well: until then those that leave are the way back. */
+    /** Waits until the new members are healthy, because the old sites are needed to undo the change. */
     private void dismiss(final Plan plan) {
         requireWell(plan.members());
         require(sites.members().isSameAs(plan.members()),
@@ -226,10 +226,10 @@ public final class Replacement {
     }
 
     private void requireWell(final SiteSet some) {
-        require(sites.sees(() -> sites.trouble(some).isEmpty(), PATIENCE), sites.trouble(some));
+        require(sites.sees(() -> sites.trouble(some).isEmpty(), TIMEOUT), sites.trouble(some));
     }
 
-    /** A new site's own file names other members than the first, and that is as it should be. */
+    /** A new site's file is expected to list other members than the initial ones. */
     private void requireAlike(final SiteMember site) {
         sites.of(site).stream().flatMap(status -> SiteRules.differences(config, status).stream())
             .filter(each -> !each.key().startsWith("cluster.member.")).findFirst().ifPresent(each -> {

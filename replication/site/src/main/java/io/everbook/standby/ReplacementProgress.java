@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Tells whoever runs a {@link Replacement} each step, what to type on a new site, and the way back.
+ * Formats the progress messages of a {@link Replacement}, on the thread that runs it.
  */
 final class ReplacementProgress {
     private final Consumer<String> lines;

@@ -16,7 +16,7 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 
 /**
- * What the sites say while a {@link Replacement} goes on.
+ * Polls the status of the sites during a {@link Replacement}, on the thread that runs it.
  */
 final class ReplacementStatusPoller implements AutoCloseable {
     private static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(10);
@@ -29,11 +29,11 @@ final class ReplacementStatusPoller implements AutoCloseable {
         survey = new SiteSurvey(config, host);
     }
 
-    /** Asks until a condition holds; false if it doesn't in time. */
-    boolean sees(final BooleanSupplier condition, final Duration patience) {
+    /** Polls until the condition holds, and returns false after the timeout. */
+    boolean sees(final BooleanSupplier condition, final Duration timeout) {
         final long startNs = System.nanoTime();
         while (!look(condition)) {
-            if (System.nanoTime() - startNs > patience.toNanos()) {
+            if (System.nanoTime() - startNs > timeout.toNanos()) {
                 return false;
             }
             LockSupport.parkNanos(POLL_NS);
@@ -41,7 +41,7 @@ final class ReplacementStatusPoller implements AutoCloseable {
         return true;
     }
 
-    /** Takes what has come, and tells whether a condition holds by now. */
+    /** Polls once and evaluates the condition. */
     boolean look(final BooleanSupplier condition) {
         while (survey.poll() > 0) {
             Thread.onSpinWait();
@@ -61,7 +61,7 @@ final class ReplacementStatusPoller implements AutoCloseable {
         return SiteSet.of(list());
     }
 
-    /** Whether all these say that they go by that list. */
+    /** Whether all these sites report that they use the list. */
     boolean have(final SiteSet sites, final SiteList wanted) {
         return sites.stream().allMatch(site -> of(site).map(SiteList::toldBy).filter(wanted::equals).isPresent());
     }
@@ -70,7 +70,7 @@ final class ReplacementStatusPoller implements AutoCloseable {
         return Optional.ofNullable(survey.statuses().get(site.id()));
     }
 
-    /** Of the newest generation. */
+    /** The leader of the newest generation. */
     Optional<PeerStatus> leader() {
         final Collection<PeerStatus> all = survey.statuses().values();
         final int generation = all.stream().mapToInt(PeerStatus::generation).max().orElse(0);
@@ -78,7 +78,7 @@ final class ReplacementStatusPoller implements AutoCloseable {
             .max(Comparator.comparingLong(PeerStatus::epoch));
     }
 
-    /** Empty while nobody leads. */
+    /** The voting members; empty while there is no leader. */
     SiteSet members() {
         return leader().map(leader -> new SiteSet(leader.members(config))).orElse(SiteSet.NONE);
     }

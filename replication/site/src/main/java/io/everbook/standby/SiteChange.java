@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /**
- * Which sites leave an exchange and which come, for a {@link Replacement}. Not thread-safe.
+ * The sites to add and remove in a {@link Replacement}. Not thread safe.
  */
 public final class SiteChange {
     private static final Pattern SITE = Pattern.compile("([^=,;@\\s]+)(?:=([0-9]{1,2}))?(?:@(\\S+))?");
@@ -25,18 +25,18 @@ public final class SiteChange {
     private boolean areStandbys;
 
     /**
-     * Begins with no change.
+     * Creates an empty change.
      *
-     * @param reason stands in the log.
+     * @param reason the reason to record in the log.
      */
     public SiteChange(final String reason) {
         mandate = Standby.mandate(reason);
     }
 
     /**
-     * Has a site leave.
+     * Removes a site.
      *
-     * @param name of a member or a standby.
+     * @param name the name of a member or standby.
      * @return this.
      */
     public SiteChange without(final String name) {
@@ -45,10 +45,10 @@ public final class SiteChange {
     }
 
     /**
-     * Has a site come.
+     * Adds a site. If a site of the same name is also removed, that site moves to the new address.
      *
-     * @param site {@code name@address:port}, which takes that port and the five behind it; {@code name=id@address:port}
-     *             to choose its id; or the name of a standby. With the name of one that leaves, that site moves.
+     * @param site {@code name@address:port}, which uses six consecutive ports; {@code name=id@address:port} to choose
+     *     the id; or the name of an existing standby.
      * @return this.
      */
     public SiteChange with(final String site) {
@@ -59,9 +59,9 @@ public final class SiteChange {
     }
 
     /**
-     * Sets whether those that leave stay as standbys, from where they can come back.
+     * Sets whether removed members remain as standbys, so that the change can be undone.
      *
-     * @param keep true if they do.
+     * @param keep true to keep them.
      * @return this.
      */
     public SiteChange keep(final boolean keep) {
@@ -70,9 +70,9 @@ public final class SiteChange {
     }
 
     /**
-     * Sets whether those that come get no vote.
+     * Sets whether the added sites become standbys instead of members.
      *
-     * @param standbys true if they get none.
+     * @param standbys true to add them without a vote.
      * @return this.
      */
     public SiteChange asStandbys(final boolean standbys) {
@@ -84,7 +84,7 @@ public final class SiteChange {
         return mandate;
     }
 
-    /** What is left to do, where the exchange has these sites and members. */
+    /** Computes the remaining work from the current sites and members. */
     Plan plan(final SiteList list, final SiteSet members) {
         Plan.require(!leaving.isEmpty() || !coming.isEmpty(), "name at least one site to remove or to add");
         final List<SiteMember> resolved = new ArrayList<>();
@@ -127,7 +127,7 @@ public final class SiteChange {
         }
     }
 
-    /** Above all others while there is room: clients may still know a lower one at its old address. */
+    /** Prefers an id above all others, because clients may still associate a lower id with an old address. */
     private static int freeId(final SiteSet sites) {
         final int above = sites.stream().mapToInt(SiteMember::id).filter(id -> id < Epoch.SITES).max().orElse(-1) + 1;
         return IntStream.range(above, above + Epoch.SITES).map(id -> id % Epoch.SITES)

@@ -9,9 +9,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Some sites, in order. They are told apart by their ids, since one may move.
+ * An ordered set of sites. Sites are identified by id, because their addresses can change.
  *
- * @param all of them.
+ * @param all the sites.
  */
 record SiteSet(List<SiteMember> all) {
     static final SiteSet NONE = new SiteSet(List.of());
@@ -32,7 +32,7 @@ record SiteSet(List<SiteMember> all) {
         return all.isEmpty();
     }
 
-    /** Whatever their order and their addresses. */
+    /** Compares the ids, ignoring order and addresses. */
     boolean isSameAs(final SiteSet others) {
         return bits() == others.bits();
     }
@@ -45,7 +45,7 @@ record SiteSet(List<SiteMember> all) {
         return only(site -> !others.has(site));
     }
 
-    /** One that is among them keeps its place, and gets its new addresses. */
+    /** Adds sites. A site that is already present keeps its position and gets the new addresses. */
     SiteSet with(final SiteSet others) {
         return new SiteSet(Stream.concat(
             stream().map(site -> others.stream().filter(each -> each.id() == site.id()).findFirst().orElse(site)),
@@ -60,7 +60,7 @@ record SiteSet(List<SiteMember> all) {
         return stream().mapToInt(site -> 1 << site.id()).sum();
     }
 
-    /** As a configuration has them. */
+    /** Renders the sites in the syntax of the configuration. */
     String render() {
         return SiteMember.renderAll(all);
     }

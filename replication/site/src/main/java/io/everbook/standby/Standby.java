@@ -19,8 +19,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
- * Starts a standby, and does to running ones what {@code everbook promote} and {@code everbook standby} do, from the
- * same process or any other. A refusal is an {@link EverbookException} that says why. Not thread safe.
+ * Starts and administers standbys: the Java equivalent of {@code everbook promote} and {@code everbook standby}. The
+ * site may run in this process or another. The methods block, and a refused request throws an {@link EverbookException}
+ * with the reason. Not thread safe.
  */
 public final class Standby {
     private static final long STATUS_NS = TimeUnit.MILLISECONDS.toNanos(1_500);
@@ -31,9 +32,10 @@ public final class Standby {
     private SiteMember site;
 
     /**
-     * Prepares orders.
+     * Creates a client for admin requests.
      *
-     * @param config of the site that is meant; of a member, to mean the standby that has the right to be promoted.
+     * @param config the configuration of the target site. A member's configuration selects the standby that holds the
+     *     promotion right.
      */
     public Standby(final SiteConfig config) {
         this.config = config;
@@ -41,9 +43,9 @@ public final class Standby {
     }
 
     /**
-     * Starts a standby in this process. The same object is the member that it may become.
+     * Starts a standby in this process. The returned site remains valid if the standby becomes a member.
      *
-     * @param config concluded, with {@code site.role=STANDBY}.
+     * @param config a concluded configuration with {@code site.role=STANDBY}.
      * @return the site.
      */
     public static Site launch(final SiteConfig config) {
@@ -54,9 +56,9 @@ public final class Standby {
     }
 
     /**
-     * Means another site than the configuration's.
+     * Selects a target other than the configured site.
      *
-     * @param name as the configuration has it.
+     * @param name the target's name.
      * @return this.
      */
     public Standby site(final String name) {
@@ -65,9 +67,9 @@ public final class Standby {
     }
 
     /**
-     * Sets where answers go.
+     * Sets the address at which this machine receives responses.
      *
-     * @param address of this machine; that of the configuration's site unless set.
+     * @param address an IP address; the default is that of the configured site.
      * @return this.
      */
     public Standby host(final String address) {
@@ -76,9 +78,9 @@ public final class Standby {
     }
 
     /**
-     * Has the log name a person.
+     * Attributes the request to a person in the log.
      *
-     * @param credentials of a SYSTEM key of the operator.
+     * @param credentials the credentials of a SYSTEM key of the operator.
      * @return this.
      */
     public Standby person(final Credentials credentials) {
@@ -87,10 +89,10 @@ public final class Standby {
     }
 
     /**
-     * Makes the site the exchange, and waits until that has a leader.
+     * Promotes the site and waits until the new generation has a leader.
      *
-     * @param promotion how.
-     * @return what was kept.
+     * @param promotion the options.
+     * @return the report of which records and commands were kept.
      */
     public PromotionReport promote(final Promotion promotion) {
         final AdminRequest order = promotion.order(this::bit);
@@ -99,11 +101,11 @@ public final class Standby {
     }
 
     /**
-     * Has the standby that has the right to be promoted pass it on, through the log.
+     * Transfers the promotion right to another standby, through the log.
      *
-     * @param to     the name of another standby.
-     * @param reason for the log.
-     * @param force  true if the one that has it is gone for good.
+     * @param to the name of another standby.
+     * @param reason the reason to record in the log.
+     * @param force true if the current holder is permanently lost.
      */
     public void passRight(final String to, final String reason, final boolean force) {
         final AdminRequest order = new AdminRequest(StandbyAction.PASS_RIGHT, bit(to), force, false, mandate(reason));
@@ -111,11 +113,11 @@ public final class Standby {
     }
 
     /**
-     * Lets members that have started cold go on without word from the standbys. If one of those was promoted, there are
-     * two exchanges.
+     * Lets members continue after a cold start without confirmation from the standbys. If a standby has been promoted,
+     * this causes a split brain.
      *
-     * @param reason for the log.
-     * @return the members that waited.
+     * @param reason the reason to record in the log.
+     * @return the names of the members that were waiting.
      */
     public List<String> override(final String reason) {
         final AdminRequest order = new AdminRequest(StandbyAction.OVERRIDE, 0, false, false, mandate(reason));
@@ -145,7 +147,7 @@ public final class Standby {
         }
     }
 
-    /** By the word of the site that holds most; where the log names none, the standby that holds most. */
+    /** Trusts the site with the most records. If the log designates no standby, picks the one with the most records. */
     private SiteMember heir() {
         final List<PeerStatus> best = statuses()
             .sorted(Comparator.comparingLong(PeerStatus::epoch).thenComparingLong(PeerStatus::sequence).reversed())

@@ -29,10 +29,10 @@ import java.util.function.BooleanSupplier;
  * Defines a participant, two sessions and an instrument on a drill's copy, and has the sessions trade one lot.
  */
 final class TestTrade implements EventListener, ClientObserver {
-    /** Of all that it defines, but the second session. */
+    /** The id of everything that the test defines, except the second session. */
     static final int ID = Integer.MAX_VALUE - 1;
 
-    private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(15);
+    private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(15);
 
     private final SiteConfig copy;
     private final String secret;
@@ -45,7 +45,7 @@ final class TestTrade implements EventListener, ClientObserver {
         this.secret = secret;
     }
 
-    /** Gives why no trade came of it, such as that definitions take two persons; empty if one did. */
+    /** Returns why there was no trade, for example because of dual control, or an empty string after a trade. */
     String run(final int operatorsSession, final String operatorsSecret) {
         return send(Genesis.OPERATOR_PARTICIPANT, operatorsSession, operatorsSecret, List.of(
                 new DefineParticipant().participant(ID),
@@ -61,7 +61,7 @@ final class TestTrade implements EventListener, ClientObserver {
         return new NewOrder().instrument(ID).clientOrderId(0, 1).side(side).limit(1).quantity(1);
     }
 
-    /** Ends at the first that is rejected. */
+    /** Stops at the first rejected command. */
     private Optional<String> send(
         final int participant, final int session, final String key, final List<Command<?>> commands) {
         try (ExchangeClient client = new ExchangeClient(new ClientConfig().members(copy.self().render())
@@ -82,7 +82,7 @@ final class TestTrade implements EventListener, ClientObserver {
     private void await(final ExchangeClient client, final BooleanSupplier condition) {
         final IdleStrategy idle = new SleepingMillisIdleStrategy(1);
         for (final long startNs = System.nanoTime(); !condition.getAsBoolean(); idle.idle(client.poll())) {
-            if (System.nanoTime() - startNs > PATIENCE_NS) {
+            if (System.nanoTime() - startNs > TIMEOUT_NS) {
                 throw new EverbookException("the copy is the leader but does not respond to session " + client.session()
                     + ": " + lastState + ". If auth.1 is revoked, a drill needs a key of the operator");
             }

@@ -65,7 +65,7 @@ class ParticipantsTest {
         final Refusals refusals = new Refusals("connections", told::add);
         final ParticipantAuthenticator authenticator =
             new ParticipantAuthenticator(participants, new ClusterSecret("between"), new SiteState(), refusals,
-                doorman(connection -> "10.0.0.1:" + connection, opened), Runnable::run);
+                sources(connection -> "10.0.0.1:" + connection, opened), Runnable::run);
 
         authenticator.onConnectRequest(5, "42:a:b".getBytes(US_ASCII), 0);
         authenticator.onConnectRequest(6, "42:wrong".getBytes(US_ASCII), 0);
@@ -82,7 +82,7 @@ class ParticipantsTest {
     void shouldLetAnAddressGuessOnceASecondAfterTenWrongSecrets() {
         final ParticipantAuthenticator authenticator = new ParticipantAuthenticator(
             participants, new ClusterSecret("between"), new SiteState(), new Refusals("connections", text -> { }),
-            doorman(connection -> "10.0.0." + connection % 2 + ":" + connection, new ArrayList<>()), Runnable::run);
+            sources(connection -> "10.0.0." + connection % 2 + ":" + connection, new ArrayList<>()), Runnable::run);
         final List<String> answers = new ArrayList<>();
         final int guesses = 15;
         for (int i = 1; i <= guesses; i++) {
@@ -192,9 +192,9 @@ class ParticipantsTest {
         assertThat(secret.authorisation().isAuthorised(0, 0, null, null)).isFalse();
     }
 
-    private static ParticipantAuthenticator.Doorman doorman(
+    private static ParticipantAuthenticator.SessionSources sources(
         final LongFunction<String> sources, final List<Long> opened) {
-        return new ParticipantAuthenticator.Doorman() {
+        return new ParticipantAuthenticator.SessionSources() {
             @Override
             public String sourceOf(final long connection) {
                 return sources.apply(connection);

@@ -8,8 +8,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What somebody shows at a door, as {@link Credentials} make it: a participant's number, and its secret or something
- * that it signed. Reads what anyone may have sent. Immutable.
+ * The parsed {@link Credentials} of a logon or request: a participant id with a secret or a signature. The input is
+ * untrusted. Immutable.
  */
 public final class Claim {
     private static final Pattern NUMBER = Pattern.compile("0*([0-9]{1,10}):");
@@ -32,22 +32,22 @@ public final class Claim {
         shown = participant == 0 ? "" : text.substring(number.end());
     }
 
-    /** {@return that of a request, or of a logon before any challenge} */
+    /** {@return the claim of a request, or of a logon before any challenge} */
     public static Claim of(final byte[] credentials) {
         return new Claim(credentials, null, NOTHING);
     }
 
-    /** {@return the same, proved by the answer to a challenge and by nothing else} */
+    /** {@return a copy whose only proof is the response to a challenge} */
     public Claim answering(final byte[] put, final byte[] signature) {
         return new Claim(credentials, put, signature);
     }
 
-    /** {@return the bytes as they came} */
+    /** {@return the credentials as received} */
     public byte[] credentials() {
         return credentials;
     }
 
-    /** {@return whom it names; 0: nobody} */
+    /** {@return the claimed participant id, or 0 if there is none} */
     public int participant() {
         return participant;
     }
@@ -57,12 +57,12 @@ public final class Claim {
         return shown.startsWith(Credentials.KEY);
     }
 
-    /** Whether a request may be answered at address:port: what was signed is good for one alone. */
+    /** Whether responses may go to this address:port. A signature is valid for one endpoint only. */
     public boolean isFor(final String endpoint) {
         return !isSigned() || shown.startsWith(endpoint + '/', Credentials.KEY.length());
     }
 
-    /** Whether it is true. May take a tenth of a second. */
+    /** Verifies the claim. This can be slow if the secret has a PBKDF2 digest. */
     public boolean isProvedBy(final Proofs proofs) {
         if (!isSigned()) {
             return proofs.hasSecret(secret());
@@ -71,7 +71,7 @@ public final class Claim {
             : proofs.hasSigned(Credentials.logon(Integer.toString(participant), challenge), answer);
     }
 
-    /** Whether it is a secret that was right before. */
+    /** Whether the secret has already been verified successfully. */
     boolean isKnownTo(final Proofs proofs) {
         return !isSigned() && proofs.knowsSecret(secret());
     }
@@ -87,7 +87,7 @@ public final class Claim {
                 Credentials.request(Integer.toString(participant), shown.substring(Credentials.KEY.length(), slash)),
                 HexFormat.of().parseHex(shown.substring(slash + 1)));
         } catch (final IllegalArgumentException ex) {
-            return false; // what came is no signature
+            return false; // The signature is malformed.
         }
     }
 }

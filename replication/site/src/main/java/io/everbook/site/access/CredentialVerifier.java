@@ -16,11 +16,12 @@ import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
 
 /**
- * Checks claims at one door, against the keys of the log and then the configuration, and slows down an address whose
- * claims are wrong. Secrets can be guessed: ten at once, then one a second. Signatures can't, and a program that goes
- * on trying a revoked key shall not hold up its neighbours: a hundred, then twenty.
+ * Verifies the credentials that arrive at one port, first against the keys in the log and then against the
+ * configuration, and throttles addresses whose attempts fail. Secrets can be guessed, so an address may fail ten times
+ * and then once per second. Signatures cannot be guessed, and a program that retries a revoked key should not lock out
+ * others at its address, so their limit is a hundred and then twenty per second.
  *
- * <p>One thread asks. A check may take a tenth of a second, and can be left to another.
+ * <p>One thread calls the verifier. Checks can be slow, and can run on another thread.
  */
 public final class CredentialVerifier {
     private static final int WAITING_MAX = 4_096;
@@ -34,13 +35,13 @@ public final class CredentialVerifier {
     private final Executor checks;
 
     /**
-     * What a check came to.
+     * The result of a check.
      *
-     * @param key     that was shown and is in force; null if refused.
-     * @param refusal why not.
+     * @param key the valid key that was presented, or null if the claim was refused.
+     * @param refusal the reason for a refusal.
      */
     public record Verdict(ParticipantKey key, String refusal) {
-        /** Not looked at; it may be shown again. */
+        /** The claim was throttled without being checked, and may be presented again. */
         public static final Verdict LATER = new Verdict(null, "too many wrong credentials came from this address");
         private static final Verdict WRONG = new Verdict(null, "wrong credentials");
     }
@@ -48,7 +49,7 @@ public final class CredentialVerifier {
     private record Questions(int perSecond, TokenBucket left) {
     }
 
-    /** The configuration answers whose a claim is, 0 if nobody's. */
+    /** Creates a verifier. {@code configured} maps a claim to a configured participant, or to 0. */
     public CredentialVerifier(
         final ToIntFunction<Claim> configured, final Supplier<Keyring> keyring, final Executor checks) {
         this.configured = configured;
@@ -56,7 +57,7 @@ public final class CredentialVerifier {
         this.checks = checks;
     }
 
-    /** {@return one thread for checks, which ends when nobody comes} */
+    /** {@return an executor for checks, whose single thread ends when it is idle} */
     public static Executor thread(final String name) {
         return new ThreadPoolExecutor(0, 1, IDLE_S, TimeUnit.SECONDS, new LinkedBlockingQueue<>(WAITING_MAX), check -> {
             final Thread thread = new Thread(check, name);
@@ -65,17 +66,17 @@ public final class CredentialVerifier {
         });
     }
 
-    /** {@return who may come in now} */
+    /** {@return the keys in force} */
     public Keyring keyring() {
         return keyring.get();
     }
 
-    /** Whether a claim from address:port would be looked at now. */
+    /** Whether the throttle currently allows a claim from this address:port. */
     public boolean allows(final Claim claim, final String source, final long timeNs) {
-        return brakeOf(claim).allows(source, timeNs);
+        return throttleOf(claim).allows(source, timeNs);
     }
 
-    private LogonThrottle brakeOf(final Claim claim) {
+    private LogonThrottle throttleOf(final Claim claim) {
         return claim.isSigned() ? signatures : secrets;
     }
 
@@ -92,7 +93,7 @@ public final class CredentialVerifier {
             () -> claim.isFor(endpoint) ? judge(claim, timeNs, source, endpoint) : Verdict.WRONG);
     }
 
-    /** Counts a participant's question, if its quota leaves one. */
+    /** Charges one query to the participant's quota, and returns false if the quota is exhausted. */
     public boolean mayAsk(final int participant, final long nowNs) {
         final int perSecond = keyring().quota(participant).questions();
         if (perSecond == 0) {
@@ -104,26 +105,26 @@ public final class CredentialVerifier {
         return questions.get(participant).left().take(nowNs);
     }
 
-    /** The brake is asked again when a claim's turn comes: a thousand guesses may have come before the first failed. */
+    /** The throttle is consulted again before each check, since many guesses can queue up before the first fails. */
     private CompletableFuture<Verdict> check(
         final Claim claim, final String source, final long timeNs, final Supplier<Verdict> judge) {
-        final LogonThrottle brake = brakeOf(claim);
-        if (!brake.allows(source, timeNs)) {
+        final LogonThrottle throttle = throttleOf(claim);
+        if (!throttle.allows(source, timeNs)) {
             return CompletableFuture.completedFuture(Verdict.LATER);
         }
         try {
-            return CompletableFuture.supplyAsync(() -> braked(brake, source, timeNs, judge), checks)
+            return CompletableFuture.supplyAsync(() -> throttled(throttle, source, timeNs, judge), checks)
                 .exceptionally(ex -> new Verdict(null, "the credentials cannot be checked: " + ex));
         } catch (final RejectedExecutionException full) {
             return CompletableFuture.completedFuture(Verdict.LATER);
         }
     }
 
-    private static Verdict braked(
-        final LogonThrottle brake, final String source, final long timeNs, final Supplier<Verdict> judge) {
-        final Verdict verdict = brake.allows(source, timeNs) ? judge.get() : Verdict.LATER;
+    private static Verdict throttled(
+        final LogonThrottle throttle, final String source, final long timeNs, final Supplier<Verdict> judge) {
+        final Verdict verdict = throttle.allows(source, timeNs) ? judge.get() : Verdict.LATER;
         if (verdict.key() == null) {
-            brake.failed(source, timeNs);
+            throttle.failed(source, timeNs);
         }
         return verdict;
     }

@@ -21,8 +21,8 @@ import java.util.zip.CRC32C;
 import static java.lang.Integer.parseInt;
 
 /**
- * A site's copy of who may come in, for its readers, its operators, and its own next start until the log is replayed.
- * It is made from the log and holds nothing secret. There is none before logic version 3.
+ * A site's file copy of the keys and quotas in the log. Readers and operators use it, and so does the site after a
+ * restart until it has replayed the log. It contains no secrets and does not exist before logic version 3.
  * <pre>
  * firm PARTICIPANT CONFIGURED-REVOKED CONNECTIONS MESSAGES QUESTIONS
  * seat SESSION PARTICIPANT ROLES
@@ -30,7 +30,8 @@ import static java.lang.Integer.parseInt;
  * approvals TEMPLATES
  * end CRC-32C
  * </pre>
- * <p>One that isn't whole lets nobody in, until the site has written it anew. One thread.
+ *
+ * <p>A damaged file authorises no client until the site has rewritten it. Not thread safe.
  */
 public final class KeyFile {
     private static final long LOOK_NS = TimeUnit.MILLISECONDS.toNanos(50);
@@ -41,12 +42,12 @@ public final class KeyFile {
     private String parsed;
     private long lookNs = System.nanoTime();
 
-    /** That of a site's directory, there or not. */
+    /** Refers to the key file in a site's directory, which need not exist. */
     public KeyFile(final Path siteDirectory) {
         file = siteDirectory.resolve("keys");
     }
 
-    /** Puts it in place at once. */
+    /** Replaces the file atomically. */
     public void write(final Keyring keyring) throws IOException {
         if (keyring == Keyring.NONE) {
             Files.deleteIfExists(file);
@@ -56,7 +57,7 @@ public final class KeyFile {
         }
     }
 
-    /** {@return what it held within the last 50 ms} */
+    /** {@return the file's keys, cached for up to 50 ms} */
     public Keyring read() {
         if (System.nanoTime() - lookNs >= 0) {
             lookNs = System.nanoTime() + LOOK_NS;

@@ -12,12 +12,12 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.IntConsumer;
 
 /**
- * Who may come in, as the log had it at one sequence, arranged for looking up. Safe for several threads.
+ * The keys and quotas in force at one sequence, indexed for lookup. Thread safe.
  */
 public final class Keyring {
-    /** While the configuration alone says who comes in. */
+    /** The keyring while only the configuration defines credentials. */
     public static final Keyring NONE = new Keyring(AccessView.NONE, Map.of());
-    /** While a site doesn't know what was revoked: it lets nobody in. */
+    /** The keyring while the revocations are unknown. It authorises no client. */
     public static final Keyring UNKNOWN = new Keyring(AccessView.NONE, Map.of());
 
     private final AccessView view;
@@ -35,7 +35,7 @@ public final class Keyring {
         keys = IndexedList.from(view.keys(), Keys::indexKey);
     }
 
-    /** {@return the one that follows this} */
+    /** {@return the keyring for a later view} */
     public Keyring next(final AccessView next) {
         return next == AccessView.NONE ? NONE
             : new Keyring(next, view == AccessView.NONE ? new ConcurrentHashMap<>() : proofs);
@@ -47,12 +47,12 @@ public final class Keyring {
         earlier.firms.forEachNotIn(firms, firm -> action.accept(firm.participant()));
     }
 
-    /** {@return all that it holds} */
+    /** {@return the underlying view} */
     public AccessView view() {
         return view;
     }
 
-    /** {@return the key of the log that proves a claim, expired or not; null: none does} */
+    /** {@return the key that matches a claim, even if it has expired, or null} */
     public ParticipantKey find(final Claim claim) {
         final List<ParticipantKey> own = Keys.ofParticipant(keys, claim.participant());
         final Map<String, Proofs> cached = proofs.get(claim.participant());
@@ -77,13 +77,13 @@ public final class Keyring {
         return this != UNKNOWN && (firm == null || !firm.isConfiguredRevoked());
     }
 
-    /** Whether a key opens a session of a participant. */
+    /** Whether a key is authorised for a participant's session. */
     public boolean opens(final ParticipantKey key, final int session, final int owner) {
         final AccessView.Seat seat = seats.find(session);
         return key.id() == 0 ? key.participant() == owner : seat != null && key.opens(session, owner, seat.roles());
     }
 
-    /** {@return what a participant may ask of the site} */
+    /** {@return the participant's quota} */
     public Quota quota(final int participant) {
         final AccessView.Firm firm = firms.find(participant);
         return firm == null ? Quota.NONE : firm.quota();

@@ -6,7 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * Slows down an address from which logons fail. The addresses that failed last are remembered. Thread safe.
+ * Limits the rate of failed logons per address. It remembers the addresses that failed most recently. Thread safe.
  */
 public final class LogonThrottle {
     private static final int ADDRESSES = 1_024;
@@ -22,13 +22,13 @@ public final class LogonThrottle {
         }
     };
 
-    /** So many may fail at once, and so many a second from then on. */
+    /** Allows a burst of failures, and then a number per second. */
     public LogonThrottle(final int atOnce, final int perSecond) {
         this.atOnce = atOnce;
         this.perSecond = perSecond;
     }
 
-    /** Whether a logon from address:port may be looked at now; if not, later. */
+    /** Whether a logon from this address:port may be checked now. */
     public synchronized boolean allows(final String source, final long nowNs) {
         final TokenBucket left = failures.get(Networks.address(source));
         return left == null || left.isLeft(nowNs);

@@ -9,18 +9,18 @@ import java.net.UnknownHostException;
 import java.util.stream.Stream;
 
 /**
- * Tells whether somebody is in one of the networks that a key names.
+ * Checks an address against the networks from which a key is accepted. Stateless.
  */
 public final class Networks {
     private Networks() {
     }
 
-    /** Of address:port; empty where that is no such thing, as over shared memory. */
+    /** Returns the address in address:port, or an empty string if there is none, as with IPC. */
     static String address(final String endpoint) {
         return endpoint.substring(0, Math.max(0, endpoint.lastIndexOf(':'))).replaceAll("[\\[\\]]", "");
     }
 
-    /** No networks hold everybody; a name is in none, and is never looked up. */
+    /** An empty list matches every address. A host name matches no network and is never resolved. */
     public static boolean hold(final String networks, final String endpoint) {
         final String address = address(endpoint);
         return networks.isEmpty() || address.matches("[^,/]+") && KeyCommandParser.areNetworks(address)

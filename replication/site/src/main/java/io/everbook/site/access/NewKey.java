@@ -11,16 +11,16 @@ import java.security.SecureRandom;
 import java.util.HexFormat;
 
 /**
- * What a participant proves itself by, fresh from the machine's source of randomness.
+ * A newly generated random credential for a participant.
  *
- * @param own   what it keeps to itself.
- * @param known what the sites know it by.
+ * @param own the secret or private key, which the participant keeps.
+ * @param known the digest or public key, which the sites store.
  */
 public record NewKey(String own, String known) {
     private static final int KEY_LENGTH = 32;
     private static final int SECRET_LENGTH = 16;
 
-    /** {@return a pair of Ed25519} */
+    /** {@return a new Ed25519 key pair} */
     public static NewKey pair() {
         try {
             final KeyPair pair = KeyPairGenerator.getInstance("Ed25519").generateKeyPair();

@@ -5,14 +5,14 @@ import java.nio.ByteOrder;
 import java.util.Arrays;
 
 /**
- * As whom a connection came in, which the log carries to every site: the participant as a little-endian int32, and
- * behind it the key's id unless that is 0.
+ * The authenticated identity of a connection, which the log replicates to every site. It is encoded as the participant
+ * id (little-endian int32), followed by the key id unless that is 0.
  *
- * @param participant 0: nobody.
- * @param key         0: one of the configuration.
+ * @param participant the participant id, or 0 if unauthenticated.
+ * @param key the key id, or 0 for a credential from the configuration.
  */
 public record Principal(int participant, int key) {
-    /** {@return the one that the log has; nobody if it is none of ours} */
+    /** {@return the decoded principal; unauthenticated if the format is unknown} */
     public static Principal decode(final byte[] encoded) {
         if (encoded == null || encoded.length != Integer.BYTES && encoded.length != 2 * Integer.BYTES) {
             return new Principal(0, 0);
@@ -21,7 +21,7 @@ public record Principal(int participant, int key) {
         return new Principal(bytes.getInt(), bytes.hasRemaining() ? bytes.getInt() : 0);
     }
 
-    /** {@return what the log is to have} */
+    /** {@return the encoding for the log} */
     public byte[] encode() {
         final byte[] both = ByteBuffer.allocate(2 * Integer.BYTES).order(ByteOrder.LITTLE_ENDIAN)
             .putInt(participant).putInt(key).array();

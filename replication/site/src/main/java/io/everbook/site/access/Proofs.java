@@ -16,11 +16,11 @@ import java.util.HexFormat;
 import java.util.List;
 
 /**
- * What one participant may prove itself by, as a line of the configuration names it: secrets, kept as digests, and
- * public keys, several of them between commas, so that a new one is in force before an old one goes. Immutable.
+ * The secret digests and public keys that authenticate one participant. A setting may list several, separated by
+ * commas, so that a credential can be rotated without interruption. Immutable.
  */
 public final class Proofs {
-    /** Of a participant that isn't known. */
+    /** The empty proofs of an unknown participant. */
     public static final Proofs NONE = new Proofs("", List.of(), List.of());
 
     private static final byte[] KEY_HEADER = HexFormat.of().parseHex("302a300506032b6570032100");
@@ -37,7 +37,7 @@ public final class Proofs {
     }
 
     /**
-     * Reads them.
+     * Parses the value of a setting.
      *
      * @param name of the setting, for messages.
      * @param text its value.
@@ -94,7 +94,7 @@ public final class Proofs {
         return secrets.stream().allMatch(SecretDigest::isCheapToCheck);
     }
 
-    /** Without the time that a slow digest takes. */
+    /** Checks a secret without computing a slow digest. */
     boolean knowsSecret(final byte[] secret) {
         return secrets.stream().anyMatch(digest -> digest.isKnownOf(secret));
     }
@@ -111,11 +111,11 @@ public final class Proofs {
             verifier.update(message);
             return verifier.verify(signature);
         } catch (final GeneralSecurityException ex) {
-            return false; // what came is no signature
+            return false; // The signature is malformed.
         }
     }
 
-    /** One plain digest is told as builds that know nothing else tell it. */
+    /** A single SHA-256 digest is rendered as older builds render it. */
     public byte[] canonical() {
         return keys.isEmpty() && secrets.size() == 1 && !secrets.get(0).isSlow()
             ? secrets.get(0).hash() : text.getBytes(StandardCharsets.US_ASCII);

@@ -22,7 +22,7 @@ import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
 /**
- * Reads a small text file as editors save it: UTF-8, or UTF-16 behind its byte order mark.
+ * Reads a small text file in the encodings that editors use: UTF-8, or UTF-16 with a byte order mark. Thread safe.
  */
 public final class SavedText {
     private static final Log LOGGER = Log.of(SavedText.class);
@@ -63,9 +63,8 @@ public final class SavedText {
     }
 
     /**
-     * {@return the keys and values of a properties file, without the white space around them} What may be taken
-     * otherwise than it was meant is warned of: a key with two values, quotes around a value, a comment behind one. It
-     * isn't refused, since such files have always worked.
+     * {@return the trimmed keys and values of a properties file} Likely mistakes cause a warning: a key with two
+     * values, a quoted value, or a comment after a value. They are not errors, because earlier releases accepted them.
      */
     public static Properties properties(final String what, final Path file) {
         return properties(what, file, doubt -> {
@@ -98,7 +97,7 @@ public final class SavedText {
         }.load(new StringReader(text));
     }
 
-    /** No message shows a value, since it may be a secret; and a secret may look as it pleases. */
+    /** Warnings never show a value, since it may be a secret. Secrets may contain quotes and comment characters. */
     private static List<String> doubts(final String key, final String value, final Object earlier) {
         final List<String> doubts = new ArrayList<>();
         final boolean isSecret = key.matches(".*\\.secret(Also)?");

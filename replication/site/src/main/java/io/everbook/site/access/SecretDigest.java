@@ -15,7 +15,7 @@ import javax.crypto.spec.PBEKeySpec;
  * successful check the secret's SHA-256 is kept in memory, and later checks compare with that. Thread-safe.
  */
 public final class SecretDigest {
-    /** Behind it: iterations, salt and hash, in hexadecimal, between colons. */
+    /** The prefix of {@code ITERATIONS:SALT:HASH}. */
     static final String SLOW = "pbkdf2:";
 
     private static final int ITERATIONS = 210_000;
@@ -55,7 +55,7 @@ public final class SecretDigest {
             + ITERATIONS_MAX + " iterations");
     }
 
-    /** Returns the digest of a password that a person may have chosen. A check takes about 0.1 s. */
+    /** Returns a deliberately slow digest, for a password that a person may have chosen. */
     public static String slow(final String secret) {
         return digest(secret, ITERATIONS);
     }

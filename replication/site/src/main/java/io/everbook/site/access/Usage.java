@@ -7,8 +7,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * How much of its quota a participant has used. It may send a second's messages at once; what it sends beyond that is
- * a debt, and it stays out until time has paid it. Written by the service's thread, read by the consensus module's.
+ * Tracks a participant's use of its quota. It may send one second's messages in a burst. After exceeding that, it
+ * cannot connect until its rate limit has made up for the excess. Written by the service's thread and read by the
+ * consensus module's thread.
  */
 public final class Usage {
     private static final long BURST_NS = TimeUnit.SECONDS.toNanos(1);
@@ -19,12 +20,12 @@ public final class Usage {
     private final int participant;
     private volatile Quota quota = Quota.NONE;
 
-    /** Of one that has used nothing. */
+    /** Starts with an unused quota. */
     public Usage(final int participant) {
         this.participant = participant;
     }
 
-    /** Holds it to the quota that it has now; one that is set anew forgives its debt. */
+    /** Applies the current quota. A changed quota clears any excess. */
     public void follow(final Keyring keyring) {
         if (quota != keyring.quota(participant)) {
             quota = keyring.quota(participant);
@@ -37,7 +38,7 @@ public final class Usage {
         return connections.incrementAndGet() <= quota.connections() || quota.connections() == 0;
     }
 
-    /** Counts one less. */
+    /** Counts a closed connection. */
     public void disconnect() {
         connections.decrementAndGet();
     }
@@ -53,7 +54,7 @@ public final class Usage {
         return owedNs <= BURST_NS;
     }
 
-    /** {@return why it may not connect at a time; null: it may} */
+    /** {@return why the participant may not connect at this time, or null if it may} */
     public String refusal(final long timeNs) {
         final Quota now = quota;
         if (paidUntilNs.get() - timeNs > BURST_NS) {

@@ -1,6 +1,6 @@
 /**
- * Who comes in at a site's doors. A {@link io.everbook.site.access.Claim} is what somebody shows, the
- * {@link io.everbook.site.access.Keyring} what the log knows, and a {@link io.everbook.site.access.CredentialVerifier}
- * holds one against the other. No part of the promised API.
+ * Authentication and authorisation at a site's ports. A {@link io.everbook.site.access.CredentialVerifier} checks the
+ * {@link io.everbook.site.access.Claim} that a client presents against the {@link io.everbook.site.access.Keyring} from
+ * the log. This package is internal.
  */
 package io.everbook.site.access;

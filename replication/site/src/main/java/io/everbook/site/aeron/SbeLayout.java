@@ -22,7 +22,7 @@ public record SbeLayout(int schemaId, int templateId, int blockLength, int[] tex
         }
     }
 
-    /** The schema's version that each text came with: texts are only ever added behind the others. */
+    /** The schema version that introduced each variable-length field. New fields are always appended. */
     private static int[] textsSince(final Class<?> decoder) throws ReflectiveOperationException {
         final int[] since = new int[decoder.getMethods().length];
         int count = 0;

@@ -8,20 +8,18 @@ import io.everbook.site.state.StatusMetrics;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The time limits in force: the configured ones, and with {@code timers.profile=AUTO} as much wider as the machines and
- * the ways between them ask for.
+ * Holds the timeouts in force. With {@code timers.profile=AUTO} it adapts them to the observed heartbeat delays.
  *
- * <p>A member that was silent for a while and is heard again was alive. A machine that holds one up for that long holds
- * it up for three times as long before long, and then a living leader would be replaced, again and again. So the limits
- * are widened at once, by as many steps as that takes, without a word to the log, which may carry none at that moment.
- * Each site does so by itself, tells its peers in the answers to their questions for its status, and takes the widest
- * limit that it is told. After a calm time it goes back a step; if it had to widen again soon after, it waits twice as
- * long the next time.
+ * <p>A machine that has stalled once is likely to stall for three times as long soon, which would repeatedly depose a
+ * live leader. A late heartbeat therefore raises the timeouts at once, by as many steps as needed. The change does not
+ * go through the log, which may be unavailable at that moment. Each site reports its own value in its status and uses
+ * the largest value of all peers. After a period without late heartbeats it goes down one step. If it must go up again
+ * soon afterwards, that period doubles.
  *
- * <p>Used by the consensus module's thread, but for what others read and tell.
+ * <p>Used by the consensus module's thread, unless a method states otherwise.
  */
 public final class AdaptiveTimeouts {
-    /** The figure by which a site tells its peers the longest silence that it allows by what it found itself. */
+    /** The metric in which a site reports the heartbeat timeout that its own observations require. */
     public static final String FOUND = "foundSilenceLimitMs";
 
     private static final long CALM_NS = TimeUnit.MINUTES.toNanos(1);
@@ -46,24 +44,24 @@ public final class AdaptiveTimeouts {
         this.errors = errors;
     }
 
-    /** The limits that hold now; any thread. */
+    /** The timeouts in force. Thread safe. */
     public SiteTimers inForce() {
         return steps[Math.max(own, others)];
     }
 
-    /** Tells them; any thread. */
+    /** Registers the timeouts as metrics. Thread safe. */
     public void addTo(final StatusMetrics figures) {
         figures.add(FOUND, () -> TimerProfile.millis(steps[own].heartbeatTimeoutNs()));
         figures.add("silenceLimitMs", () -> TimerProfile.millis(inForce().heartbeatTimeoutNs()));
         figures.add("promisedGapMs", () -> TimerProfile.millis(inForce().gapNs()));
     }
 
-    /** Takes the longest of its peers' {@link #FOUND} figures; any one thread. */
+    /** Sets the largest {@link #FOUND} value of the peers. One other thread may call it. */
     public void told(final long limitMs) {
         others = stepFor(TimeUnit.MILLISECONDS.toNanos(limitMs));
     }
 
-    /** A member was silent for so long, and lives. */
+    /** Records an interval between two heartbeats of a live member. */
     void onSilence(final long silenceNs, final long nowNs) {
         final int needed = stepFor((long) (MARGIN * silenceNs));
         if (needed > own) {
@@ -75,7 +73,7 @@ public final class AdaptiveTimeouts {
         }
     }
 
-    /** Goes back a step once the time was calm for long enough. */
+    /** Lowers the timeouts by one step if no heartbeat has been late for long enough. */
     void onTime(final long nowNs) {
         if (own > 0 && nowNs - neededNs >= calmNs) {
             neededNs = nowNs;

@@ -7,23 +7,23 @@ import io.everbook.site.driver.CatchupEndpoint;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Ends the catch-up of a site that returns to a leader under full load.
+ * Completes the catch-up of a member that rejoins a leader under full load.
  *
- * <p>Aeron Cluster 1.51.0 ends it when the member reports the leader's newest position
- * ({@code ConsensusModuleAgent.trackCatchupCompletion}). While commands come without a pause, a report is always old by
- * the time it arrives, and the site would never be back. It listens to the log itself from when it comes near, so that
- * a while after that it needs the catch-up no more: the little that may lie between it asks of the log. No sooner: what
- * was sent before it listened reaches it by the catch-up alone. Consensus module's thread.
+ * <p>Aeron Cluster 1.51.0 ends a catch-up when the member reports the leader's latest position
+ * ({@code ConsensusModuleAgent.trackCatchupCompletion}). Under continuous load every report is out of date on arrival,
+ * so the catch-up would never end. The member joins the live log when it is close, and this class ends the catch-up a
+ * short time later; retransmission fills any remaining gap. It must not end earlier, because only the catch-up delivers
+ * what was sent before the member joined. Runs on the consensus module's thread.
  */
 public final class CatchupCompletion {
-    /** Whoever said nothing for longer is away again. */
+    /** A member that sends nothing for longer is considered absent again. */
     private static final long HEARD_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
-    /** By then it listens to the log, and the catch-up has brought what was sent before. */
+    /** The time for the member to join the live log, and for the catch-up to deliver everything before it. */
     private static final long LISTENING_NS = TimeUnit.MILLISECONDS.toNanos(300);
 
     private final ConsensusMembers members;
-    /** Since when each one is near; 0: it isn't. */
+    /** When each member came close to the leader's position, or 0 if it is not close. */
     private long[] nearNs = {};
 
     CatchupCompletion(final ConsensusMembers members) {
@@ -31,9 +31,9 @@ public final class CatchupCompletion {
     }
 
     /**
-     * To be called while this site leads and no election is on.
+     * Call it while this site is the leader and no election is in progress.
      *
-     * @param nowNs of the cluster's clock, by which members are heard.
+     * @param nowNs the time of the cluster's clock.
      */
     void apply(final long nowNs) {
         final ClusterMember[] all = members.all();

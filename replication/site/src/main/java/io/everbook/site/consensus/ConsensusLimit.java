@@ -5,18 +5,18 @@ import io.everbook.site.aeron.AeronField;
 import java.util.function.IntSupplier;
 
 /**
- * Has the consensus module let in as many connections as the engine's limit in force (CAP-1). Aeron Cluster copies its
- * own limit from the context once, so it is set in the copy. It follows the engine's and is never ahead: the engine
- * would not know a connection beyond its own.
+ * Keeps the consensus module's session limit equal to the engine's connection limit (CAP-1). Aeron Cluster copies the
+ * limit from its context once, so this class updates the copy. The limit is never raised ahead of the engine's, which
+ * could not track the additional connections.
  *
- * <p>For the consensus module's thread alone, but for {@link #attachTo}.
+ * <p>Used by the consensus module's thread, except for {@link #attachTo}.
  */
 final class ConsensusLimit {
     private final IntSupplier inForce;
     private volatile Object manager;
     private int applied;
 
-    /** Of a limit that is 0 until it is known; the configuration's holds so long. */
+    /** The supplier returns 0 until the limit is known. The configured limit applies until then. */
     ConsensusLimit(final IntSupplier inForce) {
         this.inForce = inForce;
     }
@@ -25,7 +25,7 @@ final class ConsensusLimit {
         manager = sessionManager;
     }
 
-    /** This site leads, and is about to hear the clients. */
+    /** Called on the leader before it polls the ingress. */
     void apply() {
         final int limit = inForce.getAsInt();
         if (limit != applied && manager != null) {

@@ -12,15 +12,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadFactory;
 
 /**
- * What this site's consensus module holds of the cluster's members: their positions, terms, when they were heard, and
- * how long they may be silent. Aeron Cluster keeps it to itself, so that it is taken from the module's fields, and a
- * release of Aeron that has other fields fails at once. To be used on the consensus module's thread alone, but for
- * {@link #launch}.
+ * Gives access to the consensus module's private state about the members: positions, terms, heartbeat times and
+ * timeouts. It reads Aeron's fields by reflection, and fails at once if a release has different fields. Used by the
+ * consensus module's thread, except for {@link #launch}.
  */
 public final class ConsensusMembers {
     private static final Log LOGGER = Log.of(ConsensusMembers.class);
     private static final ClusterMember[] NONE = {};
-    /** Longer ago than any silence that is allowed or measured. */
+    /** An age that exceeds every heartbeat timeout and every measured interval. */
     private static final long UNHEARD_NS = 600_000_000_000L;
 
     private final int self;
@@ -80,7 +79,7 @@ public final class ConsensusMembers {
         return self;
     }
 
-    /** This site among them. */
+    /** This site's member. */
     ClusterMember own() {
         for (final ClusterMember member : all) {
             if (member.id() == self) {
@@ -90,7 +89,7 @@ public final class ConsensusMembers {
         throw new IllegalStateException("there is no member " + self);
     }
 
-    /** Who leads; -1 while an election is on. */
+    /** The leader's id, or -1 during an election. */
     int leader() {
         for (final ClusterMember member : all) {
             if (member.isLeader()) {
@@ -114,7 +113,7 @@ public final class ConsensusMembers {
         return ClusterMember.isQuorumLeader(all, term);
     }
 
-    /** Has the module take a member for level with its log, for this one question. */
+    /** Ends a member's catch-up by briefly treating it as having reached the leader's position. */
     void endCatchup(final ClusterMember member) {
         final long reported = member.logPosition();
         member.logPosition(Long.MAX_VALUE);
@@ -125,7 +124,7 @@ public final class ConsensusMembers {
         }
     }
 
-    /** Every other member counts as heard at a time, which may lie ahead. */
+    /** Sets the last heartbeat time of all other members. The time may be in the future. */
     void heard(final long atNs) {
         for (final ClusterMember member : all) {
             member.timeOfLastAppendPositionNs(atNs);
@@ -137,34 +136,31 @@ public final class ConsensusMembers {
         heard(nowNs - UNHEARD_NS);
     }
 
-    /** Has the module hear of new streams and tell clients of their leader now, which it else does every 10 ms. */
+    /** Makes the module poll for new streams and notify clients now, instead of at its next 10 ms tick. */
     void hurry() {
         if (all.length > 0) {
             AeronField.SLOW_TICK_DEADLINE_NS.setLong(agent, 0);
         }
     }
 
-    /** The leader counts as heard at a time, which may lie ahead. */
+    /** Sets the leader's last heartbeat time, which may be in the future. */
     void leaderHeard(final long atNs) {
         if (all.length > 0) {
             AeronField.LAST_LOG_UPDATE_NS.setLong(agent, atNs);
         }
     }
 
-    /** When a follower heard its leader last. */
+    /** When this follower last received a heartbeat from its leader. */
     long leaderHeardNs() {
         return AeronField.LAST_LOG_UPDATE_NS.getLong(agent);
     }
 
-    /** When this site was last told anything by a leader, be it while it joins that one's log. */
+    /** When this site last received any message from a leader, including while it joins the log. */
     long leaderToldNs() {
         return all.length > 0 ? AeronField.LAST_LEADER_UPDATE_NS.getLong(agent) : 0;
     }
 
-    /**
-     * Sets how long a member may be silent before it counts as lost. The module keeps a copy of its own of what its
-     * context said at the start.
-     */
+    /** Sets the heartbeat timeout. The module uses its own copy of the value in its context. */
     void silenceLimit(final long nanoseconds) {
         if (all.length > 0) {
             AeronField.HEARTBEAT_TIMEOUT_NS.setLong(agent, nanoseconds);

@@ -19,15 +19,15 @@ import java.util.List;
 import java.util.function.IntSupplier;
 
 /**
- * Connects a new leader's consensus module to the clients while the exchange goes on.
+ * Connects a new leader's consensus module to its clients after the election instead of during it.
  *
- * <p>Aeron Cluster opens a channel to every client before it ends the election ({@code
- * SessionManager.prepareSessionsForNewTerm}), and waits for the media driver each time: 0.3 s for a hundred clients,
- * in which nothing is decided, and the followers take the new leader for lost. So the module finds no clients at that
- * moment. It gets them back right after, and their channels a few at a time, first of those that sent something last:
- * who left without a word waits for longest.
+ * <p>Aeron Cluster opens a channel to every client before it ends an election
+ * ({@code SessionManager.prepareSessionsForNewTerm}), and waits for the media driver each time. With many clients, this
+ * stalls trading for so long that the followers time out. This class hides the sessions during that step, restores them
+ * afterwards, and opens their channels a few at a time. The most recently active clients come first, so clients that
+ * have vanished do not delay them.
  *
- * <p>Like {@link ConsensusMembers}, made of the module's own fields and methods, and for its thread alone, but for
+ * <p>Like {@link ConsensusMembers}, it uses Aeron's private members. Used by the consensus module's thread, except for
  * {@link #attachTo}.
  */
 public final class ConsensusSessions {
@@ -35,7 +35,7 @@ public final class ConsensusSessions {
     private static final Comparator<ClusterClientSession> LAST_ACTIVE_FIRST =
         Comparator.comparing(ClusterClientSession::timeOfLastActivityNs, Comparator.reverseOrder());
 
-    private final SessionSourceTracker introductions;
+    private final SessionSourceTracker sourceTracker;
     private final ConsensusLimit limit;
     private final MutableDirectBuffer label = new ExpandableArrayBuffer();
     private final List<ClusterClientSession> aside = new ArrayList<>();
@@ -45,23 +45,23 @@ public final class ConsensusSessions {
     private ConsensusModule.Context context;
 
     /** Creates the view; {@code maxConnections} supplies the connection limit in force. */
-    public ConsensusSessions(final ConnectionOwners speakers, final IntSupplier maxConnections) {
-        introductions = new SessionSourceTracker(speakers);
+    public ConsensusSessions(final ConnectionOwners owners, final IntSupplier maxConnections) {
+        sourceTracker = new SessionSourceTracker(owners);
         limit = new ConsensusLimit(maxConnections);
     }
 
-    @SuppressWarnings("unchecked") // of ClusterSession, which nobody outside may name
+    @SuppressWarnings("unchecked") // ClusterSession is not public
     void attachTo(final Object conductor, final ConsensusModule.Context itsContext) {
         context = itsContext;
         final Object manager = AeronField.SESSION_MANAGER.get(conductor);
         all = (List<ClusterClientSession>) AeronField.SESSIONS.get(manager);
-        introductions.attachTo(manager, all);
+        sourceTracker.attachTo(manager, all);
         limit.attachTo(manager);
     }
 
-    /** Who speaks for each of them. */
-    public SessionSourceTracker introductions() {
-        return introductions;
+    /** The tracker of each session's source. */
+    public SessionSourceTracker sourceTracker() {
+        return sourceTracker;
     }
 
     /** The module is about to become the leader. */
@@ -71,7 +71,7 @@ public final class ConsensusSessions {
     }
 
     /**
-     * The election is over, or begins anew.
+     * Restores the sessions when the election ends or restarts.
      *
      * @param leads whether this site leads.
      * @param nowNs of the cluster's clock.
@@ -88,12 +88,12 @@ public final class ConsensusSessions {
             });
         }
         aside.clear();
-        introductions.forget();
+        sourceTracker.forget();
     }
 
-    /** Goes on connecting; to be called again and again while this site leads. */
+    /** Connects the next sessions. Call it in every duty cycle of the leader. */
     void connect(final long nowNs) {
-        introductions.tell();
+        sourceTracker.tell();
         limit.apply();
         while (connecting.size() < AT_ONCE && !waiting.isEmpty()) {
             final ClusterClientSession session = waiting.pop();
@@ -107,7 +107,7 @@ public final class ConsensusSessions {
         }
     }
 
-    /** The module means a client that is about to log on, and has it wait for that; so it is opened again. */
+    /** Aeron's method is meant for a new logon and leaves the session pending, so the session is reopened. */
     private boolean isDone(final ClusterClientSession session, final long nowNs) {
         try {
             AeronMethod.IS_CONNECTED.call(session, context.aeron(), nowNs);

@@ -10,13 +10,14 @@ import io.everbook.logging.Log;
 import org.agrona.DirectBuffer;
 
 /**
- * Keeps a late word of a leader from cutting off of this site's log what may be committed.
+ * Prevents a delayed {@code NewLeadershipTerm} message from truncating entries that may be committed.
  *
- * <p>A new leader tells the members again and again where its term begins, and who canvasses cuts its log there. Aeron
- * Cluster 1.51.0 does so whenever the message comes ({@code Election.onNewLeadershipTerm}). Where the log has overtaken
- * it, a follower records the term, has it committed, loses its leader, reads the message, and cuts the whole term off;
- * two that do so elect a leader without it. Reproduced by {@code LateTermTest}. So nothing is cut for the term that the
- * log is of, nor for one before the newest that this site has heard of. Consensus module's thread.
+ * <p>A new leader repeatedly announces where its term starts, and a canvassing member truncates its log there. Aeron
+ * Cluster 1.51.0 does so whenever the message arrives ({@code Election.onNewLeadershipTerm}). A follower can therefore
+ * record and commit entries of the term, lose its leader, read the delayed message and truncate the whole term. Two
+ * such followers elect a leader without those entries; {@code LateTermTest} reproduces this. The guard allows no
+ * truncation for the term that the log is already in, or for a term older than the newest seen. Runs on the consensus
+ * module's thread.
  */
 final class CutGuard implements FragmentHandler {
     private final MessageHeaderDecoder messageHeader = new MessageHeaderDecoder();

@@ -12,17 +12,17 @@ import org.agrona.concurrent.status.AtomicCounter;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The clock as the consensus module reads it at the beginning of every duty cycle and after every report of a member,
- * which is the place to tell it, on its own thread, what depends on where its election stands: who alone may ask for
- * votes, how {@link ElectionTimeouts patient} it is, and which members a leader may count.
+ * The consensus module's clock, which also serves as a hook on that module's thread. Aeron reads it at the start of
+ * each duty cycle and after each member's report. The clock then applies everything that depends on the election state:
+ * which member may request votes, the {@link ElectionTimeouts timeouts}, and which members count toward a commit.
  *
- * <p>For as long as processes are starting, it learns nothing of the machine.
+ * <p>Pauses during start-up are not used to adapt the timeouts.
  */
 public final class ElectionClock implements ClusterClock {
     static final long WARMING_UP_NS = TimeUnit.SECONDS.toNanos(10);
     private static final Log LOGGER = Log.of(ElectionClock.class);
 
-    /** After an election. */
+    /** The time that clients need to reconnect after an election. */
     private static final long CLIENTS_COME_NS = TimeUnit.MILLISECONDS.toNanos(300);
 
     private final SiteClock clock;
@@ -30,9 +30,9 @@ public final class ElectionClock implements ClusterClock {
     private final ConsensusMembers members;
     private final ConsensusSessions sessions;
     private final PreVoteCheck canvass;
-    private final HeartbeatIntervalTracker hearing;
+    private final HeartbeatIntervalTracker heartbeats;
     private final SlowElectionReport course = new SlowElectionReport(LOGGER);
-    private final ElectionTimeouts patience;
+    private final ElectionTimeouts timeout;
     private final TermGuard terms;
     private final CatchupCompletion level;
     private final StalledRecording stalled;
@@ -61,8 +61,8 @@ public final class ElectionClock implements ClusterClock {
         this.members = members;
         this.sessions = sessions;
         canvass = new PreVoteCheck(members, fit);
-        hearing = new HeartbeatIntervalTracker(members, fit);
-        patience = new ElectionTimeouts(members, fit, context);
+        heartbeats = new HeartbeatIntervalTracker(members, fit);
+        timeout = new ElectionTimeouts(members, fit, context);
         terms = new TermGuard(members, context);
         level = new CatchupCompletion(members);
         stalled = new StalledRecording(members, fit, LOGGER);
@@ -75,7 +75,7 @@ public final class ElectionClock implements ClusterClock {
 
     /** The first election is that of a new generation. */
     public void founds() {
-        patience.founds();
+        timeout.founds();
     }
 
     @Override
@@ -105,11 +105,11 @@ public final class ElectionClock implements ClusterClock {
         final boolean quorum = canvass.isQuorum(nowNs, now == ElectionState.CANVASS.code());
         context.appointedLeaderId(nomination.appointed(nowNs, quorum, context.electionTimeoutNs()));
         final boolean isSettled = now == ElectionState.CLOSED.code();
-        hearing.listen(isSettled, leads());
+        heartbeats.listen(isSettled, leads());
         if (now != state) {
             enter(now);
         }
-        patience.apply(now, quorum, clock.timeNanos());
+        timeout.apply(now, quorum, clock.timeNanos());
         electingNs = isSettled ? electingNs : nowNs;
         if (nowNs - electingNs < CLIENTS_COME_NS) {
             members.hurry();
@@ -133,8 +133,8 @@ public final class ElectionClock implements ClusterClock {
             returned = false;
         }
         returned |= now == ElectionState.FOLLOWER_CATCHUP.code();
-        patience.moved(state, now);
-        if (now == ElectionState.LEADER_READY.code() && patience.isStarted()) {
+        timeout.moved(state, now);
+        if (now == ElectionState.LEADER_READY.code() && timeout.isStarted()) {
             sessions.setAside();
         } else {
             sessions.putBack(now == ElectionState.CLOSED.code() && leads(), clock.timeNanos());
@@ -146,12 +146,12 @@ public final class ElectionClock implements ClusterClock {
     }
 
     /**
-     * The followers of a new leader have yet to join its log. Who returns to a leader that has had its say doesn't wait
-     * for that: if it is lost just then, the votes are needed.
+     * Allows the followers of a new leader time to join its log. A member that rejoins an established leader gets no
+     * extra time, because its vote is needed if that leader fails.
      */
     private void onElected() {
         final long nowNs = clock.timeNanos();
-        final long joinedNs = nowNs + patience.joiningNs();
+        final long joinedNs = nowNs + timeout.joiningNs();
         nomination.elected(members.leader());
         if (leads()) {
             members.heard(joinedNs);
@@ -159,11 +159,11 @@ public final class ElectionClock implements ClusterClock {
         } else {
             members.leaderHeard(returned ? nowNs : joinedNs);
         }
-        hearing.countFrom(patience.isStarted() ? joinedNs : nowNs + WARMING_UP_NS);
-        if (patience.isStarted()) {
+        heartbeats.countFrom(timeout.isStarted() ? joinedNs : nowNs + WARMING_UP_NS);
+        if (timeout.isStarted()) {
             course.end(System.nanoTime(), fit.inForce().gapNs() - fit.inForce().heartbeatTimeoutNs());
         }
-        patience.elected(nowNs);
+        timeout.elected(nowNs);
     }
 
     private boolean leads() {

@@ -6,22 +6,24 @@ import io.aeron.cluster.ElectionState;
 import java.util.concurrent.TimeUnit;
 
 /**
- * How long the consensus module waits, by where its election stands: for a silent member, and for votes.
+ * Sets the consensus module's heartbeat and ballot timeouts according to the state of the election.
+ * <ul>
+ * <li>A lost leader is detected with the {@link AdaptiveTimeouts timeouts in force}.
+ * <li>A ballot ends as soon as it is decided, whereas Aeron would wait for the votes of failed members. This leaves
+ * time for late votes. After a ballot without a winner, the next lasts twice as long.
+ * <li>Once votes are cast, the heartbeat timeout is tripled, but extended by at most a second, because abandoning the
+ * join of a leader's log restarts the election. This does not apply to a member whose leader is lost during catch-up.
+ * <li>While a quorum canvasses, the member does not wait for the old leader, which may just have stepped down.
+ * <li>All timeouts are longer until the first election ends, because processes are still starting.
+ * </ul>
  *
- * <p>It is as quick as the {@link AdaptiveTimeouts limits in force} say in noticing a lost leader. As soon as a ballot
- * is decided it is over, where Aeron would wait for the votes of the dead until its time is up; so there is time for
- * votes that are late, and a ballot that elected nobody is followed by one of twice the time. Once votes are cast it
- * is three times as patient, though by no more than a second: to give up on joining a leader's log means to begin
- * again. But whose leader is lost while it catches up needn't wait for that, and where a quorum canvasses there is no
- * leader to wait for: one that gives up its lead was heard a moment ago. Until its first election is over, everything
- * takes longer: processes are starting, nothing is compiled yet, and there is nothing to lose. Consensus module's
- * thread.
+ * <p>Runs on the consensus module's thread.
  */
 final class ElectionTimeouts {
     private static final int JOINING = 3;
     private static final long LONGEST_JOINING_NS = TimeUnit.SECONDS.toNanos(1);
     private static final int STARTING = 10;
-    /** Until then nothing is learned of the machine either. */
+    /** The start-up period, during which the timeouts do not adapt either. */
     private static final long SETTLING_NS = ElectionClock.WARMING_UP_NS;
     private static final int MOST_DOUBLINGS = 5;
     private static final int LATE_VOTES = 3;
@@ -46,12 +48,12 @@ final class ElectionTimeouts {
         return started;
     }
 
-    /** How much longer than otherwise a member may be silent while it joins a log, or has others join its own. */
+    /** The extension of the heartbeat timeout while members join a new leader's log. */
     long joiningNs() {
         return Math.min((JOINING - 1) * fit.inForce().heartbeatTimeoutNs(), LONGEST_JOINING_NS);
     }
 
-    /** All members of a new generation start their parts at once, and every client comes: that counts as joining. */
+    /** The start of a generation counts as joining, because all components start and all clients connect at once. */
     void founds() {
         founds = true;
     }
@@ -72,11 +74,11 @@ final class ElectionTimeouts {
     }
 
     /**
-     * Tells the module its limits for now.
+     * Sets the module's timeouts for the current state.
      *
-     * @param state  of the election.
+     * @param state of the election.
      * @param quorum whether a quorum canvasses.
-     * @param nowNs  of the cluster's clock.
+     * @param nowNs of the cluster's clock.
      */
     void apply(final long state, final boolean quorum, final long nowNs) {
         final long silenceNs = silenceNs(state, nowNs);

@@ -5,13 +5,12 @@ import io.aeron.cluster.ClusterMember;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Measures how long members were silent that live.
+ * Measures the intervals between the heartbeats of live members.
  *
- * <p>A leader hears its followers and they hear it, at every heartbeat interval at least; so what passes from one sign
- * of life to the next is a silence. It doesn't end with an election: a leader that was given up, or followers whom
- * theirs gave up, are heard again as they canvass, if they are alive. After that signs come as they will, until the
- * election is over; and so they do of a member that was away, until it has started and caught up. Consensus module's
- * thread.
+ * <p>The leader and its followers exchange a message at least once per heartbeat interval. A measurement continues into
+ * an election, because a member that was wrongly considered lost shows up again when it canvasses. Later messages are
+ * irregular and are ignored until the election ends, as are those of a returning member until it has caught up. Runs on
+ * the consensus module's thread.
  */
 final class HeartbeatIntervalTracker {
     private static final long AWAY_NS = TimeUnit.SECONDS.toNanos(2);
@@ -19,9 +18,9 @@ final class HeartbeatIntervalTracker {
 
     private final ConsensusMembers members;
     private final AdaptiveTimeouts fit;
-    /** When each was heard last; 0: nothing is expected of it. */
+    /** The time of each member's last message, or 0 if none is expected. */
     private long[] heardNs = {};
-    /** From when on each one's silences count. */
+    /** The time from which each member's intervals are measured. */
     private long[] countNs = {};
 
     HeartbeatIntervalTracker(final ConsensusMembers members, final AdaptiveTimeouts fit) {
@@ -30,10 +29,10 @@ final class HeartbeatIntervalTracker {
     }
 
     /**
-     * Looks at who was heard; to be called in every duty cycle.
+     * Samples the heartbeat times. Call it in every duty cycle.
      *
      * @param isSettled whether no election is on.
-     * @param leads     whether this site leads then.
+     * @param leads whether this site leads then.
      */
     void listen(final boolean isSettled, final boolean leads) {
         final ClusterMember[] all = members.all();
@@ -48,7 +47,7 @@ final class HeartbeatIntervalTracker {
         }
     }
 
-    /** No silence counts before that time. */
+    /** Ignores intervals before the given time. */
     void countFrom(final long atNs) {
         for (int i = 0; i < countNs.length; i++) {
             countNs[i] = Math.max(countNs[i], atNs);

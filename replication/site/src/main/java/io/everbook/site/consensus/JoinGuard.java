@@ -10,15 +10,14 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 
 /**
- * Ends a wait of Aeron Cluster's that has no end of its own. A member that joins the log of a new leader has its
- * service wait for the log's image ({@code ClusteredServiceAgent.awaitImage}) and its consensus module wait for the
- * service ({@code ConsensusModuleAgent.awaitServicesReady}); where that leader is replaced in between, the image never
- * comes, and the member stands still for ever, without an error. Read in the source of 1.51.0, and met when sites
- * started on loaded machines.
+ * Adds a timeout to an unbounded wait in Aeron Cluster 1.51.0. When a member joins a new leader's log, its service
+ * waits for the log's image ({@code ClusteredServiceAgent.awaitImage}) and its consensus module waits for the service
+ * ({@code ConsensusModuleAgent.awaitServicesReady}). If that leader is replaced in between, the image never arrives and
+ * the member hangs without an error.
  *
- * <p>Both waits pass through the parts' idle strategies, so these give up: first the service's, after a time that no
- * healthy join takes, then the consensus module's, which begins its election anew and joins the log of whoever leads
- * by then. One instance for a site's two parts; each strategy is used by the thread of its own part alone.
+ * <p>Both waits call idle strategies, so the strategies abort them. The service's strategy throws first, after longer
+ * than any healthy join takes. The consensus module's strategy follows, which restarts the election. The two components
+ * share one guard, and each strategy is used only by its component's thread.
  */
 public final class JoinGuard {
     private static final long LIMIT_NS = TimeUnit.SECONDS.toNanos(5);
@@ -53,7 +52,7 @@ public final class JoinGuard {
             this.strategy = strategy;
         }
 
-        /** The duty cycle: whatever was waited for has come, and the service is started. */
+        /** Called from the duty cycle, so any wait has ended and the service has started. */
         @Override
         public void idle(final int workCount) {
             started = true;

@@ -11,10 +11,11 @@ import org.agrona.concurrent.status.CountersReader;
 import java.util.regex.Matcher;
 
 /**
- * Frees the ports at which a consensus module that was closed received the log.
+ * Releases the log ports of a closed consensus module.
  *
- * <p>In an election Aeron 1.51.0 takes them off its subscription. At its end it only closes that, and the driver keeps
- * them until the stream has drained, up to a second later. The next generation's log needs them before.
+ * <p>During an election, Aeron 1.51.0 removes the ports from its subscription. On shutdown it only closes the
+ * subscription, and the driver keeps the ports for up to a second while the stream drains. The next generation's log
+ * needs them sooner. Stateless.
  */
 public final class LogPorts {
     /** Nothing is published there. */
@@ -23,7 +24,7 @@ public final class LogPorts {
     private LogPorts() {
     }
 
-    /** While no consensus module runs. The driver has freed them before it does what it is asked next. */
+    /** Call it while no consensus module runs. The driver frees the ports before it handles its next command. */
     public static void free(final Aeron aeron, final SiteMember self) {
         final CountersReader counters = aeron.countersReader();
         CounterIds.ofType(counters, AeronCounters.DRIVER_RECEIVE_CHANNEL_STATUS_TYPE_ID)

@@ -13,16 +13,16 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
 /**
- * Goes through once what a leader does on taking over, before the site votes: adds a log with a destination as a leader
- * does, joins it as a follower does, passes a message, and drops both, all on the site's own driver. What this loads
- * and links is there then when the first takeover needs it, and no command waits for it.
+ * Exercises the code of a leader change before the site votes, so that class loading and linking do not delay the first
+ * failover. On the site's own driver it adds a log publication as a leader does, subscribes as a follower does, sends
+ * one message and closes both.
  *
- * <p>Nobody else hears of it: the follower's end has a port that the system chooses. Where no message passes in time,
- * nothing is lost but the gain.
+ * <p>The subscription uses an ephemeral port, so other sites are not involved. A timeout is harmless. Runs on the
+ * calling thread.
  */
 public final class LogWarmUp {
     private static final int STREAM = 22;
-    private static final long PATIENCE_NS = TimeUnit.MILLISECONDS.toNanos(300);
+    private static final long TIMEOUT_NS = TimeUnit.MILLISECONDS.toNanos(300);
     private static final long POLL_NS = TimeUnit.MICROSECONDS.toNanos(100);
     private static final FragmentHandler UNREAD = (buffer, offset, length, header) -> { };
 
@@ -30,7 +30,7 @@ public final class LogWarmUp {
     }
 
     /**
-     * Rehearses.
+     * Runs the warm-up.
      *
      * @param config of the site, whose driver runs.
      * @return whether the message passed.
@@ -53,7 +53,7 @@ public final class LogWarmUp {
     private static boolean holds(final Aeron aeron, final BooleanSupplier condition) {
         final long startNs = System.nanoTime();
         while (!condition.getAsBoolean()) {
-            if (System.nanoTime() - startNs > PATIENCE_NS) {
+            if (System.nanoTime() - startNs > TIMEOUT_NS) {
                 return false;
             }
             aeron.conductorAgentInvoker().invoke();

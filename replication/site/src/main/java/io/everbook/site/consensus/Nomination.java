@@ -11,23 +11,23 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.IntSupplier;
 
 /**
- * Says when a site that could be elected may ask for votes.
+ * Decides when an eligible member may request votes, in order to avoid split votes.
  *
- * <p>Two that ask at once split the votes, and all wait for another round. So the site that comes after the lost leader
- * in the members' order asks at once, and each next one an election timeout later. Nobody asks before a quorum
- * canvasses, see {@link PreVoteCheck}. A site waits where it can still hear that another was elected: the consensus
- * module is told that somebody else is appointed, since once nominated it would hear nothing and end by calling a
- * healthy leader into an election. If rounds follow each other, chance decides.
+ * <p>The member listed after the lost leader may request votes at once, and each following member one election timeout
+ * later. No member does so before a quorum canvasses; see {@link PreVoteCheck}. To delay a member, this class makes the
+ * consensus module believe that another leader is appointed. The member thus keeps canvassing and can learn of a
+ * winner; once nominated, it would miss that and force a healthy leader into an election. After repeated rounds the
+ * delay is random.
  *
- * <p>In a planned move the log has just said that the leader goes. So the target asks as soon as Aeron lets it, which
- * is when all have canvassed once, and the others wait twice as long as a leader may be silent.
+ * <p>In a switchover, the target requests votes as soon as Aeron allows, which is when all members have canvassed once.
+ * The other members wait for twice the heartbeat timeout.
  *
- * <p>Used by the consensus module's thread, but for {@link #prefer}, {@link #founds} and {@link #hold}.
+ * <p>Used by the consensus module's thread, except for {@link #prefer}, {@link #founds} and {@link #hold}.
  */
 public final class Nomination {
     private static final long ONE_ELECTION_NS = TimeUnit.SECONDS.toNanos(2);
     private static final int NOBODY = -2;
-    /** Where one of three doesn't canvass, the others can't be nominated before a leader's silence has passed. */
+    /** If one of three members does not canvass, the others are nominated only after the heartbeat timeout. */
     private static final int PREFERRED = 2;
 
     private final Random chance = new Random();
@@ -59,7 +59,7 @@ public final class Nomination {
     }
 
     /**
-     * Leaves the first word in an election that begins now to one site; any thread.
+     * Lets one member request votes first in the election that is starting. Thread safe.
      *
      * @param member the site's id.
      */
@@ -68,16 +68,15 @@ public final class Nomination {
     }
 
     /**
-     * Leaves a generation's first election to its lowest member, which clients ask first, for as long as Aeron waits
-     * for a late member. Else whoever has waited for that one asks at the moment that it comes, and it does too.
+     * Prefers the lowest member, which clients try first, in a generation's first election, for as long as Aeron waits
+     * for a late member. Otherwise a waiting member and the late member would request votes at the same time.
      */
     public void founds() {
         isFounding = true;
     }
 
     /**
-     * An election is over. The log tells of it too, but later: two sites that count from different leaders would ask at
-     * the same time, and split the votes.
+     * Records the winner before the log reports it. Members that count from different leaders would split the vote.
      *
      * @param leader its id.
      */
@@ -96,18 +95,18 @@ public final class Nomination {
         isHeld = holds;
     }
 
-    /** The consensus module's source of chance, which says how long a nominated site waits. */
+    /** The consensus module's random source, which determines the nomination delay. */
     public Random random() {
         return new Delay();
     }
 
     /**
-     * Who alone may ask for votes.
+     * Returns the only member that may request votes now.
      *
-     * @param nowNs          of the monotonic clock.
+     * @param nowNs of the monotonic clock.
      * @param quorumCanvasses whether this site canvasses and others with it.
-     * @param ballotNs        how long a ballot lasts.
-     * @return a member's id, {@link Aeron#NULL_VALUE} if anybody may.
+     * @param ballotNs how long a ballot lasts.
+     * @return a member's id, or {@link Aeron#NULL_VALUE} if any member may.
      */
     int appointed(final long nowNs, final boolean quorumCanvasses, final long ballotNs) {
         if (!quorumCanvasses || !canvassed) {

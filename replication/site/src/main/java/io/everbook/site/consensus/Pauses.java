@@ -1,13 +1,13 @@
 package io.everbook.site.consensus;
 
 /**
- * The longest pause of a thread that says, again and again, that it runs. That thread writes, one other takes.
+ * Measures the longest pause of a thread that reports each duty cycle. That thread writes, and one other thread reads.
  */
 public final class Pauses {
     private volatile long longestNs;
     private long lastNs;
 
-    /** The thread runs. */
+    /** Records a duty cycle. */
     void running(final long nowNs) {
         final long pauseNs = lastNs == 0 ? 0 : nowNs - lastNs;
         lastNs = nowNs;
@@ -16,7 +16,7 @@ public final class Pauses {
         }
     }
 
-    /** The thread does what may take long; that is no pause. */
+    /** Excludes a long operation from the measurement. */
     void busy() {
         lastNs = 0;
     }

@@ -4,13 +4,13 @@ import io.aeron.cluster.ClusterMember;
 import io.everbook.site.SiteTimers;
 
 /**
- * Tells whether a quorum of sites canvasses at this moment, so that there is no leader whom a ballot would disturb: the
- * vote before the vote, which Aeron Cluster lacks.
+ * Checks whether a quorum is canvassing right now, so that a ballot cannot disturb a leader. It stands in for Raft's
+ * pre-vote, which Aeron Cluster lacks.
  *
- * <p>Why: a site that was cut off finds, when its links heal, the messages of an election that is long over, counts
- * those who sent them as its voters, asks for votes in a new term, and so calls a healthy leader into an election. But
- * such messages come in a burst, while a site that canvasses now is heard at every status interval; so a member counts
- * when it was heard three times, each half an interval after the time before. Consensus module's thread.
+ * <p>When a partition heals, a member may receive the messages of a past election, count their senders as voters, and
+ * force a healthy leader into a new term. Such messages arrive in a burst, whereas a canvassing member sends one per
+ * status interval. A member therefore counts only after three messages that are at least half an interval apart. Runs
+ * on the consensus module's thread.
  */
 final class PreVoteCheck {
     private static final int REPORTS = 3;
@@ -27,11 +27,11 @@ final class PreVoteCheck {
     }
 
     /**
-     * Looks at who was heard.
+     * Samples the members' canvass messages.
      *
-     * @param nowNs        of the monotonic clock.
+     * @param nowNs of the monotonic clock.
      * @param isCanvassing whether this site canvasses.
-     * @return whether it does, and enough others for a quorum.
+     * @return whether this site and enough others for a quorum are canvassing.
      */
     boolean isQuorum(final long nowNs, final boolean isCanvassing) {
         final ClusterMember[] all = members.all();

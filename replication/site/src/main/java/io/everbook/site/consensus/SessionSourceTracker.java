@@ -16,23 +16,23 @@ import java.util.Map;
 import java.util.regex.Matcher;
 
 /**
- * Tells the guard of the ports who speaks for each connection of the cluster, as the consensus module knows it: by
- * which stream it logged on here, or, where a new leader finds it in the log, at which address it is answered.
+ * Reports the owner of each cluster connection to {@link ConnectionOwners}. The owner is the stream on which the client
+ * logged on, or its response address if a new leader has inherited the connection from the log.
  *
- * <p>For the consensus module's thread alone, but for {@link #attachTo}.
+ * <p>Used by the consensus module's thread, except for {@link #attachTo}.
  */
-public final class SessionSourceTracker implements ParticipantAuthenticator.Doorman {
+public final class SessionSourceTracker implements ParticipantAuthenticator.SessionSources {
     private static final int SPARE = 256;
 
-    private final ConnectionOwners speakers;
+    private final ConnectionOwners owners;
     private volatile List<ClusterClientSession> open;
     private volatile Collection<ClusterClientSession> pending;
     private boolean isTold;
 
-    /** Whoever spoke to the generation before speaks no more. */
-    SessionSourceTracker(final ConnectionOwners speakers) {
-        this.speakers = speakers;
-        speakers.begin(Map.of());
+    /** Clears the owners of the previous generation's connections. */
+    SessionSourceTracker(final ConnectionOwners owners) {
+        this.owners = owners;
+        owners.begin(Map.of());
     }
 
     /**
@@ -41,7 +41,7 @@ public final class SessionSourceTracker implements ParticipantAuthenticator.Door
      * @param sessionManager of the module.
      * @param sessions       the open ones.
      */
-    @SuppressWarnings("unchecked") // of ClusterSession, which nobody outside may name
+    @SuppressWarnings("unchecked") // ClusterSession is not public
     void attachTo(final Object sessionManager, final List<ClusterClientSession> sessions) {
         pending = (Collection<ClusterClientSession>) AeronField.PENDING_SESSIONS.get(sessionManager);
         open = sessions;
@@ -52,26 +52,26 @@ public final class SessionSourceTracker implements ParticipantAuthenticator.Door
         isTold = false;
     }
 
-    /** This site leads, and is about to hear the clients. */
+    /** Called on the leader before it polls the ingress. */
     void tell() {
         if (!isTold && open != null) {
             final Map<Long, String> channels = new HashMap<>();
             open.forEach(session -> channels.put(session.id(), responseChannel(session)));
-            speakers.begin(channels);
+            owners.begin(channels);
             isTold = true;
         }
     }
 
     @Override
     public void opening(final long connection) {
-        if (open != null && speakers.size() > 2 * (open.size() + pending.size()) + SPARE) {
+        if (open != null && owners.size() > 2 * (open.size() + pending.size()) + SPARE) {
             final LongHashSet known = new LongHashSet();
             open.forEach(session -> known.add(session.id()));
             pending.forEach(session -> known.add(session.id()));
-            speakers.keep(known::contains);
+            owners.keep(known::contains);
         }
         final Matcher source = source(connection);
-        speakers.open(connection, source == null ? null : Integer.valueOf(source.group(2)));
+        owners.open(connection, source == null ? null : Integer.valueOf(source.group(2)));
     }
 
     @Override
@@ -80,7 +80,7 @@ public final class SessionSourceTracker implements ParticipantAuthenticator.Door
         return source == null ? "" : source.group(1);
     }
 
-    /** The module notes it for its counters. */
+    /** The module records the source for its counter labels. */
     private Matcher source(final long connection) {
         final Collection<ClusterClientSession> newcomers = pending == null ? List.of() : pending;
         for (final ClusterClientSession session : newcomers) {
@@ -91,7 +91,7 @@ public final class SessionSourceTracker implements ParticipantAuthenticator.Door
         return null;
     }
 
-    /** Whoever speaks first would be believed if a release of Aeron that words it otherwise went unnoticed. */
+    /** Fails if Aeron's wording has changed, since the first sender would otherwise be trusted. */
     public static Matcher source(final String info) {
         final Matcher matcher = AeronTexts.SESSION_SOURCE.matcher(info);
         if (!matcher.find()) {

@@ -8,8 +8,8 @@ import java.time.Instant;
 import java.util.StringJoiner;
 
 /**
- * Tells of an election that took longer than the time limits promise, with the time spent in each of its states, so
- * that a silence of the exchange names its cause. Consensus module's thread.
+ * Logs an election that took longer than the timeouts predict, with the time spent in each state, so that an operator
+ * can find the cause of an outage. Runs on the consensus module's thread.
  */
 final class SlowElectionReport {
     private static final int MOST_STATES = 40;
@@ -24,7 +24,7 @@ final class SlowElectionReport {
         this.errors = errors;
     }
 
-    /** Begins anew, with a site that has no leader. */
+    /** Starts measuring a new election. */
     void begin(final long nowNs) {
         course = new StringJoiner(", ");
         states = 0;
@@ -41,9 +41,9 @@ final class SlowElectionReport {
     }
 
     /**
-     * It is over.
+     * Ends the measurement.
      *
-     * @param promisedNs how long it may take without a word.
+     * @param promisedNs the duration above which a warning is logged.
      */
     void end(final long nowNs, final long promisedNs) {
         if (nowNs - beganNs > promisedNs) {

@@ -5,13 +5,12 @@ import io.everbook.logging.Log;
 import io.everbook.site.TimerProfile;
 
 /**
- * Has a leader give up its lead whose own disk records nothing, while those of enough others do.
+ * Makes a leader step down if its disk has stalled while enough other members continue to record.
  *
- * <p>Aeron Cluster commits nothing that the leader hasn't recorded itself ({@code quorumPositionBoundedByLeaderLog}),
- * and its heartbeats don't depend on its disk: nobody would be answered, and nobody would replace it. So it waits for
- * its disk twice as long as others wait for a silent leader, since an election costs as much again as a short stall.
- * Then it takes its followers for unheard, with which the consensus module goes to an election; their logs are longer
- * than its own, so that one of them wins. Consensus module's thread.
+ * <p>Aeron Cluster commits only what the leader has recorded ({@code quorumPositionBoundedByLeaderLog}), but heartbeats
+ * do not depend on the disk. Such a leader would neither respond to clients nor be replaced. It waits for twice the
+ * heartbeat timeout, since an election also costs time. It then marks its followers as timed out, which starts an
+ * election that a follower wins with its longer log. Runs on the consensus module's thread.
  */
 final class StalledRecording {
     private static final int SILENCES = 2;
@@ -30,9 +29,9 @@ final class StalledRecording {
     }
 
     /**
-     * To be called while this site leads and no election is on.
+     * Call it while this site is the leader and no election is in progress.
      *
-     * @param nowNs of the cluster's clock, by which members are heard.
+     * @param nowNs the time of the cluster's clock.
      */
     void apply(final long nowNs) {
         final long position = members.own().logPosition();
@@ -45,7 +44,7 @@ final class StalledRecording {
         }
     }
 
-    /** In every duty cycle until the module looks, since each report of a follower is a sign of life again. */
+    /** Repeated in every duty cycle until the election starts, because each follower's report resets its timeout. */
     private void giveUp(final long nowNs) {
         members.stepDown(nowNs);
         if (!isGivenUp) {
@@ -55,7 +54,7 @@ final class StalledRecording {
         }
     }
 
-    /** Whether enough members hold more than this one to go on without it. */
+    /** Whether enough members are ahead of this one to continue without it. */
     private boolean isOutrun(final long position) {
         int ahead = 0;
         for (final ClusterMember member : members.all()) {

@@ -6,21 +6,20 @@ import io.everbook.site.SiteTimers;
 import org.agrona.concurrent.NanoClock;
 
 /**
- * The clock of a site's media driver, which runs ten times as fast as time.
+ * The clock of a site's media driver, which runs ten times as fast as real time.
  *
- * <p>Why: a driver repeats the SETUP frame that opens a stream, and the heartbeat that tells its end, every 100 ms of
- * its clock, and that can't be set. A follower that begins to listen right after the new leader's first SETUP frame
- * would wait for the next, in every election. By this clock they come every 10 ms.
+ * <p>A driver repeats SETUP frames and end-of-stream heartbeats every 100 ms, and that interval is not configurable. In
+ * every election, a follower that just missed the new leader's first SETUP frame would wait for the next. With this
+ * clock the frames are repeated every 10 ms.
  *
- * <p>So the driver's own limits are given in its time. One that is forgotten is ten times too short: requests for
- * missing data that came too fast once stopped a whole cluster whenever a site returned. By the wall clock it measures
- * how long its clients are silent, and when a counter may be used again: those two stay as they are. (Only a command
- * that a client began to write and left unfinished is dropped by this clock and the clients' limit, after a second.)
- * Safe for several threads.
+ * <p>Every driver timeout must therefore be scaled. An unscaled timeout is ten times too short, and premature NAKs can
+ * stall a cluster. The exceptions are client liveness and counter reuse, which use the wall clock. The driver does
+ * apply the client liveness timeout with this clock to a half-written client command, and drops it after one second.
+ * Thread safe.
  */
 public final class AcceleratedClock implements NanoClock {
     private static final long HASTE = 10;
-    /** Aeron's microsecond is meant for one data center. After a hundred times this, it is asked for again. */
+    /** Aeron's default of one microsecond suits a single data centre. A NAK is repeated after 100 times this delay. */
     private static final long NAK_DELAY_NS = 10_000;
 
     private final long startNs = System.nanoTime();
@@ -31,12 +30,12 @@ public final class AcceleratedClock implements NanoClock {
     }
 
     /**
-     * Gives a driver this clock, and its limits in this clock's time. Status messages alone stay as fast as the clock
-     * is: they tell a sender that somebody listens. And the driver refuses to look after its limits less often than its
-     * clients may be silent, without regard to the clocks: a second is the most.
+     * Sets this clock on a driver and scales its timeouts. Only the interval of status messages stays accelerated,
+     * because they show a sender that a receiver is connected. The driver requires a timer interval below the client
+     * liveness timeout without regard to the different clocks, which limits the interval to one second.
      *
      * @param context of the driver.
-     * @param timers  of the site.
+     * @param timers of the site.
      * @return the context.
      */
     public static MediaDriver.Context give(final MediaDriver.Context context, final SiteTimers timers) {

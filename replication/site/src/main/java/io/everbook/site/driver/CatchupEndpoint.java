@@ -16,35 +16,29 @@ import java.net.InetSocketAddress;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Receives streams for a site, and tells the log from the catch-up of a member that returns.
+ * A receive endpoint that distinguishes the live log from the catch-up replay of a returning member.
  *
- * <p>Such a member gets what it missed of the log by a replay of the leader's archive, to an endpoint of its own, and
- * by the same stream and session as the log itself, which it listens to as soon as it is near. Aeron 1.51.0 treats the
- * two as one, and that does harm in three ways:
- *
+ * <p>The replay comes from the leader's archive to a separate endpoint, but has the same stream and session as the live
+ * log, which the member joins when it is close. Aeron 1.51.0 treats both as one image, which causes three problems:
  * <ul>
- * <li>Once the member has all, the leader stops the replay by revoking its publication. A member on a busy machine may
- *     hear that before it listens to the log, and drops all of it. So the end of a replay is passed over; nothing else
- *     is published there.
- * <li>What the replay has yet to bring looks lost beside the log's newest. The member asks for it, again and again, and
- *     the leader sends it to all members. So only what was lost of the replay itself is asked for, and of it alone.
- * <li>In every duty cycle the driver measures that gap, 32 bytes at a time, and it takes one packet a cycle. With
- *     megabytes between them the replay comes no faster than a busy log grows. So what is far ahead of the replay is
- *     dropped: the replay brings it.
+ * <li>The leader ends the replay by revoking its publication. A busy member may see that before it has joined the live
+ * log, and drop the whole image. The end of a replay is therefore ignored.
+ * <li>Data that the replay has not yet delivered looks lost. The member would request it repeatedly, and the leader
+ * would retransmit it to all members. NAKs are therefore limited to losses within the replay, and go only to the
+ * replay.
+ * <li>In each duty cycle the driver scans that gap in steps of 32 bytes and receives one packet. With a gap of
+ * megabytes, the replay is no faster than a busy log grows. Live packets far ahead of the replay are therefore dropped.
  * </ul>
  *
- * <p>Once the replay is over, by its own word or by its silence, the log is asked for all that is missing. The member
- * may not be told: it passes over the leader's word where that comes amid an election, and would then ask nobody for
- * what lies between, for ever.
- *
- * <p>Used by the driver's thread alone.
+ * <p>When the replay ends or times out, all missing data is requested from the live log. This does not depend on the
+ * leader's notification, which a member ignores during an election. Used by the driver's thread.
  */
 public final class CatchupEndpoint extends WakingReceiver {
     /** A gap of up to this many bytes of the log is closed quickly by retransmission. */
     public static final long NEAR = 1 << 18;
 
     private static final int NONE = -1;
-    /** A replay that goes on says so every few milliseconds. */
+    /** An active replay sends a packet every few milliseconds. */
     private static final long SILENCE_NS = TimeUnit.MILLISECONDS.toNanos(500);
 
     private final String catchup;
@@ -58,12 +52,12 @@ public final class CatchupEndpoint extends WakingReceiver {
     CatchupEndpoint(
         final String catchup,
         final int termLength,
-        final ConnectionOwners speakers,
+        final ConnectionOwners owners,
         final UdpChannel channel,
         final DataPacketDispatcher dispatcher,
         final AtomicCounter status,
         final MediaDriver.Context context) {
-        super(speakers, channel, dispatcher, status, context);
+        super(owners, channel, dispatcher, status, context);
         this.catchup = catchup;
         this.termLength = termLength;
     }

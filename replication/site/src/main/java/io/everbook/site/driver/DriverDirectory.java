@@ -160,7 +160,7 @@ public final class DriverDirectory implements AutoCloseable {
         return cncIdentity != null && cncIdentity.equals(identity(cncFile));
     }
 
-    /** An owner deletes the file when it ends, and a lock on a deleted file excludes nobody. */
+    /** An owner deletes the file when it ends, and a lock on a deleted file excludes no other process. */
     private boolean holdsLockFile() {
         return lockIdentity != null && lockIdentity.equals(identity(lockFile));
     }

@@ -11,16 +11,14 @@ import org.agrona.concurrent.status.CountersManager;
 import java.util.concurrent.TimeUnit;
 
 /**
- * What a site's media driver and archive count, for {@link StatusMetrics}: data asked for again and sent again, packets
- * that didn't leave at once or were refused, and the longest time for which the archive was busy with one thing.
+ * Adds counters of the media driver and the archive to {@link StatusMetrics}: NAKs, retransmissions, short sends,
+ * invalid packets and the archive's longest duty cycle. Stateless.
  */
 public final class DriverMetrics {
     private DriverMetrics() {
     }
 
-    /**
-     * Adds them; they are read while the driver runs.
-     */
+    /** Registers the metrics, which can be read while the driver runs. */
     public static void add(final StatusMetrics figures, final MediaDriver driver) {
         JvmMetrics.add(figures);
         add(figures, "naksSent", driver, SystemCounterDescriptor.NAK_MESSAGES_SENT);

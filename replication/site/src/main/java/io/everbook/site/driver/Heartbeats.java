@@ -7,11 +7,12 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 
 /**
- * Tells which heartbeats of a stream can be spared. By the driver's {@link AcceleratedClock} they come every 10 ms
- * where Aeron means 100, and at rest they are most of what a site sends, and is woken by.
+ * Decides which heartbeats of a stream can be suppressed. With the {@link AcceleratedClock} they are due every 10 ms
+ * instead of every 100 ms, and would cause most of an idle site's traffic and wake-ups.
  *
- * <p>The first after a message are all sent, since by them a receiver learns that it lacks the last one; then every
- * fourth, so that a stream lives on where many packets are lost. Where streams share a socket, none is spared.
+ * <p>The first heartbeats after a message are all sent, because they reveal the loss of that message. After that every
+ * fourth is sent, which keeps a lossy stream alive. Nothing is suppressed if streams share a socket. Used by the
+ * driver's thread.
  */
 final class Heartbeats {
     private static final int ALL_OF_THE_FIRST = 3;
@@ -40,7 +41,7 @@ final class Heartbeats {
         return repeated > ALL_OF_THE_FIRST && repeated % THEN_ONE_IN != 0;
     }
 
-    /** Of a packet that is as long as a heartbeat at least. */
+    /** Returns the stream id. The packet must be at least as long as a heartbeat. */
     static int stream(final ByteBuffer packet) {
         final int word = packet.getInt(packet.position() + DataHeaderFlyweight.STREAM_ID_FIELD_OFFSET);
         return packet.order() == ByteOrder.LITTLE_ENDIAN ? word : Integer.reverseBytes(word);

@@ -10,7 +10,7 @@ import io.everbook.site.state.FatalSiteError;
 import io.everbook.site.state.SiteErrors;
 
 /**
- * The Aeron clients of inquiries.
+ * Creates the Aeron clients that send and serve inquiries. Stateless.
  */
 public final class InquiryClient {
     private static final Log LOGGER = Log.of(InquiryClient.class);
@@ -26,12 +26,12 @@ public final class InquiryClient {
         });
     }
 
-    /** One that its owner's duty cycle drives. */
+    /** Connects a client that runs in its owner's duty cycle. */
     public static Aeron connect(final SiteConfig config, final String name, final Halt halt) {
         return Aeron.connect(context(config, name, halt).useConductorAgentInvoker(true));
     }
 
-    /** One with a thread of its own, whose owner may be busy for longer than the driver waits for a sign of life. */
+    /** Connects a client with its own thread, for an owner that may be busy for longer than the driver's timeout. */
     public static Aeron connectUnattended(final SiteConfig config, final String name, final Halt halt) {
         return Aeron.connect(context(config, name, halt));
     }

@@ -4,13 +4,13 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * When those that receive this site's streams gave their last sign of life, by endpoint. The driver's thread writes,
- * any thread reads.
+ * Records when each receiver of this site's streams last sent a status message, by endpoint. The driver's thread
+ * writes, and any thread may read.
  */
 public final class ReceiverLiveness {
     private final Map<String, Receiver> receivers = new ConcurrentHashMap<>();
 
-    /** A channel to an endpoint is opened, be it one of several. */
+    /** Registers a channel to an endpoint, which may have several. */
     Receiver opened(final String endpoint) {
         final Receiver receiver = receivers.computeIfAbsent(endpoint, missing -> new Receiver());
         receiver.channels++;
@@ -22,7 +22,7 @@ public final class ReceiverLiveness {
     }
 
     /**
-     * When the receiver at an endpoint was heard last.
+     * Returns when the receiver at an endpoint last sent a status message.
      *
      * @return by {@link System#nanoTime()}, 0 for never.
      */
@@ -31,7 +31,7 @@ public final class ReceiverLiveness {
         return receiver == null ? 0 : receiver.heardNs;
     }
 
-    /** Whoever listens at an endpoint. */
+    /** The receiver at one endpoint. */
     static final class Receiver {
         private int channels;
         private volatile long heardNs;

@@ -20,14 +20,14 @@ import java.nio.channels.DatagramChannel;
 import java.util.concurrent.ThreadFactory;
 
 /**
- * The media driver of a site: its clock, its buffers, and what it does with a packet that comes or can't leave.
+ * Configures a site's media driver: its clock, its buffers, and its send and receive endpoints. Stateless.
  */
 public final class SiteDriver {
     public static final int MTU_LENGTH = 1_408;
-    /** Of every stream but the log. */
+    /** The term length of every stream except the log. */
     public static final int TERM_LENGTH = 1 << 20;
 
-    /** Holds what a member sends while the driver is away for a moment, or a whole burst of a returning one. */
+    /** Large enough for the traffic during a short stall of the driver, or the burst of a returning member. */
     public static final int SOCKET_BUFFER = 1 << 21;
 
     private static final Log LOGGER = Log.of(SiteDriver.class);
@@ -42,14 +42,14 @@ public final class SiteDriver {
     public static MediaDriver.Context context(
         final SiteConfig config,
         final StatusMetrics figures,
-        final ReceiverLiveness signs,
-        final ConnectionOwners speakers,
+        final ReceiverLiveness liveness,
+        final ConnectionOwners owners,
         final SocketSleeper sleeper,
         final ThreadFactory threads,
         final ErrorHandler errors) {
         final SendFailures failures = new SendFailures(errors, LOGGER, SystemNanoClock.INSTANCE);
         figures.add("sendsRefused", failures::count);
-        speakers.guard(config.clusterSecret()::opens, config.timers().sessionTimeoutNs());
+        owners.guard(config.clusterSecret()::opens, config.timers().sessionTimeoutNs());
         return AcceleratedClock.give(new MediaDriver.Context(), config.timers())
             .aeronDirectoryName(config.aeronDirectory())
             .dirDeleteOnStart(true)
@@ -67,15 +67,15 @@ public final class SiteDriver {
             .socketRcvbufLength(allowed(StandardSocketOptions.SO_RCVBUF))
             .socketSndbufLength(allowed(StandardSocketOptions.SO_SNDBUF))
             .sendChannelEndpointSupplier((channel, status, context) ->
-                new SiteSender(failures, signs, channel, status, context))
+                new SiteSender(failures, liveness, channel, status, context))
             .congestControlSupplier(new StreamLiveness(config.self().ingress(), config.timers()))
             .receiveChannelEndpointSupplier((channel, dispatcher, status, context) -> new CatchupEndpoint(
-                config.self().catchup(), config.logTermLength(), speakers, channel, dispatcher, status, context))
+                config.self().catchup(), config.logTermLength(), owners, channel, dispatcher, status, context))
             .sharedThreadFactory(threads)
             .errorHandler(failures);
     }
 
-    /** As much of the buffer as the machine gives to a socket. */
+    /** Returns the buffer size that the kernel grants. */
     private static int allowed(final SocketOption<Integer> option) {
         try (DatagramChannel probe = DatagramChannel.open()) {
             return Math.min(SOCKET_BUFFER, probe.setOption(option, SOCKET_BUFFER).getOption(option));

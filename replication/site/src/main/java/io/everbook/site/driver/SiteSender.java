@@ -16,34 +16,34 @@ import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 
 /**
- * Sends streams for a site, and takes a packet that the machine refused to send to one site for lost there.
+ * A send endpoint that treats a failed send to one site as packet loss at that site.
  *
- * <p>One publication carries the log to all members. Aeron 1.51.0 takes a send that throws for one of them for a buffer
- * that is full, and sends the same packet to all again, without end: nothing is committed while heartbeats go on, so
- * that nobody is elected either. The others have had the packet, and who lacks it asks for it once there is a way. A
- * stream to a site that can't be reached when it is opened is opened all the same, or no site could start while another
- * one's route is gone. The driver's thread.
+ * <p>One publication carries the log to all members. If the send to one of them throws, Aeron 1.51.0 treats that as a
+ * full buffer and resends the packet to all members indefinitely. Nothing is then committed, but heartbeats continue,
+ * so there is no election either. With this endpoint, the affected member requests the packet when it is reachable
+ * again. A stream to an unreachable site can also be opened, so that a missing route does not prevent a start. Used by
+ * the driver's thread.
  */
 public final class SiteSender extends WakingSender {
     private static final int FAR_COPIES = 3;
 
     private final SendFailures failures;
-    private final ReceiverLiveness signs;
+    private final ReceiverLiveness liveness;
     private final String endpoint;
     private final ReceiverLiveness.Receiver receiver;
 
     /** Creates a send endpoint that reports failed sends and its receivers' status messages. */
     public SiteSender(
         final SendFailures failures,
-        final ReceiverLiveness signs,
+        final ReceiverLiveness liveness,
         final UdpChannel channel,
         final AtomicCounter status,
         final MediaDriver.Context context) {
         super(channel, status, context);
         this.failures = failures;
-        this.signs = signs;
+        this.liveness = liveness;
         endpoint = channel.channelUri().get(CommonContext.ENDPOINT_PARAM_NAME, "");
-        receiver = signs.opened(endpoint);
+        receiver = liveness.opened(endpoint);
     }
 
     @Override
@@ -69,12 +69,12 @@ public final class SiteSender extends WakingSender {
     @Override
     public void close() {
         super.close();
-        signs.closed(endpoint);
+        liveness.closed(endpoint);
     }
 
     /**
-     * What is for standbys leaves three times. Aeron asks for one lost packet a round trip, and each holds up all
-     * behind it: on a long way that loses one in a hundred all the time, and with two copies every ten seconds.
+     * Packets for standbys are sent three times. Aeron recovers one lost packet per round trip, and each loss blocks
+     * all later packets, so a long, lossy link would otherwise stall constantly.
      */
     private static boolean goesFar(final ByteBuffer packet) {
         return packet.remaining() > DataHeaderFlyweight.HEADER_LENGTH

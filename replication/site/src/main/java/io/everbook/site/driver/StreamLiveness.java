@@ -16,16 +16,15 @@ import java.net.InetSocketAddress;
 import java.util.Set;
 
 /**
- * Lets a client's stream outlive its silence for as long as its session does, and asks less of it.
+ * Gives client streams a longer liveness timeout and fewer status messages than the streams between sites.
  *
- * <p>Between sites a stream that went silent must be given up soon, so that an election isn't misled by it. But the
- * consensus module closes a client's session when its stream is gone, and the engine then cancels its orders: a client
- * that collects garbage for a second would lose them. And by {@link AcceleratedClock} whoever sends is told every 20 ms
- * that somebody listens, which is more than a site can say to a thousand clients. The driver has one limit for all
- * streams. It reads the limits when a stream begins, right after it has asked here for the stream's congestion control,
- * which is Aeron's own, with a window for a long way where a standby is fed.
+ * <p>An inactive stream between sites must be closed quickly so that it does not mislead an election. A client's stream
+ * must last as long as its session, or a GC pause of one second would close the session and cancel its orders. With the
+ * {@link AcceleratedClock}, status messages are also due every 20 ms, which does not scale to a thousand clients.
  *
- * <p>Used by the driver's thread alone.
+ * <p>The driver has one setting for all streams, but reads it just after it has asked this class for a new stream's
+ * congestion control. The congestion control is Aeron's own, with a larger window for standby feeds. Used by the
+ * driver's thread.
  */
 final class StreamLiveness implements CongestionControlSupplier {
     private static final long STATUS_NS = Configuration.STATUS_MESSAGE_TIMEOUT_DEFAULT_NS;

@@ -23,18 +23,18 @@ import static io.aeron.cluster.ConsensusModule.Configuration.LOG_STREAM_ID_DEFAU
 import static io.aeron.cluster.client.AeronCluster.Configuration.INGRESS_STREAM_ID_DEFAULT;
 
 /**
- * Receives streams, and has each of its sockets wake the driver. The driver's thread.
+ * A receive endpoint whose sockets wake the media driver when a packet arrives. Used by the driver's thread.
  */
 class WakingReceiver extends GuardedEndpoint {
     private final Optional<SocketSleeper> sleeper;
 
     WakingReceiver(
-        final ConnectionOwners speakers,
+        final ConnectionOwners owners,
         final UdpChannel channel,
         final DataPacketDispatcher dispatcher,
         final AtomicCounter status,
         final MediaDriver.Context context) {
-        super(speakers, channel, dispatcher, status, context);
+        super(owners, channel, dispatcher, status, context);
         sleeper = SocketSleeper.of(context);
     }
 
@@ -77,12 +77,12 @@ class WakingReceiver extends GuardedEndpoint {
         return super.onDataPacket(header, buffer, length, source, transport);
     }
 
-    /** The log is recorded before anybody else may read it. */
+    /** The archive must record the log before other components read it. */
     private static int readers(final int stream) {
         return switch (ConsensusStream.plain(stream)) {
             case INGRESS_STREAM_ID_DEFAULT, CONSENSUS_STREAM_ID_DEFAULT -> ThreadWaker.CONSENSUS;
             case LOG_STREAM_ID_DEFAULT -> ThreadWaker.ARCHIVE;
-            case ReplicationAgent.BEACONS -> ThreadWaker.COURIER;
+            case ReplicationAgent.BEACONS -> ThreadWaker.REPLICATION;
             case ReplicationAgent.RECORDS -> ThreadWaker.DUTIES;
             default -> ThreadWaker.ALL;
         };

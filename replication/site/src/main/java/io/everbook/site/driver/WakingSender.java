@@ -14,8 +14,8 @@ import java.nio.ByteBuffer;
 import java.util.Optional;
 
 /**
- * Sends streams, and has what their receivers answer wake the driver. A leader's archive reads the log as far as it was
- * sent, and so is woken by that. The driver's thread.
+ * A send endpoint that wakes the media driver when a receiver responds. It also wakes a leader's archive, which can
+ * read the log only as far as it has been sent. Used by the driver's thread.
  */
 class WakingSender extends SendChannelEndpoint {
     private final Heartbeats heartbeats = new Heartbeats();

@@ -9,16 +9,16 @@ import java.util.Arrays;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 /**
- * Who asked for something, and why, as the log holds it.
+ * The requester and the reason of an admin request, as recorded in the log.
  *
- * @param person the name of a key; empty: whoever has the sites' secret.
+ * @param person the name of the requester's key, or empty if only the cluster secret was used.
  * @param reason one line.
  */
 public record Attribution(String person, String reason) {
-    /** Of what a site does by itself. */
+    /** The attribution of a site's own actions. */
     public static final Attribution NONE = new Attribution("", "");
 
-    /** Refuses a reason that the log would cut. */
+    /** Refuses a reason that is too long for the log. */
     public Attribution {
         reason = PlainText.of(reason).strip();
         new Explain().text(reason);

@@ -7,8 +7,8 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * What a site wants the log to say. It is sent until the site sees it there, by its id. If it comes first, no
- * client is let in until then.
+ * A command that a site itself submits to the log. It is resent until the site sees its id there. If it is marked to
+ * come first, no client can connect until then.
  */
 public record ControlCommand(
     long id, DecreeKind kind, int target, int members, long namedAt, Attribution mandate, boolean comesFirst) {

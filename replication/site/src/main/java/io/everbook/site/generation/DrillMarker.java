@@ -7,7 +7,7 @@ import java.time.DateTimeException;
 import java.time.Instant;
 
 /**
- * When a drill last made a copy of a standby lead: a file that the drill writes and the standby's status tells.
+ * The file in which a drill records its last success, and from which the standby's status reports it. Stateless.
  */
 public final class DrillMarker {
     private static final String FILE = "proven";
@@ -15,7 +15,7 @@ public final class DrillMarker {
     private DrillMarker() {
     }
 
-    /** Notes it in the standby's directory. */
+    /** Records the time of a drill in the standby's directory. */
     public static void write(final Path directory, final Instant when) {
         SyncedFile.write(directory.resolve(FILE), when + "\n");
     }

@@ -13,37 +13,37 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The sites that vote from one promotion or planned move to the next. Each generation has a log of its own, which
- * begins empty behind the last record of the one before; the journal goes through all of them.
+ * A period with a fixed set of voting members, from one promotion or planned migration to the next. Each generation has
+ * its own log, which starts empty after the last record of its predecessor. The journal spans all generations.
  *
- * @param number    as {@link Epoch} counts.
- * @param members   a bit for each, by its id; in the first generation the configuration names them.
- * @param sequence  of the last record before it.
- * @param chain     of that record.
+ * @param number the generation's number, as defined by {@link Epoch}.
+ * @param members a bit mask of site ids; the first generation takes its members from the configuration.
+ * @param sequence of the last record before it.
+ * @param chain of that record.
  * @param isPlanned whether the members before handed over, so that nothing was lost.
- * @param isOutage  whether instruments halt when it begins.
- * @param mandate   of a promotion; that of a planned move stands in the record that hands over.
+ * @param isOutage whether instruments halt when it begins.
+ * @param mandate the attribution of a promotion; a planned migration has it in the hand-over record.
  */
 public record Generation(
     int number, int members, long sequence, long chain, boolean isPlanned, boolean isOutage, Attribution mandate) {
-    /** That of {@code cluster.members}. */
+    /** The first generation, whose members are {@code cluster.members}. */
     public static final Generation FIRST = planned(0, 0, 0, 0);
 
-    /** The file that holds it. */
+    /** The file that stores the generation. */
     public static final String FILE = "generation";
-    /** The file that says why the site serves nobody. */
+    /** The file that records why the site no longer serves clients. */
     public static final String SUPERSEDED = "superseded";
 
     private static final Pattern FORM = Pattern.compile("number=(\\d{1,5})\\Rmembers=([01]{1,32})\\R"
         + "sequence=(\\d{1,18})\\Rchain=(\\p{XDigit}{1,16})\\Rplanned=(true|false)\\Routage=(true|false)\\R"
         + "person=(.*)\\Rreason=(.*)\\s*");
 
-    /** {@return one that the log has handed over to} */
+    /** {@return a generation that starts with a planned migration} */
     public static Generation planned(final int number, final int members, final long sequence, final long chain) {
         return new Generation(number, members, sequence, chain, true, false, Attribution.NONE);
     }
 
-    /** {@return the newest that a site's directory knows of} */
+    /** {@return the generation stored in a site's directory} */
     public static Generation read(final Path directory) {
         final Path file = directory.resolve(FILE);
         return Files.exists(file) ? parse(file.toString(), SyncedFile.read(file)) : FIRST;
@@ -66,17 +66,17 @@ public record Generation(
         return SyncedFile.read(directory.resolve(SUPERSEDED));
     }
 
-    /** Notes that for good, for the site and for the readers beside it. */
+    /** Permanently marks the directory as superseded, for the site and its readers. */
     public static void supersede(final Path directory, final String by) {
         SyncedFile.write(directory.resolve(SUPERSEDED), by + "\n");
     }
 
-    /** Keeps it in a site's directory. */
+    /** Stores the generation in a site's directory. */
     public void write(final Path directory) {
         SyncedFile.write(directory.resolve(FILE), render());
     }
 
-    /** {@return all of it, a line a field} */
+    /** {@return the generation as text, with one line per field} */
     public String render() {
         return "number=" + number + "\nmembers=" + Integer.toBinaryString(members) + "\nsequence=" + sequence
             + "\nchain=" + Long.toHexString(chain) + "\nplanned=" + isPlanned + "\noutage=" + isOutage

@@ -10,12 +10,12 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 
 /**
- * Endpoints for a site that nobody else is to hear of.
+ * Finds free loopback endpoints for an isolated site, as drills and the warm-up use. Stateless.
  */
 public final class Loopback {
     private static final String ADDRESS = "127.0.0.1";
     private static final int PORTS = 6;
-    /** Below those that the system hands out, which any socket might get before the site has bound them. */
+    /** The ports are below the ephemeral range, from which another socket could take one before the site binds it. */
     private static final int LOWEST = 1_100;
     private static final int RANGE = 7_800;
     private static final AtomicLong TAKEN = new AtomicLong();
@@ -23,7 +23,7 @@ public final class Loopback {
     private Loopback() {
     }
 
-    /** {@return six for each of so many sites, that nobody listens to now; other processes look elsewhere first} */
+    /** {@return six currently unused endpoints per site; each process starts its search at a different port} */
     public static Iterator<String> endpoints(final int sites) throws IOException {
         final long first = ProcessHandle.current().pid() * PORTS + TAKEN.getAndAdd(PORTS * sites);
         final List<String> free = IntStream.range(0, RANGE).map(i -> LOWEST + (int) ((first + i) % RANGE))

@@ -9,24 +9,24 @@ import java.util.function.BiPredicate;
 import java.util.function.UnaryOperator;
 
 /**
- * Proves that a message comes from who has the sites' secret: an HMAC behind it.
+ * Appends and verifies an HMAC, which proves that the sender of a message knows the cluster secret.
  *
- * @param hmac of any bytes, by that secret.
+ * @param hmac computes the HMAC with that secret.
  */
 public record MessageAuthenticator(UnaryOperator<byte[]> hmac, BiPredicate<byte[], byte[]> proves) {
-    /** By one secret alone. */
+    /** Creates an authenticator with a single secret. */
     public MessageAuthenticator(final UnaryOperator<byte[]> hmac) {
         this(hmac, (message, proof) -> MessageDigest.isEqual(hmac.apply(message), proof));
     }
 
-    /** Stamps a message that begins the buffer; gives the length of both. */
+    /** Appends the HMAC to the message at offset 0, and returns the total length. */
     public int put(final MutableDirectBuffer buffer, final int length) {
         final byte[] stamp = hmac.apply(bytes(buffer, 0, length));
         buffer.putBytes(length, stamp);
         return length + stamp.length;
     }
 
-    /** Whether bytes are a whole message of a shape, and its stamp. */
+    /** Whether the bytes are a well-formed message followed by a valid HMAC. */
     public boolean isOn(final MessageShape shape, final DirectBuffer buffer, final int offset, final int length) {
         final int end = shape.measure(buffer, offset, length);
         return end != MessageShape.REFUSED

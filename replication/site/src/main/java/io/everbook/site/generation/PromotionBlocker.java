@@ -1,7 +1,8 @@
 package io.everbook.site.generation;
 
 /**
- * Why a site could not be promoted if the quorum were gone now. A status tells the ordinal: add at the end.
+ * The reasons why a site could not be promoted if the quorum were lost. The status carries the ordinal, so add new
+ * constants at the end.
  */
 public enum PromotionBlocker {
     NONE(""),
@@ -24,7 +25,7 @@ public enum PromotionBlocker {
         this.words = words;
     }
 
-    /** {@return of an ordinal that any build may have told} */
+    /** {@return the description of an ordinal, which may come from a newer build} */
     public static String words(final long ordinal) {
         return ordinal >= 0 && ordinal < values().length ? values()[(int) ordinal].words : "reason " + ordinal;
     }

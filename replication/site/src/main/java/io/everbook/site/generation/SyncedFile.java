@@ -11,7 +11,7 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 
 /**
- * A small text that a power cut leaves whole, as it was or as it was to be.
+ * Writes small text files atomically and durably: a power failure leaves either the old or the new content. Stateless.
  */
 public final class SyncedFile {
     private SyncedFile() {
@@ -46,7 +46,7 @@ public final class SyncedFile {
         return Files.exists(file) ? SavedText.read("the site's file", file).strip() : "";
     }
 
-    /** Forces a file or a directory to the disk. */
+    /** Syncs a file or a directory to disk. */
     public static void force(final Path path) throws IOException {
         try (FileChannel channel = FileChannel.open(path, StandardOpenOption.READ)) {
             channel.force(true);

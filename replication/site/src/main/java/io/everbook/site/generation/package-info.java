@@ -1,2 +1,4 @@
-/** The values of the protocol between sites: generations, requests of operators and decrees. Internal. */
+/**
+ * Value types of the protocol between sites: generations, admin requests and control commands.
+ */
 package io.everbook.site.generation;

@@ -1,8 +1,8 @@
 package io.everbook.site.health;
 
 /**
- * The last values of a site, each at its sequence, for comparison with what other sites report. One thread; allocates
- * nothing after construction.
+ * Keeps a site's recent checksums by sequence, for comparison with the reports of other sites. Not thread safe. It does
+ * not allocate after construction.
  */
 final class ChainHistory {
     private final long[] sequences;
@@ -10,7 +10,7 @@ final class ChainHistory {
     private final int mask;
 
     /**
-     * Creates an empty one.
+     * Creates an empty history.
      *
      * @param size a power of two: how many values of consecutive sequences are kept.
      */

@@ -13,21 +13,21 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Tells a leader that clients reach other sites, and no longer this one: the sites hear each other, so that nobody
- * votes it out, and nobody can trade.
+ * Detects that clients can reach other sites but not the leader. The sites still reach each other in that case, so no
+ * election would end the outage.
  *
- * <p>Every site keeps a stream open to some of the clients and sends nothing by it. A client's media driver says every
- * 200 ms that it listens, on whatever its owner does. The leader compares: a client that is gone or stands still is
- * silent for all sites alike. One thread.
+ * <p>Every site keeps an idle stream open to some clients, whose media drivers send a status message every 200 ms
+ * whatever the application does. The leader compares its observations with those of its peers: a client that has
+ * stopped or stalled is inactive for all sites alike. Used by the thread of {@link SiteWatch}.
  */
 final class ClientWatch implements AutoCloseable {
-    /** The figure by which a site tells how long ago it heard a client: milliseconds, -1 for never. */
+    /** The metric with the age in milliseconds of the last status message from a client, or -1 if there was none. */
     static final String HEARD = "clientHeardMsAgo";
 
     private static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(10);
-    /** Two signs may be lost. */
+    /** Tolerates the loss of two status messages. */
     private static final long SILENT_NS = TimeUnit.MILLISECONDS.toNanos(620);
-    /** More than passes from one sign to the next. */
+    /** Longer than the interval between status messages. */
     private static final long LATER_NS = TimeUnit.MILLISECONDS.toNanos(250);
     private static final long INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
     /** A client's driver that dropped a stream as dead never takes it up again, but takes a new one. */
@@ -35,11 +35,11 @@ final class ClientWatch implements AutoCloseable {
 
     private final Map<ClientStream, Probe> probes = new HashMap<>();
     private final Aeron aeron;
-    private final ReceiverLiveness signs;
+    private final ReceiverLiveness liveness;
     private final Log errors;
     private Collection<ClientStream> clients;
     private long polledNs = System.nanoTime();
-    /** The last sign of those that have left, which what a peer said a moment ago still counts. */
+    /** The last status message of the clients that have left, which a peer's recent status may still include. */
     private long leftNs = Long.MIN_VALUE;
     private long handedOverNs = System.nanoTime() - INTERVAL_NS;
 
@@ -47,9 +47,9 @@ final class ClientWatch implements AutoCloseable {
     private record Probe(long registration, long openedNs, long sinceNs) {
     }
 
-    ClientWatch(final Aeron aeron, final ReceiverLiveness signs, final StatusMetrics figures, final Log errors) {
+    ClientWatch(final Aeron aeron, final ReceiverLiveness liveness, final StatusMetrics figures, final Log errors) {
         this.aeron = aeron;
-        this.signs = signs;
+        this.liveness = liveness;
         this.errors = errors;
         figures.add(HEARD, () -> heardMsAgo(System.nanoTime()));
     }
@@ -70,15 +70,15 @@ final class ClientWatch implements AutoCloseable {
             ? open(client, nowNs, probe.sinceNs()) : probe);
     }
 
-    /** Whether no client was heard for so long that all may be cut off from this site. */
+    /** Whether no client has responded for so long that this site may be unreachable for all of them. */
     boolean isSilent(final long nowNs) {
         return !probes.isEmpty() && nowNs - lastSignNs() >= SILENT_NS && nowNs - handedOverNs >= INTERVAL_NS;
     }
 
     /**
-     * Whom a silent leader should hand over to.
+     * Chooses the target of a switchover away from an unreachable leader.
      *
-     * @return the fittest of those that have heard clients since, -1 if none has.
+     * @return the best peer that clients have reached since, or -1 if there is none.
      */
     int heir(final PeerViews peers) {
         return peers.fittestHearingClients(lastSignNs() + LATER_NS);
@@ -121,14 +121,14 @@ final class ClientWatch implements AutoCloseable {
     }
 
     private long heardNs(final ClientStream client) {
-        return signs.heardNs(client.endpoint());
+        return liveness.heardNs(client.endpoint());
     }
 
     private long lastSignNs() {
         return probes.entrySet().stream().mapToLong(this::signNs).reduce(leftNs, Math::max);
     }
 
-    /** A client that this site has just begun to ask is no silent one. */
+    /** A client does not count as inactive before its probe was opened. */
     private long signNs(final Map.Entry<ClientStream, Probe> probe) {
         return Math.max(heardNs(probe.getKey()), probe.getValue().sinceNs());
     }

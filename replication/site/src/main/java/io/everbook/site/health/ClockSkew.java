@@ -8,13 +8,13 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
- * How far this site's clock is from its peers' median (design rule 5), from the clocks that their answers carry.
+ * Estimates the offset of this site's clock from the median of its peers, using their status responses (design rule 5).
  *
- * <p>An answer is under way for an unknown time, at most that since its question; so what is kept of a peer is the
- * smallest difference that explains its answer, and a slow network never looks like a wrong clock. The median counts
- * this site itself, and of an even number the one nearer to this site's: so the one wrong clock of three is found, and
- * of two neither. Both the sites' clocks and those of their machines are compared, the worse one counts: the first are
- * what orders the log, the second what they are slewed toward. One thread.
+ * <p>A response is in flight for at most the time since its request. The estimate is the smallest offset consistent
+ * with that, so a slow network never looks like a wrong clock. The median includes this site, and with an even count it
+ * is the value nearer to this site's. One wrong clock among three is therefore detected, and neither of two is blamed.
+ * Both the site clocks, which timestamp the log, and the machine clocks, toward which they are slewed, are compared,
+ * and the larger offset counts. Not thread safe.
  */
 public final class ClockSkew {
     /** A site that differs by more is not ready. */
@@ -23,19 +23,19 @@ public final class ClockSkew {
     private final Map<Integer, Difference> peers = new HashMap<>();
 
     /**
-     * Takes a peer's clocks.
+     * Records a peer's clocks.
      *
-     * @param status  its answer.
-     * @param clockNs this site's clock when the answer came.
-     * @param wallNs  this machine's clock when the answer came.
-     * @param askedNs how long before that the question was sent.
+     * @param status the peer's response.
+     * @param clockNs this site's clock when the response arrived.
+     * @param wallNs this machine's clock at the same time.
+     * @param askedNs the time between the request and the response.
      */
     void onAnswer(final PeerStatus status, final long clockNs, final long wallNs, final long askedNs) {
         peers.put(status.member(), new Difference(
             smallest(status.clockNs() - clockNs, askedNs), smallest(status.wallNs() - wallNs, askedNs)));
     }
 
-    /** Forgets a peer that doesn't answer any more. */
+    /** Forgets a peer that does not answer any more. */
     void forget(final int member) {
         peers.remove(member);
     }

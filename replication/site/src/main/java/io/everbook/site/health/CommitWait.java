@@ -6,7 +6,7 @@ import io.everbook.site.log.LogRecording;
 import org.agrona.concurrent.status.CountersReader;
 
 /**
- * How long what the leader has appended waits for its commit, seen from outside by two counters. One thread.
+ * Measures the leader's commit latency by sampling two Aeron counters. Not thread safe.
  */
 final class CommitWait {
     private static final int CLUSTER_ID = 0;
@@ -23,7 +23,7 @@ final class CommitWait {
     }
 
     /**
-     * Looks.
+     * Samples the counters.
      *
      * @param nowNs of the monotonic clock.
      * @return nanoseconds that the watched position has waited, or had waited when it was committed; 0: none waits.

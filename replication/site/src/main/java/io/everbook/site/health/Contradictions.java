@@ -6,11 +6,11 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Which sites contradict the value that this one holds at a sequence, and which hold with it.
+ * Tracks which sites agree and which disagree with this site's checksums.
  *
- * <p>A value at a sequence covers all that came before it. So a site that agreed at or after the first sequence that
- * another contradicts has spoken on it, however long ago, and stays counted as holding while it is silent; a site that
- * contradicted is counted against until it agrees later than that, as one does that was seeded anew. One thread.
+ * <p>A checksum covers the whole history before it. A site that agreed at or after the first disputed sequence
+ * therefore counts as agreeing, even if it sends no further reports. A site that disagreed counts as disagreeing until
+ * it agrees at a later sequence, for example after it has been reseeded. Not thread safe.
  */
 final class Contradictions {
     private final Map<Integer, Word> words = new TreeMap<>();
@@ -20,10 +20,10 @@ final class Contradictions {
     private boolean told = true;
 
     /**
-     * Creates one that no site has spoken to.
+     * Creates a tracker without reports.
      *
-     * @param what   the value is, in words.
-     * @param size   how many of this site's own values are kept, a power of two.
+     * @param what the name of the value, for messages.
+     * @param size how many of this site's own values are kept, a power of two.
      * @param roster of the generation.
      */
     Contradictions(final String what, final int size, final Roster roster) {
@@ -38,7 +38,7 @@ final class Contradictions {
         own.put(sequence, value);
     }
 
-    /** Keeps this site's own value, where others may have told theirs before: those are taken now. */
+    /** Stores this site's value, and evaluates reports that arrived before it. */
     void holdLate(final long sequence, final long value, final long timeNs) {
         hold(sequence, value);
         words.forEach((member, word) -> {
@@ -53,7 +53,7 @@ final class Contradictions {
         return words.containsKey(member);
     }
 
-    /** Takes another site's value; without effect, until it comes late, where this site keeps none of that sequence. */
+    /** Records another site's value. It has no effect until this site has its own value for that sequence. */
     void onReport(final int member, final long sequence, final long value, final long timeNs) {
         final Word word = words.get(member);
         if (!own.holds(sequence)) {
@@ -73,18 +73,18 @@ final class Contradictions {
         return words.values().stream().filter(Word::differs).count();
     }
 
-    /** How many hold with this site where it is contradicted, itself included. */
+    /** The number of sites that agree with this site at the disputed sequence, including itself. */
     long holding() {
         final long first = firstContradicted();
         return 1 + words.values().stream().filter(word -> !word.differs() && word.agreedSequence >= first).count();
     }
 
-    /** Whether each site either contradicts or holds with this one. */
+    /** Whether every site has either agreed or disagreed. */
     boolean allHaveSpoken() {
         return count() + holding() == 1 + words.size();
     }
 
-    /** The log's time of the oldest contradiction that stands, ns. */
+    /** The log time of the oldest unresolved mismatch, in nanoseconds. */
     long contradictedNs() {
         return words.values().stream().filter(Word::differs).mapToLong(word -> word.sinceNs).min().orElseThrow();
     }
@@ -101,7 +101,7 @@ final class Contradictions {
         return isNews;
     }
 
-    /** The contradictions that stand, in words. */
+    /** Describes the unresolved mismatches. */
     String inWords() {
         final StringBuilder text = new StringBuilder();
         words.forEach((member, word) -> {
@@ -120,9 +120,7 @@ final class Contradictions {
         return words.values().stream().filter(Word::differs).mapToLong(word -> word.differsAt).min().orElse(0);
     }
 
-    /**
-     * What one site last said.
-     */
+    /** The latest report of one site. */
     private static final class Word {
         private long earlySequence;
         private long earlyValue;

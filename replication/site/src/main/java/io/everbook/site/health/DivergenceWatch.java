@@ -10,20 +10,20 @@ import io.everbook.site.state.Roster;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Compares what the sites report through the log with what this one holds (design rule 11): the chain of its last
- * 65,536 records, and the full hash of its last snapshots, all sites' at the sequences of the log's.
+ * Detects divergence by comparing the reports in the log with this site's own values (design rule 11): the chains of
+ * its last 65,536 records and the full hashes of its last snapshots.
  *
- * <p>A difference shows that one of two is wrong, not which. So every site reports, and once one has contradicted this
- * one, the word of all is waited for ({@link Contradictions}): at most {@value #PATIENCE_INTERVALS} intervals of log
- * time, or five seconds of it where that is more. A site whose contradictors are more than those that hold with
- * it, itself included, halts, saying where; as many against as for, all but the leader halt, and with them the quorum.
- * Runs on the service's thread, on the leader and on followers, in a replay of the log too.
+ * <p>A mismatch does not show which site is wrong. After the first mismatch the watch therefore waits for all sites to
+ * report ({@link Contradictions}), for at most {@value #WAIT_INTERVALS} report intervals or five seconds of log
+ * time, whichever is longer. A site halts if more sites disagree with it than agree, counting itself. In a tie all
+ * sites except the leader halt, which ends the quorum. Runs on the service's thread of every member, also during log
+ * replay.
  */
 public final class DivergenceWatch {
     private static final int CHAINS = 1 << 16;
     private static final int HASHES = 64;
-    private static final int PATIENCE_INTERVALS = 3;
-    private static final long LEAST_PATIENCE_NS = TimeUnit.SECONDS.toNanos(5);
+    private static final int WAIT_INTERVALS = 3;
+    private static final long MIN_WAIT_NS = TimeUnit.SECONDS.toNanos(5);
 
     private final Contradictions chains;
     private final Contradictions hashes;
@@ -55,7 +55,7 @@ public final class DivergenceWatch {
         chains.hold(sequence, chain);
     }
 
-    /** Keeps the full hash of a snapshot, which may be finished after others told theirs. */
+    /** Stores the full hash of a snapshot, which may complete after other sites have reported theirs. */
     public void hashed(final long sequence, final long fullHash, final long timeNs) {
         hashes.holdLate(sequence, fullHash, timeNs);
     }
@@ -85,7 +85,7 @@ public final class DivergenceWatch {
     }
 
     private void judge(final Contradictions against, final long timeNs, final int leader) {
-        if (against.count() == 0 || !against.allHaveSpoken() && timeNs - against.contradictedNs() < patienceNs()) {
+        if (against.count() == 0 || !against.allHaveSpoken() && timeNs - against.contradictedNs() < timeoutNs()) {
             return;
         }
         final long surplus = against.count() - against.holding();
@@ -101,8 +101,8 @@ public final class DivergenceWatch {
         }
     }
 
-    private long patienceNs() {
-        return Math.max(LEAST_PATIENCE_NS, PATIENCE_INTERVALS * config.divergenceIntervalNs());
+    private long timeoutNs() {
+        return Math.max(MIN_WAIT_NS, WAIT_INTERVALS * config.divergenceIntervalNs());
     }
 
     /**
@@ -111,13 +111,13 @@ public final class DivergenceWatch {
     @FunctionalInterface
     public interface Complaint {
         /**
-         * Tells it.
+         * Reports that another site has diverged.
          *
          * @param what is wrong, in words.
          */
         void about(String what);
 
-        /** It is this site that differs, and halts: perhaps before its own report has told the others. */
+        /** Called when this site has diverged and halts, possibly before its own report has reached the others. */
         default void outvoted() {
         }
     }

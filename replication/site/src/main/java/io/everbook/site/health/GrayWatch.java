@@ -8,8 +8,8 @@ import io.everbook.site.TimerProfile;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Tells whether a site is too slow for its timers, and whether a leader is too slow to lead: alive, so that nobody
- * votes it out, and a burden to all. Judges every second by the worst that was seen in it. One thread.
+ * Detects gray failures: a site that is too slow for its timeouts, or a leader that is slow but not slow enough to be
+ * voted out. It evaluates the worst values of each second. Not thread safe.
  */
 final class GrayWatch {
     private static final long WINDOW_NS = TimeUnit.SECONDS.toNanos(1);
@@ -36,17 +36,17 @@ final class GrayWatch {
         commitNs = Math.max(commitNs, waitedNs);
     }
 
-    /** Whether a second is over that should be judged. */
+    /** Whether a full second is ready for evaluation. */
     boolean isDue(final long nowNs) {
         return nowNs - windowNs >= WINDOW_NS;
     }
 
     /**
-     * Judges the second that is over.
+     * Evaluates the last second.
      *
-     * @param nowNs       of the monotonic clock.
-     * @param leads       whether this site leads.
-     * @param pauseNs     the longest of this site.
+     * @param nowNs of the monotonic clock.
+     * @param leads whether this site leads.
+     * @param pauseNs the longest of this site.
      * @param roundTripNs the longest to a peer of those asked last.
      * @return whether the leader should hand over.
      */
@@ -59,7 +59,7 @@ final class GrayWatch {
         return bad >= BAD_WINDOWS && nowNs - handedOverNs >= ms(config.gray().intervalMs());
     }
 
-    /** The leadership is handed over: not again for the interval. */
+    /** Records a switchover, which suppresses further ones for the configured interval. */
     void handedOver(final long nowNs, final int target) {
         handedOverNs = nowNs;
         bad = 0;

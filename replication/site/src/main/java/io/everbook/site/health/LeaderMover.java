@@ -13,22 +13,25 @@ import java.util.Random;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Moves the leadership to a named site on purpose.
+ * Carries out a switchover to a named member.
+ * <ol>
+ * <li>The leader gives the target time to run its {@link SwitchoverPreconnector}.
+ * <li>The leader announces the switchover in the log, and clients pause.
+ * <li>When no record has arrived for a moment, so that no command is in doubt, the leader appends the step that starts
+ * the election.
+ * <li>Each member stops recording the log after it has applied that step. All members then enter the election with
+ * equal logs, so it is unanimous and needs no timeout. Followers stop shortly after the leader, which would otherwise
+ * call them back into its term, and only when the log has stopped growing, because a target with a shorter log gets no
+ * votes.
+ * <li>The target requests votes first; see {@link Nomination}.
+ * </ol>
  *
- * <p>The way of a move: asked for one, the leader leaves the target time for its {@link SwitchoverPreconnector}. Then
- * it says through the log that the move begins, and its connections hold. Once no record came for a moment, so that
- * nothing is in doubt, it says through the log that all elect now. Every site stops recording its log when it has
- * applied that, which puts its consensus module into an election with all members alive and their logs equal:
- * unanimous, without any waiting. The followers stop a moment after the leader, which would otherwise call them back
- * into its term, and only once its log grows no more: nobody votes for a target that holds less. And the others leave
- * the first word to the target, see {@link Nomination}.
- *
- * <p>If a step is lost, nothing happens, and the connections go on after a second. If the target fails in between,
- * one of the others is elected. Used by the watch's thread.
+ * <p>If a step is lost, clients resume after one second. If the target fails, another member is elected. Used by the
+ * thread of {@link SiteWatch}.
  */
 final class LeaderMover {
     private static final long QUIET_NS = TimeUnit.MILLISECONDS.toNanos(10);
-    private static final long PATIENCE_NS = TimeUnit.MILLISECONDS.toNanos(60);
+    private static final long TIMEOUT_NS = TimeUnit.MILLISECONDS.toNanos(60);
     private static final long AFTER_LEADER_NS = TimeUnit.MILLISECONDS.toNanos(30);
     private static final long STILL_NS = TimeUnit.MILLISECONDS.toNanos(15);
     private static final long REFUSAL_NS = TimeUnit.SECONDS.toNanos(3);
@@ -71,12 +74,12 @@ final class LeaderMover {
         seen = moves.newest();
     }
 
-    /** Whether sessions hold, so that nothing else should be said to the log. */
+    /** Whether clients are paused, so that nothing else should be appended to the log. */
     boolean isMoving(final long nowNs) {
         return seen.step() == LeaderMoves.BEGUN && nowNs - begunNs < HOLD_NS;
     }
 
-    /** Begins a move of this site's own accord. */
+    /** Starts a switchover on this site's own initiative. */
     boolean begin(final int target) {
         return session.move(1 + ids.nextInt(Integer.MAX_VALUE), target, LeaderMoves.BEGUN);
     }
@@ -87,7 +90,7 @@ final class LeaderMover {
             seen = newest;
             onStep(nowNs, leads);
         }
-        // Who elects already would stop the recording of the next term.
+        // A member that is already in the election would stop the recording of the next term.
         stopping &= isSettled;
         if (stopping) {
             return stop(nowNs, leads);
@@ -107,7 +110,7 @@ final class LeaderMover {
         }
     }
 
-    /** What the peers said last may be older than what has been asked, so that a refusal takes a while. */
+    /** The peers' statuses may be older than the request, so a refusal is delayed. */
     private int grant(final long nowNs, final PeerViews peers) {
         if (nowNs - askedNs < SwitchoverPreconnector.NEEDED_NS) {
             return 0;
@@ -133,7 +136,7 @@ final class LeaderMover {
 
     private int drain(final long nowNs) {
         note(state.read().sequence(), nowNs);
-        if ((nowNs - quietNs >= QUIET_NS || nowNs - begunNs >= PATIENCE_NS)
+        if ((nowNs - quietNs >= QUIET_NS || nowNs - begunNs >= TIMEOUT_NS)
             && session.move(seen.id(), seen.target(), LeaderMoves.ELECT)) {
             electing = seen.id();
             return 1;
@@ -158,7 +161,7 @@ final class LeaderMover {
         if (!leads) {
             note(recording.position(), nowNs);
         }
-        if (nowNs - stopNs < 0 || !leads && nowNs - quietNs < STILL_NS && nowNs - stopNs < PATIENCE_NS) {
+        if (nowNs - stopNs < 0 || !leads && nowNs - quietNs < STILL_NS && nowNs - stopNs < TIMEOUT_NS) {
             return 0;
         }
         stopping = false;

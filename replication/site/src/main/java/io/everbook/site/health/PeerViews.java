@@ -10,14 +10,14 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * What this site's peers said of themselves last, and how long it took to ask them. One thread.
+ * Keeps the latest status and the round-trip time of each peer. Not thread safe.
  */
 final class PeerViews {
     private static final long STALE_NS = TimeUnit.SECONDS.toNanos(3);
-    /** What a peer measured holds on while it is cut off, since that is when it is needed. */
+    /** A peer's measurement stays valid while the peer is unreachable, because that is when it is needed. */
     private static final long MEASURED_NS = TimeUnit.MINUTES.toNanos(1);
     private static final int ROUND_TRIPS = 8;
-    /** Of an answer's time, up to so much is that of threads that sleep at both ends. */
+    /** The part of a response time that sleeping threads at both ends can cause. */
     private static final long WAKING_NS = TimeUnit.MILLISECONDS.toNanos(4);
 
     private final Map<Integer, View> views = new HashMap<>();
@@ -28,7 +28,7 @@ final class PeerViews {
             return Math.max(shortestNs / 2, shortestNs - WAKING_NS);
         }
 
-        /** At least: how long ago it was, a peer says some time after it was asked. */
+        /** The estimate is conservative, because the peer measured the age some time after the request was sent. */
         boolean hasHeardClientsSince(final long sinceNs) {
             final long agoMs = status.figures().getOrDefault(ClientWatch.HEARD, -1L);
             return agoMs >= 0 && askedNs - TimeUnit.MILLISECONDS.toNanos(agoMs) - sinceNs > 0;
@@ -69,16 +69,16 @@ final class PeerViews {
             .mapToLong(View::roundTripNs).max().orElse(0);
     }
 
-    /** The same of each peer, in microseconds, by its id. */
+    /** The round trip to each peer in microseconds, by id. */
     Map<String, Long> roundTripsUs() {
         return views.entrySet().stream().filter(view -> view.getValue().roundTripNs() > 0).collect(Collectors.toMap(
             view -> view.getKey().toString(), view -> TimeUnit.NANOSECONDS.toMicros(view.getValue().roundTripNs())));
     }
 
     /**
-     * The largest of the peers' figures of a name.
+     * Returns the largest value of a metric among the peers.
      *
-     * @return 0 if none that answered in the last minute tells it.
+     * @return 0 if no peer has reported the metric in the last minute.
      */
     long largest(final String figure) {
         return views.values().stream().filter(view -> System.nanoTime() - view.atNs() < MEASURED_NS)
@@ -95,7 +95,7 @@ final class PeerViews {
     }
 
     /**
-     * The fittest peer among those that heard a client after a time.
+     * Returns the best peer among those that a client has reached since the given time.
      *
      * @param sinceNs by {@link System#nanoTime()}.
      * @return its id, -1 if there is none.

@@ -7,9 +7,9 @@ import io.everbook.site.state.SiteState;
 import java.util.List;
 
 /**
- * Reports to the log what this site holds, so that all can compare (design rule 11), and which policies it has, one
- * with each report in turn. What no report told yet is told at the interval; a site that has nothing to tell keeps
- * silent. Reports can be lost: whenever there is anything new, all policies are told again. One thread.
+ * Reports this site's checksums through the log, so that all sites can compare them (design rule 11). Each report also
+ * names one of the site's policies in turn. A report is sent at the configured interval if there is anything new.
+ * Reports can be lost, so any change causes all policies to be reported again. Not thread safe.
  */
 final class SiteReports {
     private final SiteConfig config;

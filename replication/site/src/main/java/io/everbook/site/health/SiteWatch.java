@@ -34,11 +34,11 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Watches this site beside its peers, on a thread that the engine's never waits for: asks them for their status, so as
- * to tell whether this site is ready, and reports to the log what it holds, so that all can compare (design rule 11).
+ * Monitors this site and its peers, on a thread for which the engine never waits. It queries the peers' status to
+ * determine readiness, and reports this site's checksums through the log (design rule 11).
  *
- * <p>A site is ready when it leads, or follows and has, since its start, held all that the leader then had; and its
- * clock is near its peers' (rule 5). Not being ready changes nothing but what the site says.
+ * <p>A site is ready if it is the leader or a follower that has caught up since its start, and its clock is close to
+ * those of its peers (rule 5). Readiness affects only what the site reports.
  */
 public final class SiteWatch implements Agent {
     private static final Log LOGGER = Log.of(SiteWatch.class);
@@ -164,7 +164,7 @@ public final class SiteWatch implements Agent {
         }
     }
 
-    /** A while after a snapshot was finished: the consensus module notes its own by then. */
+    /** Runs some time after a snapshot, when the consensus module has registered it. */
     private void purge(final long nowNs) {
         if (purgeDueNs == 0 && state.hashed().sequence() != purgedAt) {
             purgedAt = state.hashed().sequence();
@@ -204,7 +204,7 @@ public final class SiteWatch implements Agent {
         }
     }
 
-    /** One after another: answers that come together hold up the commands of that moment. */
+    /** Peers are queried in turn, because simultaneous responses would delay commands. */
     private void ask(final long nowNs) {
         if (others.isEmpty() || nowNs - nextAskNs < 0) {
             return;
@@ -237,7 +237,7 @@ public final class SiteWatch implements Agent {
         }
     }
 
-    /** Before the consensus module starts, the survey of the peers says it. */
+    /** Before the consensus module starts, the peer survey makes this check. */
     private void checkReach() {
         if (leaderLogStart > 0 && probe.role() != RoleProbe.STARTING) {
             final long start = leaderLogStart;

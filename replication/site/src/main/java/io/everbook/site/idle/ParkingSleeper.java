@@ -4,7 +4,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.IntSupplier;
 
 /**
- * The idling of a thread that waits for the other threads of its site alone.
+ * The idle strategy of a thread that waits only for other threads of its site, and can therefore park.
  */
 public final class ParkingSleeper extends Sleeper {
     private static final int MOST_PIECES = 8;
@@ -12,14 +12,14 @@ public final class ParkingSleeper extends Sleeper {
     private final IntSupplier concerned;
 
     /**
-     * Creates the idling of a part.
+     * Creates the idle strategy of a component.
      *
-     * @param alarm     of the site.
-     * @param part      of it.
-     * @param concerned which parts it concerns when this one did something.
+     * @param waker of the site.
+     * @param part of it.
+     * @param concerned supplies the components to wake after this one has done work.
      */
-    public ParkingSleeper(final ThreadWaker alarm, final int part, final IntSupplier concerned) {
-        super(alarm, part);
+    public ParkingSleeper(final ThreadWaker waker, final int part, final IntSupplier concerned) {
+        super(waker, part);
         this.concerned = concerned;
     }
 

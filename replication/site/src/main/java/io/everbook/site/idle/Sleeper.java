@@ -6,14 +6,14 @@ import org.agrona.concurrent.IdleStrategy;
 import java.util.concurrent.TimeUnit;
 
 /**
- * How a thread of a site idles: it sleeps until the {@link ThreadWaker} rings or its longest sleep is over, and rings
- * for those whom it concerns when it did something itself. No ring is lost: one that comes while the thread works or
- * looks around ends its next sleep at once.
+ * The base idle strategy of a site's threads. A thread sleeps until the {@link ThreadWaker} wakes it or its maximum
+ * sleep ends. After doing work it wakes the threads that depend on that work. A wake-up is never lost: if it arrives
+ * while the thread is awake, the next sleep ends at once.
  *
- * <p>Under full load a ring would come at once, and cost whoever rings more than the work that it brings. So a thread
- * that finds work again and again looks around for longer first, as Aeron's do, and work gathers meanwhile.
+ * <p>Under full load a wake-up costs more than the work that it announces. A thread that repeatedly finds work
+ * therefore polls for longer before it sleeps, as Aeron's strategies do, and work accumulates in the meantime.
  *
- * <p>Used by its own thread, but for {@link #hear}.
+ * <p>Used by its own thread, except for {@link #hear}.
  */
 public abstract class Sleeper implements IdleStrategy {
     static final int LOOKS_IN_A_HURRY = 25;
@@ -21,7 +21,7 @@ public abstract class Sleeper implements IdleStrategy {
     private static final long HURRY_NS = PIECES * TimeUnit.MICROSECONDS.toNanos(100);
 
     private final IdleStrategy hurry = new BackoffIdleStrategy(10, 5, 1_000, 50_000);
-    private final ThreadWaker alarm;
+    private final ThreadWaker waker;
     private final int part;
     private volatile Thread drowsy;
     private int looks;
@@ -30,21 +30,21 @@ public abstract class Sleeper implements IdleStrategy {
     private boolean isInAHurry;
 
     /** Creates the idle strategy of one thread, named by a constant of {@link ThreadWaker}. */
-    public Sleeper(final ThreadWaker alarm, final int part) {
-        this.alarm = alarm;
+    public Sleeper(final ThreadWaker waker, final int part) {
+        this.waker = waker;
         this.part = part;
     }
 
-    /** Until the time is over or {@link #wake} was called, be it before. */
+    /** Sleeps until the timeout or until {@link #wake} is called. An earlier call also counts. */
     protected abstract void sleep(long ns);
 
     /** Called by other threads. */
     protected abstract void wake(Thread sleeping);
 
     /**
-     * Whom it concerns what a duty cycle did.
+     * Returns the threads that a duty cycle's work affects.
      *
-     * @return parts of {@link ThreadWaker}, this one among them where it alone had work; 0 for nobody.
+     * @return a mask of {@link ThreadWaker} constants, which includes this thread if only it had work; 0 for none.
      */
     protected abstract int concerned(int workCount);
 
@@ -64,7 +64,7 @@ public abstract class Sleeper implements IdleStrategy {
         final int parts = concerned(workCount);
         if (parts != 0) {
             reset();
-            alarm.ring(this, parts);
+            waker.ring(this, parts);
             onPieces(pieces(workCount));
         }
         if (workCount <= 0) {
@@ -76,7 +76,7 @@ public abstract class Sleeper implements IdleStrategy {
     @Override
     public final void idle() {
         if (looks == 0) {
-            alarm.ring(this, ThreadWaker.ALL);
+            waker.ring(this, ThreadWaker.ALL);
         }
         look();
     }
@@ -98,7 +98,7 @@ public abstract class Sleeper implements IdleStrategy {
     private void onPieces(final int count) {
         pieces += count;
         if (pieces >= PIECES) {
-            final long nowNs = alarm.nanoTime();
+            final long nowNs = waker.nanoTime();
             isInAHurry = nowNs - piecesSinceNs < HURRY_NS;
             piecesSinceNs = nowNs;
             pieces = 0;
@@ -112,7 +112,7 @@ public abstract class Sleeper implements IdleStrategy {
         } else if (drowsy == null) {
             drowsy = Thread.currentThread();
         } else {
-            sleep(alarm.longestNs(part));
+            sleep(waker.longestNs(part));
         }
     }
 }

@@ -12,10 +12,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * The idling of a site's media driver, which is woken by packets too. Aeron's own looks into every socket again and
- * again, and finds a packet only when its sleep is over.
+ * The idle strategy of a site's media driver. It waits on a selector, so a packet wakes it; with Aeron's strategies a
+ * packet would wait for the end of the sleep.
  *
- * <p>Heartbeats and status messages, which come all the time, wake nobody else. The driver's thread.
+ * <p>Heartbeats and status messages do not wake any other thread. Used by the driver's thread.
  */
 public final class SocketSleeper extends Sleeper implements AutoCloseable {
     private static final Consumer<SelectionKey> NOTHING = key -> { };
@@ -24,8 +24,8 @@ public final class SocketSleeper extends Sleeper implements AutoCloseable {
     private int concerned;
 
     /** Opens the selector on which the driver's thread waits. */
-    public SocketSleeper(final ThreadWaker alarm) {
-        super(alarm, ThreadWaker.DRIVER);
+    public SocketSleeper(final ThreadWaker waker) {
+        super(waker, ThreadWaker.DRIVER);
         try {
             selector = Selector.open();
         } catch (final IOException ex) {
@@ -33,12 +33,12 @@ public final class SocketSleeper extends Sleeper implements AutoCloseable {
         }
     }
 
-    /** Of the driver with that context; none if it idles otherwise. */
+    /** Returns the sleeper of the driver with this context, if the driver uses one. */
     public static Optional<SocketSleeper> of(final MediaDriver.Context context) {
         return Optional.ofNullable(context.sharedIdleStrategy() instanceof SocketSleeper sleeper ? sleeper : null);
     }
 
-    /** Is woken by that socket from now on. */
+    /** Registers a socket whose packets wake the driver. */
     public void listen(final DatagramChannel socket) {
         try {
             socket.register(selector, SelectionKey.OP_READ);
@@ -47,13 +47,13 @@ public final class SocketSleeper extends Sleeper implements AutoCloseable {
         }
     }
 
-    /** Is woken by it no more; before it is closed. */
+    /** Unregisters a socket. Call it before the socket is closed. */
     public void forget(final DatagramChannel socket) {
         socket.keyFor(selector).cancel();
         release();
     }
 
-    /** Gives back the ports of closed sockets, which are kept as long as somebody listens. */
+    /** Releases the ports of closed sockets, which stay bound while they are registered with the selector. */
     public void release() {
         try {
             selector.selectNow(NOTHING);
@@ -62,7 +62,7 @@ public final class SocketSleeper extends Sleeper implements AutoCloseable {
         }
     }
 
-    /** What the driver does right now is work for those parts. */
+    /** Records that the driver's current work affects these components. */
     public void onNews(final int parts) {
         concerned |= parts;
     }

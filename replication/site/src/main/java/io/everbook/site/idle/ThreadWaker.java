@@ -7,13 +7,12 @@ import java.util.Arrays;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Lets the threads of a site sleep while they find nothing to do, and wakes them when another has work for them. So a
- * site at rest costs next to nothing, and nobody sleeps through its turn.
+ * Lets a site's threads sleep while they are idle and wakes them when another thread has work for them. An idle site
+ * thus uses little CPU and still reacts promptly.
  *
- * <p>A command passes each thread several times, and on a virtual machine a thread that is woken costs as much as the
- * command itself. So whoever did something says whom it concerns. Who is forgotten finds it after its longest sleep.
- *
- * <p>Threads are added by any thread.
+ * <p>A command passes through each thread several times, and on a virtual machine a wake-up can cost as much as the
+ * command. Each thread therefore wakes only the threads that its work affects. A thread that is not woken finds the
+ * work after its maximum sleep. Thread safe.
  */
 public final class ThreadWaker {
     public static final int DRIVER = 1;
@@ -25,12 +24,12 @@ public final class ThreadWaker {
     public static final int WATCH = 32;
     public static final int OF_MEMBERS = ARCHIVE | CONSENSUS | SERVICE | CLIENT;
     public static final int ALL = DRIVER | OF_MEMBERS | WATCH;
-    /** These two are beside the way of a command, and woken by their own packets alone. */
-    public static final int COURIER = 64;
+    /** These two threads are not on the command path, and only their own packets wake them. */
+    public static final int REPLICATION = 64;
     public static final int DUTIES = 128;
-    /** Those that send heartbeats; to the others time matters less. */
+    /** The threads that send heartbeats, and therefore have the shortest sleep. */
     private static final int IN_TIME = DRIVER | CONSENSUS;
-    private static final int PATIENCE = 3;
+    private static final int TIMEOUT = 3;
     private static final long HASTE_NS = TimeUnit.MILLISECONDS.toNanos(100);
     private static final long HASTY_SLEEP_NS = TimeUnit.MILLISECONDS.toNanos(2);
 
@@ -40,11 +39,10 @@ public final class ThreadWaker {
     private volatile long hasteEndNs;
 
     /**
-     * Creates the alarm of a site.
+     * Creates the waker of a site.
      *
-     * @param clock     to tell by how much there is to do.
-     * @param longestNs that whoever sends heartbeats sleeps, whatever happens: time passes, and other processes wake
-     *                  nobody.
+     * @param clock used to measure the load.
+     * @param longestNs the maximum sleep of threads that send heartbeats. Timers and other processes wake no thread.
      */
     public ThreadWaker(final NanoClock clock, final long longestNs) {
         this.clock = clock;
@@ -60,12 +58,12 @@ public final class ThreadWaker {
         return sleeper;
     }
 
-    /** Those parts have ended. */
+    /** Unregisters components that have ended. */
     public synchronized void remove(final int parts) {
         sleepers = Arrays.stream(sleepers).filter(sleeper -> (sleeper.part() & parts) == 0).toArray(Sleeper[]::new);
     }
 
-    /** Wakes those parts that sleep, but the one that rings, after what it did can be seen by them. */
+    /** Wakes the given components, except the caller, once the caller's writes are visible to them. */
     public void ring(final Sleeper by, final int parts) {
         VarHandle.fullFence();
         for (final Sleeper sleeper : sleepers) {
@@ -90,6 +88,6 @@ public final class ThreadWaker {
         if (part == WATCH && clock.nanoTime() - hasteEndNs < 0) {
             return Math.min(longestNs, HASTY_SLEEP_NS);
         }
-        return (part & IN_TIME) != 0 ? longestNs : PATIENCE * longestNs;
+        return (part & IN_TIME) != 0 ? longestNs : TIMEOUT * longestNs;
     }
 }

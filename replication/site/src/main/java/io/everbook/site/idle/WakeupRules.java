@@ -7,12 +7,11 @@ import io.aeron.cluster.ElectionState;
 import io.aeron.cluster.service.Cluster;
 
 /**
- * Tells which parts of a site it concerns when one of them did something, as {@link ThreadWaker} asks: a command goes
- * from the driver to the consensus module, by the driver to the other members, from the archive back to the consensus
- * module, and once it is decided to the service, whose answer the driver sends.
+ * Decides which threads the {@link ThreadWaker} wakes after a component has done work. A command passes from the driver
+ * to the consensus module, through the driver to the other members, from the archive back to the consensus module, and
+ * after its commit to the service, whose response the driver sends.
  *
- * <p>Outside that course, while members elect or something is replayed, it may concern all. Each method is called by
- * the thread of its part.
+ * <p>During an election or a replay, any thread may be affected. Each method is called by the thread of its component.
  */
 public final class WakeupRules {
     private volatile Archive.Context archive;
@@ -46,7 +45,7 @@ public final class WakeupRules {
         return decided == before ? ThreadWaker.DRIVER : ThreadWaker.DRIVER | ThreadWaker.SERVICE;
     }
 
-    /** Followers answer nobody. A leader with work due has set a timer, which the consensus module must fire. */
+    /** Followers send no responses. A leader with work due has set a timer, which the consensus module must fire. */
     public int ofService(final boolean isWorkDue) {
         if (consensus == null || !is(consensus.electionStateCounter(), ElectionState.CLOSED.code())) {
             return ThreadWaker.ALL;

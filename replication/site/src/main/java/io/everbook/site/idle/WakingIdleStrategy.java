@@ -5,11 +5,12 @@ import org.agrona.concurrent.IdleStrategy;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * The idling of who waits for the media driver or the archive to do what they were told. They may be asleep, and a
- * message that stays in memory wakes nobody: each step of an election, and each client that a new leader answers,
- * would wait for the end of their sleep. It naps instead of yielding: on Linux 6.18 a thread that yields again and
- * again kept a processor from others for up to two seconds. The naps grow: where the answer is late, the processors
- * are short, and each look takes from them. Safe for several threads, which may cut each other's naps short.
+ * The idle strategy of a thread that waits for the media driver or the archive. It wakes both before it parks, because
+ * a command in shared memory does not wake them, and each step of an election would wait for their sleep to end.
+ *
+ * <p>It parks instead of yielding, because on Linux 6.18 a thread that yields repeatedly can starve other threads. The
+ * park time grows, since a late response suggests a shortage of CPU. Thread safe, although threads may shorten each
+ * other's park times.
  */
 public final class WakingIdleStrategy implements IdleStrategy {
     private static final long NAP_NS = 20_000;

@@ -28,8 +28,8 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 /**
- * Takes operators' orders at the inquiry port: stamped with the sites' secret, for this site, fresh, and each once. The
- * inquiry's thread.
+ * Receives admin requests at the inquiry port. A request must be signed with the cluster secret, addressed to this
+ * site, recent, and not a duplicate. Used by the inquiry thread.
  */
 final class AdminRequestAdapter {
     static final MessageShape SHAPE = MessageShape.of(StandbyOrderDecoder.class);
@@ -41,7 +41,7 @@ final class AdminRequestAdapter {
     private final SiteConfig config;
     private final SiteState state;
     private final SiteClock clock;
-    private final InquiryAuthenticator door;
+    private final InquiryAuthenticator authenticator;
     private CompletableFuture<AdminRequest.Answer> last = CompletableFuture.completedFuture(null);
 
     /** Sends the answer when there is one. */
@@ -73,14 +73,15 @@ final class AdminRequestAdapter {
     }
 
     AdminRequestAdapter(
-        final SiteConfig config, final SiteState state, final SiteClock clock, final InquiryAuthenticator door) {
+        final SiteConfig config, final SiteState state, final SiteClock clock,
+        final InquiryAuthenticator authenticator) {
         this.config = config;
         this.state = state;
         this.clock = clock;
-        this.door = door;
+        this.authenticator = authenticator;
     }
 
-    /** Throws for what deserves no answer. */
+    /** Throws if the request must not get a response. */
     InquiryJob take(
         final Aeron aeron, final String source, final DirectBuffer buffer, final int offset, final int length) {
         final StandbyOrderDecoder order =
@@ -94,7 +95,7 @@ final class AdminRequestAdapter {
         final CompletableFuture<AdminRequest.Answer> answer = new CompletableFuture<>();
         final String refusal = refusal(order);
         if (refusal == null) {
-            admit(order, door.person(source, channel, bytes(order::wrapCredentials)), answer);
+            admit(order, authenticator.person(source, channel, bytes(order::wrapCredentials)), answer);
             last = answer;
         } else {
             answer.complete(new AdminRequest.Answer(false, refusal));

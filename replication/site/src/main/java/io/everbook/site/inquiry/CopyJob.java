@@ -17,8 +17,8 @@ import org.agrona.ExpandableArrayBuffer;
 import java.nio.file.Path;
 
 /**
- * Sends another site what it needs to come back, or a gateway the journal, in pieces as the publication takes them.
- * What it can't finish in its time is asked for again from where it ended.
+ * Sends recovery data to another site, or the journal to a gateway, in chunks as the publication accepts them. If the
+ * job times out, the requester asks for the remainder. Used by the inquiry thread.
  */
 final class CopyJob extends InquiryJob {
     private static final int PART_LENGTH = 16 * 1_024;
@@ -126,7 +126,7 @@ final class CopyJob extends InquiryJob {
         return to.offer(message, 0, MessageHeaderEncoder.ENCODED_LENGTH + encoder.encodedLength()) > 0;
     }
 
-    /** The piece behind is there before one is sent, so that the last is known. */
+    /** Reads one chunk ahead, so that the last chunk can be marked. */
     private void takeNext() {
         final ExpandableArrayBuffer sent = pending;
         pending = following;

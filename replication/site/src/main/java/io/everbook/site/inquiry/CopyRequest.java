@@ -5,15 +5,15 @@ import io.everbook.protocol.SiteCopyRequestDecoder;
 import java.nio.charset.StandardCharsets;
 
 /**
- * A request of another site for what it needs to come back, copied out of its message.
+ * A decoded request for journal records, an engine snapshot or Aeron's recording log.
  *
- * @param correlationId   echoed by the answer.
- * @param fromSequence    of the first record asked for; 0: asks for Aeron's recording log; below: for a snapshot of the
- *                        engine, from the byte whose complement it is.
- * @param toSequence      of the last record asked for, or of the newest snapshot.
- * @param responseStream  to answer on.
- * @param responseChannel to answer on.
- * @param credentials     that the sites share.
+ * @param correlationId echoed in the response.
+ * @param fromSequence the first record to send; 0 requests the recording log; a negative value requests an engine
+ *     snapshot, and is the complement of the byte offset.
+ * @param toSequence of the last record asked for, or of the newest snapshot.
+ * @param responseStream the stream for the response.
+ * @param responseChannel the channel for the response.
+ * @param credentials the requester's credentials.
  */
 public record CopyRequest(
     long correlationId,

@@ -14,13 +14,13 @@ import java.util.Iterator;
 import java.util.List;
 
 /**
- * What another site asked for, given out piece by piece. One thread.
+ * Supplies the data of a copy request in chunks. Not thread safe.
  */
 interface CopySource extends AutoCloseable {
     /** About how many bytes a piece has. */
     int PIECE = 16 * 1_024;
 
-    /** There is nothing of what was asked for. */
+    /** An empty source. */
     CopySource NOTHING = to -> 0;
 
     /**

@@ -38,13 +38,13 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Answers what is asked of a site outside the log: its status, replays of a session's events from the journal, and, to
- * other sites, what they need to come back.
+ * Serves the inquiry port, which handles requests outside the log: status, replay of a session's events, and copies for
+ * recovering sites. It also logs changes of the site's state.
  *
- * <p>It has a thread, an Aeron client and a journal reader of its own, so that no question reaches the engine's thread.
- * Anyone may ask, so a question is measured before it is read, and fits in one packet. Answers under way are bounded in
- * number and time, and those to the other sites have places of their own; what comes beyond the bound is dropped and
- * counted, and whoever asked asks again. It also prints the site's state as it changes.
+ * <p>It has its own thread, Aeron client and journal reader, so requests never reach the engine's thread. Requests are
+ * untrusted: each must fit into one packet and is validated before it is decoded. Responses in flight are limited in
+ * number and duration, with separate slots for other sites. Excess requests are dropped and counted, and the requester
+ * retries.
  */
 public final class InquiryAgent implements Agent {
     private static final MessageShape STATUS = MessageShape.of(SiteStatusRequestDecoder.class);
@@ -56,7 +56,7 @@ public final class InquiryAgent implements Agent {
     private final SiteStatusRequestDecoder statusRequest = new SiteStatusRequestDecoder();
     private final EventReplayRequestDecoder replayRequest = new EventReplayRequestDecoder();
     private final FragmentHandler onFragment = this::onFragment;
-    private final InquiryAuthenticator door;
+    private final InquiryAuthenticator authenticator;
     private final AdminRequestAdapter orders;
     private final Refusals refusals;
     private final InquirySlots ofSites;
@@ -88,8 +88,8 @@ public final class InquiryAgent implements Agent {
         this.journalDirectory = journalDirectory;
         this.reporter = reporter;
         refusals = new Refusals("inquiries", errors::warn);
-        door = new InquiryAuthenticator(config, state, clock, refusals);
-        orders = new AdminRequestAdapter(config, state, clock, door);
+        authenticator = new InquiryAuthenticator(config, state, clock, refusals);
+        orders = new AdminRequestAdapter(config, state, clock, authenticator);
         ofSites = new InquirySlots(refusals);
         ofOthers = new InquirySlots(refusals);
         aeron = InquiryClient.connect(config, "inquiry", halt);
@@ -100,7 +100,7 @@ public final class InquiryAgent implements Agent {
     @Override
     public int doWork() {
         int workCount = aeron.conductorAgentInvoker().invoke();
-        workCount += subscription.poll(onFragment, FRAGMENT_LIMIT) + door.poll();
+        workCount += subscription.poll(onFragment, FRAGMENT_LIMIT) + authenticator.poll();
         workCount += ofSites.doWork(System.nanoTime()) + ofOthers.doWork(System.nanoTime());
         workCount += report();
         return workCount;
@@ -121,7 +121,7 @@ public final class InquiryAgent implements Agent {
         return reporter.update(role, role == Beacon.STANDBY ? state.caughtUp() : probe.isSettled(), state);
     }
 
-    /** Whatever one question does, an Error too, ends with it: no stranger's question ends the thread. */
+    /** Catches every Throwable, so that an untrusted request cannot end the thread. */
     private void onFragment(final DirectBuffer buffer, final int offset, final int length, final Header header) {
         try {
             if ((header.flags() & FrameDescriptor.UNFRAGMENTED) == FrameDescriptor.UNFRAGMENTED) {
@@ -165,7 +165,7 @@ public final class InquiryAgent implements Agent {
         final int stream = statusRequest.responseStream();
         final long correlationId = statusRequest.correlationId();
         final int end = statusRequest.limit();
-        door.status(source, channel, InquiryAuthenticator.credentials(buffer, end, offset + length - end),
+        authenticator.status(source, channel, InquiryAuthenticator.credentials(buffer, end, offset + length - end),
             () -> tellStatus(places(source), channel, stream, correlationId));
     }
 
@@ -183,9 +183,10 @@ public final class InquiryAgent implements Agent {
         final int end = replayRequest.limit();
         if (!state.standing().serves(InquiryAuthenticator.generation(buffer, end, offset + length - end))) {
             refusals.add("this site's generation has ended", source);
-        } else if (door.hears(source, request)) {
+        } else if (authenticator.hears(source, request)) {
             places(source).begin(
-                () -> new ReplayJob(aeron, request, System.nanoTime(), journal(), door.replay(source, request), state));
+                () -> new ReplayJob(
+                    aeron, request, System.nanoTime(), journal(), authenticator.replay(source, request), state));
         }
     }
 
@@ -196,7 +197,7 @@ public final class InquiryAgent implements Agent {
         final CopyRequest request =
             CopyRequest.of(new SiteCopyRequestDecoder().wrapAndApplyHeader(buffer, offset, messageHeader));
         if (Claim.of(request.credentials()).isSigned()) {
-            door.copy(source, request, () -> places(source).begin(
+            authenticator.copy(source, request, () -> places(source).begin(
                 () -> CopyJob.forReader(aeron, request, System.nanoTime(), config)));
         } else {
             places(source).begin(() -> CopyJob.of(aeron, request, System.nanoTime(), config));

@@ -24,8 +24,8 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Supplier;
 
 /**
- * Decides who is answered at the inquiry port. Credentials are checked on a thread of their own, since the one that
- * asks here also watches the site.
+ * Authenticates and authorises requests at the inquiry port. Credentials are verified on a separate thread, because the
+ * inquiry thread also monitors the site.
  */
 final class InquiryAuthenticator {
     private static final MessageShape ADDRESS = MessageShape.of(ReturnAddressDecoder.class);
@@ -46,7 +46,7 @@ final class InquiryAuthenticator {
                 CredentialVerifier.thread("inquirers"));
     }
 
-    /** Goes on with those whose checks have ended. */
+    /** Continues the requests whose checks have completed. */
     int poll() {
         final Runnable next = checked.poll();
         if (next != null) {
@@ -59,7 +59,7 @@ final class InquiryAuthenticator {
         return next == null ? 0 : 1;
     }
 
-    /** What stands behind a request for the status; nothing if that is no ReturnAddress. */
+    /** Returns the credentials after a status request; empty if no ReturnAddress follows it. */
     static byte[] credentials(final DirectBuffer buffer, final int offset, final int length) {
         if (ADDRESS.measure(buffer, offset, length) == MessageShape.REFUSED) {
             return new byte[0];
@@ -72,13 +72,13 @@ final class InquiryAuthenticator {
         return credentials;
     }
 
-    /** The generation that stands behind a request for events; the first if none does. */
+    /** Returns the generation that follows a replay request, or the first generation if none does. */
     static int generation(final DirectBuffer buffer, final int offset, final int length) {
         return ADDRESS.measure(buffer, offset, length) == MessageShape.REFUSED ? 0
             : new ReturnAddressDecoder().wrapAndApplyHeader(buffer, offset, new MessageHeaderDecoder()).pad1();
     }
 
-    /** The name of the operator's key that an order shows; empty where it shows none of a person's. */
+    /** Returns the name of the operator's key in an admin request; empty if it carries no personal key. */
     CompletableFuture<String> person(final String source, final String channel, final byte[] credentials) {
         return credentials.length == 0 ? CompletableFuture.completedFuture("")
             : keeper.request(Claim.of(credentials), source, channel, clock.readNs())
@@ -94,7 +94,7 @@ final class InquiryAuthenticator {
         return key.id() == 0 ? "" : key.name();
     }
 
-    /** Has the status told, now or once a key is checked. Before logic version 3 everybody is told. */
+    /** Sends the status, at once or after a key check. Before logic version 3 it needs no key. */
     void status(final String source, final String channel, final byte[] credentials, final Runnable tell) {
         final Claim claim = Claim.of(credentials);
         if (keeper.keyring() == Keyring.NONE || Agreement.isAtSite(config, channel)
@@ -119,7 +119,7 @@ final class InquiryAuthenticator {
         }
     }
 
-    /** Has a copy begun once its key is known to read the journal. */
+    /** Starts a copy once the key is verified and authorised to read the journal. */
     void copy(final String source, final CopyRequest request, final Runnable begin) {
         keeper.request(Claim.of(request.credentials()), source, request.responseChannel(), clock.readNs())
             .thenAccept(verdict -> checked.add(verdict.key() != null && verdict.key().has(KeyRight.JOURNAL) ? begin
@@ -127,7 +127,7 @@ final class InquiryAuthenticator {
                     + " the journal", source)));
     }
 
-    /** Whether a request for events is looked at now; it is counted as refused if not. */
+    /** Whether a replay request may be checked now. Otherwise it is counted as refused. */
     boolean hears(final String source, final ReplayRequest request) {
         final boolean hears = keeper.allows(Claim.of(request.credentials()), source, clock.readNs());
         if (!hears) {
@@ -136,7 +136,7 @@ final class InquiryAuthenticator {
         return hears;
     }
 
-    /** Begins to check a request for events. What it returns says null until that is done and the quota allows it. */
+    /** Starts checking a replay request. The supplier returns null until the check is done and the quota allows it. */
     Supplier<CredentialVerifier.Verdict> replay(final String source, final ReplayRequest request) {
         final CompletableFuture<CredentialVerifier.Verdict> check =
             keeper.request(Claim.of(request.credentials()), source, request.responseChannel(), clock.readNs());

@@ -9,12 +9,12 @@ import org.agrona.CloseHelper;
 import java.util.concurrent.TimeUnit;
 
 /**
- * One answer under way to whoever asked: a publication of its own, bounded in time, that never waits.
+ * One response in flight. It has its own publication and a deadline, and never blocks. Used by the inquiry thread.
  */
 abstract class InquiryJob implements AutoCloseable {
     static final int TERM_LENGTH = 1 << 19;
 
-    private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(2);
+    private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(2);
     private static final long LIMIT_NS = TimeUnit.SECONDS.toNanos(60);
 
     private final Aeron aeron;
@@ -27,7 +27,7 @@ abstract class InquiryJob implements AutoCloseable {
         this(aeron, responseChannel, responseStream, nowNs, TERM_LENGTH);
     }
 
-    /** With terms of a length of its own: an answer has an eighth of it at most. */
+    /** Creates a job with a custom term length. A message can be at most an eighth of it. */
     InquiryJob(
         final Aeron aeron,
         final String responseChannel,
@@ -41,16 +41,16 @@ abstract class InquiryJob implements AutoCloseable {
         renew(nowNs);
     }
 
-    /** Gives it as much time as a new one has. */
+    /** Resets the deadline. */
     final void renew(final long nowNs) {
-        deadlineNs = nowNs + PATIENCE_NS;
+        deadlineNs = nowNs + TIMEOUT_NS;
         limitNs = nowNs + LIMIT_NS;
     }
 
     /**
      * Does a bounded amount of work.
      *
-     * @return true when there is nothing left to do, the time limit being reached included.
+     * @return true when the job is complete or has timed out.
      */
     final boolean doWork(final long nowNs) {
         if (nowNs - deadlineNs > 0 || nowNs - limitNs > 0) {
@@ -65,7 +65,7 @@ abstract class InquiryJob implements AutoCloseable {
         final long before = publication.position();
         final boolean done = answer(publication);
         if (publication.position() > before) {
-            deadlineNs = nowNs + PATIENCE_NS;
+            deadlineNs = nowNs + TIMEOUT_NS;
         }
         return done;
     }
@@ -75,12 +75,12 @@ abstract class InquiryJob implements AutoCloseable {
         return publication == null ? 0 : publication.position();
     }
 
-    /** Whether whoever asked listens for the answer. */
+    /** Whether the requester is connected to its response stream. */
     final boolean isHeard() {
         return publication != null && publication.isConnected();
     }
 
-    /** Whether nothing is owed to whoever asked, and the job goes on only in case that more is asked. */
+    /** Whether all responses are sent, and the job stays open only for further requests. */
     boolean isAnswered() {
         return false;
     }

@@ -10,10 +10,10 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * The answers under way to one kind of askers. They are bounded in number, and in how many are begun in a second, since
- * each takes memory and time of the media driver. When all places are taken, the eldest that its asker doesn't listen
- * to makes way: questions that can't be answered cost the others nothing. There are so many places that whoever is far
- * away has most of a second to begin to listen. One thread.
+ * Holds the responses in flight for one class of requesters. Their number and their rate are limited, because each
+ * costs the media driver memory and time. When all slots are taken, the oldest job whose requester has not connected is
+ * evicted, so undeliverable responses do not block others. There are enough slots to give a distant requester most of a
+ * second to connect. Not thread safe.
  */
 final class InquirySlots implements AutoCloseable {
     private static final int PLACES = 256;
@@ -28,16 +28,16 @@ final class InquirySlots implements AutoCloseable {
         this.refusals = refusals;
     }
 
-    /** Begins an answer, if there is room for it or room can be made. */
+    /** Starts a job if a slot is free or can be freed. */
     void begin(final Supplier<InquiryJob> answer) {
         begin(job -> false, answer);
     }
 
     /**
-     * The same, unless one under way takes the question too.
+     * Starts a job unless a running job accepts the request.
      *
-     * @param goesOn whether it does.
-     * @param answer to begin if none does.
+     * @param goesOn offers the request to a running job.
+     * @param answer creates the new job.
      */
     void begin(final Predicate<InquiryJob> goesOn, final Supplier<InquiryJob> answer) {
         final boolean isAllowed = begun.take(System.nanoTime());
@@ -76,7 +76,7 @@ final class InquirySlots implements AutoCloseable {
         return workCount;
     }
 
-    /** Whatever one of them throws, an Error too, ends that one alone. */
+    /** Any Throwable ends only the job that threw it. */
     private boolean isDone(final InquiryJob job, final long nowNs) {
         try {
             return job.doWork(nowNs);

@@ -18,12 +18,12 @@ import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 
 /**
- * Serves a session's events from the journal: walks back from the last by each event's link to the one before, then
- * sends them in their order, as they were first sent, and ends with an EventReplayEnd.
+ * Replays a session's events from the journal. It follows each event's link to its predecessor back to the first
+ * requested event, sends the events unchanged and in order, and ends with an EventReplayEnd.
  *
- * <p>Only to the holder of a key that opens the session, whose participant the LogonAccepted at the logon's sequence
- * names. A duty cycle reads a bounded number of records.
- * Each record is verified once, before it is sent: a large record takes many duty cycles to send.
+ * <p>The requester's key must be authorised for the session, whose participant is read from the LogonAccepted event at
+ * the logon's sequence. A duty cycle of the inquiry thread reads a bounded number of records. Each record is verified
+ * only once, although a large record takes many duty cycles to send.
  */
 final class ReplayJob extends InquiryJob {
     static final int COMPLETE = 0;

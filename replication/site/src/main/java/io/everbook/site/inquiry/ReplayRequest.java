@@ -5,17 +5,17 @@ import io.everbook.protocol.EventReplayRequestDecoder;
 import java.nio.charset.StandardCharsets;
 
 /**
- * A request for a session's events, copied out of its message.
+ * A decoded request to replay a session's events.
  *
- * @param correlationId   echoed by the answer.
- * @param session         whose events.
- * @param fromEvent       first event asked for.
- * @param toEvent         last event asked for.
- * @param toSequence      of the record that holds the last.
- * @param logonSequence   of the session's newest accepted logon.
- * @param responseStream  to answer on.
- * @param responseChannel to answer on.
- * @param credentials     of the participant who asks.
+ * @param correlationId echoed in the response.
+ * @param session the session id.
+ * @param fromEvent first event asked for.
+ * @param toEvent last event asked for.
+ * @param toSequence of the record that holds the last.
+ * @param logonSequence of the session's newest accepted logon.
+ * @param responseStream the stream for the response.
+ * @param responseChannel the channel for the response.
+ * @param credentials the requester's credentials.
  */
 record ReplayRequest(
     long correlationId,

@@ -7,7 +7,7 @@ import io.everbook.protocol.MessageHeaderDecoder;
 import io.everbook.site.Participants;
 
 /**
- * Walks the events of one record, for what concerns one session. Not thread safe.
+ * Iterates over the events of one session within a record. Not thread safe.
  */
 final class SessionEvents {
     private final EventCursor events = new EventCursor();
@@ -43,9 +43,7 @@ final class SessionEvents {
         return false;
     }
 
-    /**
-     * The participant of the session, if the record accepts a logon of it; else nobody.
-     */
+    /** Returns the session's participant if the record accepts its logon, and otherwise 0. */
     int loggedOnAs() {
         while (events.next()) {
             if (events.templateId() == LogonAcceptedDecoder.TEMPLATE_ID && events.header().session() == session) {

@@ -26,8 +26,8 @@ import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
 /**
- * Asks sites for their status and takes the answers, without ever waiting. Uses an Aeron client of the owner's, whose
- * conductor the owner drives. One thread.
+ * Sends status requests to sites and receives the responses without blocking. The owner supplies the Aeron client and
+ * runs its conductor. Not thread safe.
  */
 public final class StatusInquiry implements AutoCloseable {
     /** What {@link #ask} returns where nothing could be sent. */
@@ -61,7 +61,7 @@ public final class StatusInquiry implements AutoCloseable {
         reach(sites);
     }
 
-    /** Makes the way to these sites, where they are new or have moved. */
+    /** Opens channels to the sites that are new or have changed their address. */
     public void reach(final List<SiteMember> sites) {
         for (final SiteMember site : sites) {
             if (!site.inquiry().equals(endpoints.put(site.id(), site.inquiry()))) {
@@ -71,13 +71,13 @@ public final class StatusInquiry implements AutoCloseable {
         }
     }
 
-    /** For who isn't answered at a site's address: what it shows, for the channel of the answers. */
+    /** Sets the credentials for the response channel, which a requester outside the sites' addresses needs. */
     public StatusInquiry showing(final UnaryOperator<byte[]> forChannel) {
         credentials = forChannel;
         return this;
     }
 
-    /** Takes the answers that have come. */
+    /** Processes the received responses. */
     public int poll() {
         if (responseChannel == null) {
             responseChannel = subscription.tryResolveChannelEndpointPort();
@@ -86,10 +86,10 @@ public final class StatusInquiry implements AutoCloseable {
     }
 
     /**
-     * Asks one site.
+     * Sends a status request to one site.
      *
-     * @param member the site's.
-     * @return the question's correlation id, or {@link #NOT_SENT}.
+     * @param member the site's id.
+     * @return the request's correlation id, or {@link #NOT_SENT}.
      */
     public long ask(final int member) {
         final ExclusivePublication publication = publications.get(member);

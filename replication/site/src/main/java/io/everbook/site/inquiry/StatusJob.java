@@ -15,11 +15,12 @@ import org.agrona.ExpandableArrayBuffer;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Answers requests for the site's status, as it is when the answer leaves. It goes on for as long as its asker asks
- * again: sites ask once a second, and a publication opened for each question would hold up what the driver sends.
+ * Responds to status requests with the status at the time of sending. The job stays open while its requester keeps
+ * polling: sites poll once per second, and opening a publication each time would delay the driver. Used by the inquiry
+ * thread.
  */
 final class StatusJob extends InquiryJob {
-    /** With what else stands in an answer, it fits into the shortest terms, which cost a driver least. */
+    /** With a configuration shorter than this, a response fits the minimum term length, which is the cheapest. */
     private static final int SHORT = 2_200;
 
     private final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer();
@@ -55,9 +56,9 @@ final class StatusJob extends InquiryJob {
     }
 
     /**
-     * Takes another question, if it comes from the same asker and the last one is answered.
+     * Accepts another request from the same requester, if the previous response has been sent.
      *
-     * @return whether it took it.
+     * @return whether the request was accepted.
      */
     boolean takes(final String channel, final int stream, final long nextCorrelationId, final long nowNs) {
         if (!isAnswered || stream != responseStream || !channel.equals(responseChannel)) {

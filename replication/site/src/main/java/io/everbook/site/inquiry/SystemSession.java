@@ -17,9 +17,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
 /**
- * A site's own connection to whichever site leads, for what it says to all through the log (design rule 3): an ordinary
- * client's connection, proven by the secret of the sites. What it says may be lost, harmlessly; it is never waited for.
- * Uses an Aeron client of the owner's. One thread.
+ * A site's own client connection to the leader, through which it submits commands to the log (design rule 3). It
+ * authenticates with the cluster secret. Sending never blocks, and the loss of a message is harmless. The owner
+ * supplies the Aeron client. Not thread safe.
  */
 public final class SystemSession implements AutoCloseable {
     private static final int LENGTH = MessageHeaderEncoder.ENCODED_LENGTH + SiteReportEncoder.BLOCK_LENGTH;
@@ -85,10 +85,10 @@ public final class SystemSession implements AutoCloseable {
     }
 
     /**
-     * Says what this site holds.
+     * Sends a report of this site's checksums.
      *
      * @param moment of the site.
-     * @param state  of the site.
+     * @param state of the site.
      * @param policy the hash of one that it registers; 0: of none.
      * @return whether it was sent, which is no promise that it arrives.
      */
@@ -108,11 +108,11 @@ public final class SystemSession implements AutoCloseable {
     }
 
     /**
-     * Says a step of a planned move.
+     * Sends a step of a switchover.
      *
      * @param moveId of the move.
      * @param target that is to lead.
-     * @param step   one of those of {@code LeaderMoves}.
+     * @param step one of those of {@code LeaderMoves}.
      * @return whether it was sent, which is no promise that it arrives.
      */
     public boolean move(final long moveId, final int target, final int step) {
@@ -123,7 +123,7 @@ public final class SystemSession implements AutoCloseable {
             && ingress.offer(cluster, buffer, MessageHeaderEncoder.ENCODED_LENGTH + LeaderMoveEncoder.BLOCK_LENGTH);
     }
 
-    /** Says a whole command; false if it wasn't sent. */
+    /** Sends an encoded command, and returns whether it was sent. */
     public boolean say(final DirectBuffer command) {
         return cluster != null && ingress.offer(cluster, command, command.capacity());
     }
@@ -139,7 +139,7 @@ public final class SystemSession implements AutoCloseable {
         cluster = null;
     }
 
-    /** An attempt that was sent on to a leader lost since would wait for it until its time is up. */
+    /** A connection attempt that was redirected to a lost leader would otherwise wait for its timeout. */
     private void startAfresh(final long nowNs) {
         CloseHelper.quietClose(connecting);
         connecting = null;

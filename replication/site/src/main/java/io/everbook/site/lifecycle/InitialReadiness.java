@@ -5,8 +5,9 @@ import io.everbook.site.state.SiteState;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Says whether a site is ready in the first moments of a generation that it has seen begin. Its {@code SiteWatch} comes
- * later: the watches open more streams than the election and the clients do, and a driver opens one after the other.
+ * Reports readiness at the start of a generation that this site has seen begin. The {@code SiteWatch} starts later,
+ * because the driver opens streams one at a time and the watch's streams would delay the election and the clients. Used
+ * by the protocol thread.
  */
 final class InitialReadiness {
     private static final long CLIENTS_FIRST_NS = TimeUnit.SECONDS.toNanos(2);

@@ -26,25 +26,25 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Has an exchange of one member lead and trade in a site's process, on loopback, and throws it away. What this loads,
- * links and compiles is there for the first real order, and for a standby's promotion. It shares no state, port, secret
- * or policy with the site.
+ * Warms up the JVM by trading on a temporary single-member exchange on loopback. The code is then loaded and compiled
+ * before the first real order or a standby's promotion. The temporary exchange shares no state, port, secret or policy
+ * with the site. It blocks the calling thread.
  */
 public final class JitWarmUp {
     private static final Log LOGGER = Log.of(JitWarmUp.class);
 
     /** A term, the site's own connection, and its report. */
     private static final long RECORDS = 3;
-    private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(30);
+    private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(30);
     private static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(10);
     private static final int ORDERS = 1 << 14;
-    /** Its client shares its driver, and doesn't wake that. */
+    /** Its client shares its driver, and does not wake that. */
     private static final int IDLE_US = 1_000;
 
     private JitWarmUp() {
     }
 
-    /** A failure is told, and costs nothing but the gain. Gives how many commands were traded in so much time. */
+    /** Returns the number of commands that were traded. A failure is only logged. */
     public static long run(final SiteConfig of, final long tradingNs) {
         final Path directory = of.directory().resolve("dry-run");
         final String secret = UUID.randomUUID().toString();
@@ -64,7 +64,7 @@ public final class JitWarmUp {
         try (Site site = Site.launch(config, StopPoints.NONE, status -> { },
             new PrintStream(OutputStream.nullOutputStream()))) {
             final long startNs = System.nanoTime();
-            while (site.sequence() < RECORDS && System.nanoTime() - startNs < PATIENCE_NS) {
+            while (site.sequence() < RECORDS && System.nanoTime() - startNs < TIMEOUT_NS) {
                 LockSupport.parkNanos(POLL_NS);
             }
             return tradingNs > 0 ? new WarmUpOrders(config, secret).run(tradingNs) : 0;

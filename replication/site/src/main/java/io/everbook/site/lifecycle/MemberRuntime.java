@@ -43,11 +43,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * A site as a member of one generation: archive, watch, consensus module, and the exchange as the clustered service.
+ * The components of a member in one generation: archive, watch, consensus module and clustered service.
  *
- * <p>Start: archive and watch start, and only after its admission does the consensus module start and the site
- * vote. End: the consensus module closes first, while the driver lives on, so that the others learn at once that their
- * leader left, and elect without waiting for it.
+ * <p>The archive and the watch start first, and the consensus module only after the member is admitted. On shutdown the
+ * consensus module closes before the driver, so the other members learn at once that their leader has left and need not
+ * wait for a timeout.
  */
 public final class MemberRuntime implements AutoCloseable {
     private static final Log LOGGER = Log.of(MemberRuntime.class);
@@ -59,7 +59,7 @@ public final class MemberRuntime implements AutoCloseable {
     private final Pauses pauses = new Pauses();
     /** The election begins when the service has started, and needs what is taken from the launched module. */
     private final CompletableFuture<Void> launched = new CompletableFuture<>();
-    private final SiteResources ground;
+    private final SiteResources resources;
     private final SiteConfig config;
     private final SiteState state;
     private final SiteDirectory directory;
@@ -86,20 +86,20 @@ public final class MemberRuntime implements AutoCloseable {
         }
     }
 
-    MemberRuntime(final SiteResources ground) {
-        this.ground = ground;
-        config = ground.config;
-        state = ground.state;
-        directory = ground.directory;
+    MemberRuntime(final SiteResources resources) {
+        this.resources = resources;
+        config = resources.config;
+        state = resources.state;
+        directory = resources.directory;
         generation = state.standing().generation();
-        roster = ground.roster();
-        probe = new RoleProbe(ground.counters());
-        moves = new LeaderMoves(ground.clock, ground.alarm::hastenWatch);
+        roster = resources.roster();
+        probe = new RoleProbe(resources.counters());
+        moves = new LeaderMoves(resources.clock, resources.waker::hastenWatch);
         nomination = new Nomination(roster, config.timers(), state::leader);
-        contexts = new SiteContexts(ground, nomination, pauses);
+        contexts = new SiteContexts(resources, nomination, pauses);
     }
 
-    /** Starts what it can without the others. */
+    /** Starts the components that do not depend on other sites. */
     void start() {
         awaitTheLastOnesEnd();
         launchArchive();
@@ -109,16 +109,17 @@ public final class MemberRuntime implements AutoCloseable {
     }
 
     /**
-     * Who has just seen the generation begin has nothing to ask the others, and clients wait: the watch comes later.
+     * Starts a member that has just seen its generation begin. Clients are waiting and no survey is needed, so the
+     * watch starts later.
      *
-     * @param secure returns once the records before the generation, which its log won't have, are on the disk.
+     * @param secure returns once the records before the generation, which its log will not have, are on the disk.
      */
     void found(final Runnable secure) {
         awaitTheLastOnesEnd();
         state.log(LogExtent.NOTHING);
         nomination.founds();
         ParallelSteps.run(() -> voteAfter(secure), this::launchArchive);
-        ground.answer();
+        resources.answer();
         standIn = new InitialReadiness(state);
     }
 
@@ -138,7 +139,7 @@ public final class MemberRuntime implements AutoCloseable {
         }
     }
 
-    /** The service cannot tell this: it may be replaying an earlier term, or have skipped the start of this one. */
+    /** The service may not know the leader: it may be replaying an earlier term, or have skipped this term's start. */
     int leader() {
         return probe.isSettled() ? nomination.leader() : Beacon.NONE;
     }
@@ -160,13 +161,13 @@ public final class MemberRuntime implements AutoCloseable {
     public void close() {
         contexts.ending();
         ParallelSteps.run(this::closeArchiveBehindItsUsers, () -> CloseHelper.quietClose(container));
-        ground.alarm.remove(ThreadWaker.OF_MEMBERS);
+        resources.waker.remove(ThreadWaker.OF_MEMBERS);
         state.leftItsLog();
     }
 
     private void closeArchiveBehindItsUsers() {
         ParallelSteps.run(() -> CloseHelper.quietClose(consensusModule),
-            () -> CloseHelper.quietClose(() -> ground.watch(null)));
+            () -> CloseHelper.quietClose(() -> resources.watch(null)));
         CloseHelper.quietClose(archive);
     }
 
@@ -175,11 +176,11 @@ public final class MemberRuntime implements AutoCloseable {
     }
 
     private void startWatch() {
-        ground.watch(
-            new SiteWatch(config, state, ground.clock, moves, nomination, pauses,
+        resources.watch(
+            new SiteWatch(config, state, resources.clock, moves, nomination, pauses,
                 new SiteWatch.Monitored(contexts.watchArchive(), contexts.receivers(), contexts.snapshots(),
-                    contexts.fit(), contexts.deletedLog()), ground.halt));
-        ground.answer();
+                    contexts.fit(), contexts.deletedLog()), resources.halt));
+        resources.answer();
     }
 
     /** The driver frees the counters of closed parts a moment later, and new ones would take them for their own. */
@@ -188,7 +189,7 @@ public final class MemberRuntime implements AutoCloseable {
         do {
             LockSupport.parkNanos(POLL_NS);
         } while (System.nanoTime() - startNs < GONE_NS
-            && OWN_COUNTERS.stream().anyMatch(type -> CounterIds.ofType(ground.counters(), type).count() > 0));
+            && OWN_COUNTERS.stream().anyMatch(type -> CounterIds.ofType(resources.counters(), type).count() > 0));
     }
 
     private void onLastFragmentCut() {
@@ -197,11 +198,11 @@ public final class MemberRuntime implements AutoCloseable {
         }
     }
 
-    /** What this site has of the log, after a seed brought it where it has to. */
+    /** Returns the extent of the log, after copying it from the seed peer if necessary. */
     private LogExtent logExtent() {
         final SiteSeed.Promise seed = SiteSeed.read(config.directory());
         if (seed.logStart() > 0 && seed.generation() == generation.number() && directory.isFresh()) {
-            ground.reporter.say("role=STARTING copying the log of " + seed.peer());
+            resources.reporter.say("role=STARTING copying the log of " + seed.peer());
             final SiteMember peer = SiteMember.find(config.sites(), seed.peer());
             new LogSeed(config, peer, contexts.startArchive()).copy(seed.logEnd());
         } else if (directory.isFresh()) {
@@ -223,7 +224,7 @@ public final class MemberRuntime implements AutoCloseable {
         directory.markSynced(config.durability() == SiteDurability.DISK_QUORUM);
         IoUtil.ensureDirectoryExists(directory.cluster().toFile(), "cluster");
         ParallelSteps.run(this::launchConsensusModule, () -> container = ClusteredServiceContainer.launch(
-            contexts.container(ground.parts.services().apply(service())).isRespondingService(false)));
+            contexts.container(resources.parts.services().apply(service())).isRespondingService(false)));
     }
 
     private void launchConsensusModule() {
@@ -247,15 +248,15 @@ public final class MemberRuntime implements AutoCloseable {
         return new SiteService(
             snapshot -> {
                 launched.join();
-                return ground.records(snapshot == null ? beginning : snapshot);
+                return resources.records(snapshot == null ? beginning : snapshot);
             },
             state,
-            ground.parts.stopPoints(),
+            resources.parts.stopPoints(),
             new FailureLog(directory.failures(), LOGGER),
             new DivergenceWatch(config, roster, new Divergence(), SiteSeed.read(config.directory()).in(generation)),
             contexts.snapshots(),
             moves,
             ClusterSide.of(SiteContexts.ingressChannel(config), config.self().ingress()),
-            ground.halt);
+            resources.halt);
     }
 }

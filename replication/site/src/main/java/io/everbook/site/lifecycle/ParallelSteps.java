@@ -6,8 +6,8 @@ import org.agrona.LangUtil;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Starts or closes two of a member's parts at once. Each asks the media driver dozens of times, and waits for it or for
- * the disk most of the time, while clients wait for both.
+ * Starts or closes two components concurrently to shorten an outage. Each spends most of its time waiting for the media
+ * driver or the disk. Stateless.
  */
 final class ParallelSteps {
     private ParallelSteps() {

@@ -55,22 +55,22 @@ import org.agrona.concurrent.SystemNanoClock;
 import java.util.stream.Collectors;
 
 /**
- * The contexts of the parts a member is made of, for a machine that shares two cores among them.
+ * Builds the Aeron contexts of a member's components, with settings that let them share two cores.
  */
 public final class SiteContexts {
     private static final Log LOGGER = Log.of(SiteContexts.class);
     private static final int ARCHIVE_RESPONSE_STREAM = 120;
-    /** One thread records the log and replays it to a returning site, whose next piece keeps the log waiting. */
+    /** Limits the replay per duty cycle, because the same thread also records the live log. */
     private static final int ARCHIVE_TURN = 1 << 16;
-    /** Clients may be a continent away: what they lost is asked for again after 30 ms, and not after one. */
+    /** Clients may be far away, so a NAK is repeated after 30 ms instead of 1 ms. */
     private static final String FAR = "|nak-delay=" + AcceleratedClock.driverNs(300_000);
     private static final long ARCHIVE_TIMEOUT_NS = 1_000_000_000L;
     private static final long START_TIMEOUT_NS = 10_000_000_000L;
 
     private final WakeupRules audience = new WakeupRules();
-    private final ThreadWaker alarm;
+    private final ThreadWaker waker;
     private final ParkingSleeper archiveSleeper;
-    private final Refusals strangers = new Refusals("connections", LOGGER::warn);
+    private final Refusals unauthenticated = new Refusals("connections", LOGGER::warn);
     private final ConsensusMembers members;
     private final ConsensusSessions sessions;
     private final AdaptiveTimeouts fit;
@@ -84,35 +84,35 @@ public final class SiteContexts {
     private final Pauses pauses;
     private final SiteClock clock;
     private final Halt halt;
-    private final SiteResources ground;
+    private final SiteResources resources;
     private final SocketSleeper driverSleeper;
     private final boolean isNewGeneration;
     private volatile boolean isEnding;
 
     /** For the generation in force, on a driver that runs. */
-    public SiteContexts(final SiteResources ground, final Nomination nomination, final Pauses pauses) {
-        this.ground = ground;
+    public SiteContexts(final SiteResources resources, final Nomination nomination, final Pauses pauses) {
+        this.resources = resources;
         this.nomination = nomination;
         this.pauses = pauses;
-        config = ground.config;
-        alarm = ground.alarm;
-        directory = ground.directory;
-        isNewGeneration = ground.state.standing().generation().number() > 0 && directory.isFresh();
-        clock = ground.clock;
-        halt = ground.halt;
-        receivers = ground.receivers;
-        driverSleeper = ground.driverSleeper();
-        archiveSleeper = alarm.add(new ParkingSleeper(alarm, ThreadWaker.ARCHIVE, audience::ofArchive));
+        config = resources.config;
+        waker = resources.waker;
+        directory = resources.directory;
+        isNewGeneration = resources.state.standing().generation().number() > 0 && directory.isFresh();
+        clock = resources.clock;
+        halt = resources.halt;
+        receivers = resources.receivers;
+        driverSleeper = resources.driverSleeper();
+        archiveSleeper = waker.add(new ParkingSleeper(waker, ThreadWaker.ARCHIVE, audience::ofArchive));
         members = new ConsensusMembers(config.member());
-        sessions = new ConsensusSessions(ground.speakers, ground.state::maxConnections);
+        sessions = new ConsensusSessions(resources.owners, resources.state::maxConnections);
         fit = new AdaptiveTimeouts(config.timers(), LOGGER);
         snapshots = new LogSnapshots(config.snapshots(), directory.cluster(), directory.journal());
-        ground.state.figures().add("connectionsRefused", strangers::count);
-        ground.state.times().goBy(clock::readNs);
-        ground.state.figures().addAll("", ground.state.times()::figures);
+        resources.state.figures().add("connectionsRefused", unauthenticated::count);
+        resources.state.times().goBy(clock::readNs);
+        resources.state.figures().addAll("", resources.state.times()::figures);
     }
 
-    /** The parts are about to be closed: neither their end nor what they say of each other's is a failure. */
+    /** Marks the start of a shutdown, after which the end of a component and the errors it causes are not failures. */
     void ending() {
         isEnding = true;
     }
@@ -167,7 +167,7 @@ public final class SiteContexts {
             .clusterDir(directory.cluster().toFile())
             .clusterMemberId(config.member())
             .consensusStreamId(ConsensusStream.of(state.standing().generation().number()))
-            .clusterMembers(ground.roster().members().stream()
+            .clusterMembers(resources.roster().members().stream()
                 .map(SiteMember::renderForConsensus)
                 .collect(Collectors.joining("|")))
             .ingressChannel(ingressChannel(config))
@@ -180,7 +180,7 @@ public final class SiteContexts {
             .appVersion(LogStateRecorder.APP_VERSION)
             .timerServiceSupplier(new PriorityHeapTimerServiceSupplier())
             .idleStrategySupplier(joins.ofConsensus(
-                alarm.add(new ParkingSleeper(alarm, ThreadWaker.CONSENSUS, audience::ofConsensusModule))))
+                waker.add(new ParkingSleeper(waker, ThreadWaker.CONSENSUS, audience::ofConsensusModule))))
             .maxConcurrentSessions(config.engine().maxConnections())
             .sessionTimeoutNs(timers.sessionTimeoutNs())
             .leaderHeartbeatIntervalNs(timers.heartbeatIntervalNs())
@@ -190,7 +190,7 @@ public final class SiteContexts {
             .startupCanvassTimeoutNs(timers.canvassTimeoutNs())
             .fileSyncLevel(config.durability().fileSyncLevel())
             .authenticatorSupplier(() -> new ParticipantAuthenticator(config.participants(), config.clusterSecret(),
-                state, strangers, sessions.introductions(), CredentialVerifier.thread("logons")))
+                state, unauthenticated, sessions.sourceTracker(), CredentialVerifier.thread("logons")))
             .authorisationServiceSupplier(() -> AuthorisationService.DENY_ALL)
             .terminationHook(this::terminated)
             .threadFactory(threads("consensus module"))
@@ -219,8 +219,8 @@ public final class SiteContexts {
             .ownsAeronClient(true)
             .clusterDir(directory.cluster().toFile())
             .archiveContext(localArchive(ARCHIVE_RESPONSE_STREAM + 1))
-            .idleStrategySupplier(joins.ofService(alarm.add(
-                new ParkingSleeper(alarm, ThreadWaker.SERVICE, () -> audience.ofService(ground.state.isWorkDue())))))
+            .idleStrategySupplier(joins.ofService(waker.add(
+                new ParkingSleeper(waker, ThreadWaker.SERVICE, () -> audience.ofService(resources.state.isWorkDue())))))
             .clusteredService(service)
             .appVersion(LogStateRecorder.APP_VERSION)
             .terminationHook(this::terminated)
@@ -231,7 +231,7 @@ public final class SiteContexts {
     /** Like the one the container would make, but that a new log is noticed at once instead of in 16 ms. */
     private Aeron serviceClient() {
         return Aeron.connect(client("service")
-            .idleStrategy(alarm.add(new ParkingSleeper(alarm, ThreadWaker.CLIENT, () -> ThreadWaker.SERVICE))));
+            .idleStrategy(waker.add(new ParkingSleeper(waker, ThreadWaker.CLIENT, () -> ThreadWaker.SERVICE))));
     }
 
     /** For one thread, whose duty cycle drives it. */
@@ -252,7 +252,7 @@ public final class SiteContexts {
         return localArchive(ARCHIVE_RESPONSE_STREAM + 2).messageTimeoutNs(ARCHIVE_TIMEOUT_NS);
     }
 
-    /** For who has no Aeron client. */
+    /** Builds an archive client's context for a caller without an Aeron client. */
     AeronArchive.Context startArchive() {
         return localArchive(ARCHIVE_RESPONSE_STREAM + 3)
             .aeronDirectoryName(config.aeronDirectory())
@@ -270,7 +270,7 @@ public final class SiteContexts {
     }
 
     private PartThreads threads(final String part) {
-        return new PartThreads(() -> unlessEnding(() -> ground.partEnded(part)));
+        return new PartThreads(() -> unlessEnding(() -> resources.partEnded(part)));
     }
 
     private ErrorHandler errors(final String part) {
@@ -279,7 +279,7 @@ public final class SiteContexts {
     }
 
     private void terminated() {
-        unlessEnding(ground::terminated);
+        unlessEnding(resources::terminated);
     }
 
     private void unlessEnding(final Runnable deed) {
@@ -288,12 +288,12 @@ public final class SiteContexts {
         }
     }
 
-    /** The time limits in force. */
+    /** The timeouts in force. */
     AdaptiveTimeouts fit() {
         return fit;
     }
 
-    /** What is heard of those that receive this site's streams. */
+    /** The liveness of the receivers of this site's streams. */
     ReceiverLiveness receivers() {
         return receivers;
     }
@@ -303,7 +303,7 @@ public final class SiteContexts {
         return snapshots;
     }
 
-    /** What the errors of every part are held to. */
+    /** The purged range of the log, with which the error handlers classify errors. */
     DeletedLog deletedLog() {
         return deletedLog;
     }

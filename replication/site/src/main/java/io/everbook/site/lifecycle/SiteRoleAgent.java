@@ -143,7 +143,7 @@ public final class SiteRoleAgent implements AutoCloseable {
     }
 
     private void run() {
-        final Sleeper idle = site.alarm.add(new ParkingSleeper(site.alarm, ThreadWaker.DUTIES, () -> 0));
+        final Sleeper idle = site.waker.add(new ParkingSleeper(site.waker, ThreadWaker.DUTIES, () -> 0));
         try {
             while (!site.isClosing()) {
                 final int workCount = step();
@@ -172,7 +172,7 @@ public final class SiteRoleAgent implements AutoCloseable {
             final Beacon before = protocol.beacon();
             protocol.poll(nowNs);
             if (protocol.beacon().isNewsAfter(before)) {
-                site.alarm.ring(null, ThreadWaker.COURIER);
+                site.waker.ring(null, ThreadWaker.REPLICATION);
             }
         }
         if (nowNs - statusNs >= STATUS_NS) {

@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.TreeSet;
 
 /**
- * Tells whether the other sites are reached through a tunnel, for nothing between sites is encrypted but by one.
+ * Checks that the other sites are reached through a tunnel, because sites do not encrypt their traffic themselves.
  */
 public final class TunnelCheck {
     private static final Path INTERFACES = Path.of("/sys/class/net");
@@ -41,12 +41,12 @@ public final class TunnelCheck {
     }
 
     /**
-     * Says it in one line; nothing where the sites are on one machine's loopback.
+     * Logs the result in one line, or nothing if the sites use loopback.
      *
-     * @param config   of this site.
-     * @param reporter told of the tunnel.
-     * @param warnings told of what is none.
-     * @throws EverbookException if this machine doesn't have the site's address.
+     * @param config of this site.
+     * @param reporter receives the name of the tunnel.
+     * @param warnings receives the warning if there is no tunnel.
+     * @throws EverbookException if this machine does not have the site's address.
      */
     public void run(final SiteConfig config, final SiteReporter reporter, final Log warnings) {
         final InetSocketAddress own = address(config.self());
@@ -102,7 +102,7 @@ public final class TunnelCheck {
         }
     }
 
-    /** Else the media driver would say that it can't assign an address, and not which or why. */
+    /** The media driver's own error would name neither the address nor the cause. */
     private static void requireOwn(final SiteConfig config, final InetAddress own) {
         try (DatagramChannel channel = DatagramChannel.open()) {
             channel.bind(new InetSocketAddress(own, 0));
@@ -115,7 +115,7 @@ public final class TunnelCheck {
         }
     }
 
-    /** The kernel chooses the way when a socket is connected; nothing is sent. */
+    /** The kernel chooses the route when a socket is connected; nothing is sent. */
     private static String interfaceTo(final InetSocketAddress peer) {
         try (DatagramChannel channel = DatagramChannel.open()) {
             channel.connect(peer);

@@ -22,9 +22,9 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
 /**
- * The orders of a {@link JitWarmUp}: a little of all that most orders do, alone and in bursts, since the compiler
- * leaves out what it hasn't seen and begins again when that comes. It rests between looks, which is the compiler's
- * time.
+ * Generates the orders of a {@link JitWarmUp}. It covers the common code paths, singly and in bursts, because the JIT
+ * omits branches that it has not seen and recompiles when they occur. It sleeps between polls to leave CPU time to the
+ * compiler. Not thread safe.
  */
 final class WarmUpOrders {
     private static final int TRADER = 2;
@@ -33,7 +33,7 @@ final class WarmUpOrders {
     private static final int ORDERS_A_DAY = 4_096;
     private static final int MIDDLE = 1_000;
     private static final long REST_NS = TimeUnit.MICROSECONDS.toNanos(100);
-    private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(10);
+    private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(10);
 
     private final SplittableRandom random = new SplittableRandom(1);
     private final SiteConfig site;
@@ -46,7 +46,7 @@ final class WarmUpOrders {
         this.secret = secret;
     }
 
-    /** Gives how many commands were answered. */
+    /** Returns the number of acknowledged commands. */
     long run(final long forNs) {
         try (ExchangeClient operator = connect(Genesis.OPERATOR_SESSION)) {
             submit(operator, new DefineSession().newSession(TRADER).participant(Genesis.OPERATOR_PARTICIPANT));
@@ -111,7 +111,7 @@ final class WarmUpOrders {
             if (client.poll() == 0) {
                 LockSupport.parkNanos(REST_NS);
             }
-            if (System.nanoTime() - startNs > PATIENCE_NS) {
+            if (System.nanoTime() - startNs > TIMEOUT_NS) {
                 throw new EverbookException("the warm-up exchange does not respond; its client is " + client.state());
             }
         }

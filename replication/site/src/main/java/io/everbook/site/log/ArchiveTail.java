@@ -25,11 +25,11 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Ends the recordings that a stop which nobody asked for left open, before the archive starts.
+ * Closes the recordings that a crash left open, before the archive starts.
  *
- * <p>Aeron 1.51.0 would do that itself, but judges a last fragment by its place in a read buffer, not in the file
- * ({@code Catalog.recoverStopOffset}). Behind a segment's first megabyte it takes a torn fragment for whole, and it
- * fails on a whole one that lies across the buffer's end.
+ * <p>Aeron 1.51.0 does this itself, but evaluates the last fragment by its offset in a read buffer instead of the file
+ * ({@code Catalog.recoverStopOffset}). After the first megabyte of a segment it accepts a torn fragment, and it fails
+ * on an intact fragment that crosses the end of the buffer.
  */
 public final class ArchiveTail {
     private static final Checksum CHECKSUM = Checksums.crc32c();
@@ -46,12 +46,12 @@ public final class ArchiveTail {
     }
 
     /**
-     * Starts an archive that records a checksum with every fragment and holds replays to it, and cuts off what it holds
-     * of a last fragment that isn't whole.
+     * Truncates a torn last fragment, and starts an archive that stores a checksum with every fragment and verifies it
+     * during replay.
      *
      * @param directory of the archive, which no other process uses.
-     * @param context   makes its settings.
-     * @param onCut     told before a fragment is cut off.
+     * @param context makes its settings.
+     * @param onCut called before a fragment is truncated.
      * @return the running archive.
      */
     public static Archive launch(final Path directory, final Supplier<Archive.Context> context, final Runnable onCut) {

@@ -13,18 +13,17 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Deletes the beginning of the log in this site's archive, in whole segments, below the oldest of the log's snapshots
- * that are kept, and the recordings of older snapshots. What is left of the log always begins at or below a snapshot
- * that is left, so that a start goes from the newest on, or from an older one if an operator has the newest passed
- * over.
+ * Purges whole segments of the log up to the oldest retained snapshot, and the recordings of older snapshots. The
+ * remaining log always starts at or before a retained snapshot, so a site can also start from an older snapshot if an
+ * operator invalidates the newest.
  *
- * <p>Entries of Aeron's recording log whose recording is gone stay as they are. Aeron 1.51.0 would make them invalid
- * if asked ({@code VALIDATE_RECORDING_LOG}), but takes an entry's place on the disk for its place in memory, and hits
- * terms instead where a site has caught up through an older snapshot: a leader without those tells others to cut off
- * what was committed ({@code TermHistoryTest}).
+ * <p>Entries in Aeron's recording log are left unchanged. Aeron 1.51.0 can invalidate them
+ * ({@code VALIDATE_RECORDING_LOG}), but confuses an entry's index on disk with its index in memory. On a site that has
+ * caught up past an older snapshot it invalidates terms instead, and a leader without those terms makes followers
+ * truncate committed entries ({@code TermHistoryTest}).
  *
- * <p>A site that was away for so long that its log ends below what is left here comes back by {@code site --seed-from}.
- * One thread, with an archive session of the owner's.
+ * <p>A site whose log ends before the purged position must be rebuilt with {@code site --seed-from}. Not thread safe;
+ * the owner supplies the archive session.
  */
 public final class LogPurge {
     private final SiteConfig config;
@@ -37,7 +36,7 @@ public final class LogPurge {
     }
 
     /**
-     * Deletes what may go.
+     * Purges the segments and snapshots that are no longer needed.
      *
      * @return the position that the log begins at from now on.
      */

@@ -14,8 +14,8 @@ import org.agrona.concurrent.status.CountersReader;
 import java.util.function.Function;
 
 /**
- * The recording of the log in this site's archive, which can be stopped: the consensus module then elects. It has a
- * session of its own with the archive. One thread.
+ * Controls the recording of the log through its own archive session. Stopping the recording makes the consensus module
+ * start an election. Not thread safe.
  */
 public final class LogRecording implements AutoCloseable {
     private static final String STREAM = String.valueOf(ConsensusModule.Configuration.logStreamId());
@@ -26,10 +26,10 @@ public final class LogRecording implements AutoCloseable {
     private int counter = CountersReader.NULL_COUNTER_ID;
 
     /**
-     * Connects to the archive, so that a switchover needn't. Where a busy machine doesn't let that answer in time, the
-     * first question connects: it is no reason for a site not to start.
+     * Connects to the archive in advance of a switchover. A timeout does not prevent the site from starting; the first
+     * use then connects.
      *
-     * @param aeron   the owner's client.
+     * @param aeron the owner's client.
      * @param context for this use alone.
      */
     public LogRecording(final Aeron aeron, final AeronArchive.Context context) {
@@ -42,7 +42,7 @@ public final class LogRecording implements AutoCloseable {
         }
     }
 
-    /** Stops it, if it runs; it may end at any moment by itself, and its counter with it. */
+    /** Stops the recording if it is active. It may also end by itself at any time, which frees its counter. */
     public void stop() {
         final int running = find();
         final long recordingId = running == CountersReader.NULL_COUNTER_ID
@@ -63,17 +63,15 @@ public final class LogRecording implements AutoCloseable {
     }
 
     /**
-     * Has the log's snapshots recorded that are due.
+     * Records the log snapshots that are due.
      *
-     * @return how many were.
+     * @return the number of snapshots recorded.
      */
     public int record(final LogSnapshots snapshots) {
         return ask(snapshots::record);
     }
 
-    /**
-     * What the archive holds of it, whether or not it is recorded now.
-     */
+    /** The extent of the log in the archive, whether or not it is being recorded. */
     public LogExtent extent() {
         return ask(LogExtent::of);
     }
@@ -100,7 +98,7 @@ public final class LogRecording implements AutoCloseable {
     /**
      * Up to where it is recorded.
      *
-     * @return the position, -1 if it isn't recorded now.
+     * @return the position, -1 if it is not recorded now.
      */
     public long position() {
         final CountersReader counters = aeron.countersReader();

@@ -10,17 +10,19 @@ import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Takes the log's snapshots beside the log, so that nobody waits for them (design rule 9).
+ * Takes log snapshots in the background, without pausing the log (design rule 9).
  *
- * <p>Aeron Cluster's own snapshots stop the ingress of all sites, from the leader's word until its service and its
- * consensus module have each had a recording made: 20 to 50 ms where a site has a machine to itself, hundreds where it
- * shares one. An operator may still ask for one. These begin with the first message whose time, which is the log's and
- * the same on every site, is past a multiple of the interval: the service notes what a member needs to begin there
- * ({@link LogState}), the follower writes the engine's state, the site's watch has both of Aeron's recordings made as
- * Aeron would ({@link LogStateRecorder}), and the consensus module's thread enters them in its recording log, from
- * which it starts the next time.
+ * <p>Aeron Cluster's own snapshots, which an operator can still request, suspend ingress until the leader's service and
+ * consensus module have both been recorded. A background snapshot starts at the first message whose log time has passed
+ * a multiple of the interval, and involves four threads:
+ * <ol>
+ * <li>The service captures the {@link LogState}.
+ * <li>The snapshot thread writes the engine's state.
+ * <li>The site's watch makes both of Aeron's recordings ({@link LogStateRecorder}).
+ * <li>The consensus module adds them to its recording log, for its next start.
+ * </ol>
  *
- * <p>What is under way when the site ends is lost, and the snapshot before it serves.
+ * <p>If the site stops before the last step, it restarts from the previous snapshot.
  */
 public final class LogSnapshots {
     private final long intervalNs;
@@ -44,9 +46,9 @@ public final class LogSnapshots {
     }
 
     /**
-     * Creates them; nothing is due before the log has begun.
+     * Creates the scheduler. No snapshot is due before the log has started.
      *
-     * @param rule    by which they are taken.
+     * @param rule by which they are taken.
      * @param cluster directory of the recording log.
      * @param journal directory of the journal.
      */
@@ -58,7 +60,7 @@ public final class LogSnapshots {
     }
 
     /**
-     * Tells whether a snapshot is to be taken now; true once, and not while one is under way. The service's thread.
+     * Returns true once when a snapshot is due and none is in progress. Called by the service's thread.
      *
      * @param timeNs of the log; the first is where this site begins, and never due.
      */
@@ -72,19 +74,19 @@ public final class LogSnapshots {
     }
 
     /**
-     * When the log has to come by for the next, if nothing else brings it. The service's thread.
+     * Returns when a timer must trigger the next snapshot if no message does. Called by the service's thread.
      *
      * @param lastWork sequence of the last record that is more than a site's report.
-     * @return by the log's time; Long.MAX_VALUE: the last one holds all that there is.
+     * @return the log time, or Long.MAX_VALUE if the last snapshot is up to date.
      */
     public long dueNs(final long lastWork) {
         return lastWork > sequence ? dueNs : Long.MAX_VALUE;
     }
 
     /**
-     * Has a snapshot made of what was noted. The service's thread.
+     * Submits the captured state for a snapshot. Called by the service's thread.
      *
-     * @param last  sequence that it holds.
+     * @param last sequence that it holds.
      * @param state of the log.
      */
     public void take(final long last, final LogState state) {
@@ -93,12 +95,12 @@ public final class LogSnapshots {
     }
 
     /**
-     * Makes the recordings of what is noted, once the engine's snapshot is there, and the journal on the
-     * disk up to it. A thread that nobody waits for.
+     * Records the captured state once the engine snapshot is complete and the journal is synced up to it. Called by a
+     * background thread.
      *
      * @param archive a session with this site's.
      * @return 1 if it was made, 0 if there is nothing to do.
-     * @throws RuntimeException if it can't be; it may be tried again, or {@link #pass() passed over}.
+     * @throws RuntimeException if it fails; the caller may retry or {@link #pass() skip} the snapshot.
      */
     int record(final AeronArchive archive) {
         final LogState state = noted;
@@ -113,16 +115,12 @@ public final class LogSnapshots {
         return 1;
     }
 
-    /**
-     * Gives up what is noted. The thread of {@link #record}.
-     */
+    /** Discards the captured state. Called by the thread that calls {@link #record}. */
     public void pass() {
         noted = null;
     }
 
-    /**
-     * Enters what is recorded. The consensus module's thread, between two elections.
-     */
+    /** Adds the recordings to the recording log. Called by the consensus module's thread, outside elections. */
     public void enter(final ConsensusModule.Context context) {
         final Recorded snapshot = recorded;
         if (snapshot != null) {

@@ -6,13 +6,13 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * What a member of the cluster needs to begin at a position of its log, and not at the log's beginning. All of it
- * follows from the log below: the service, which reads the log too, knows as much of it as the consensus module does.
+ * The state that a member needs to start from a position in the log. It is fully determined by the log before that
+ * position, so the service can capture it without the consensus module.
  *
- * @param position of the log: all below is committed, and applied by the service.
- * @param timeNs   of the log's newest message.
- * @param sessions open there.
- * @param service  what the service begins with, once the engine's snapshot is finished.
+ * @param position the log position, up to which everything is committed and applied.
+ * @param timeNs of the log's newest message.
+ * @param sessions the sessions open at that position.
+ * @param service the service's state, available when the engine snapshot is complete.
  */
 public record LogState(
     long position, long timeNs, List<ClientSession> sessions, CompletableFuture<ServiceSnapshot> service) {

@@ -28,12 +28,12 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
- * Makes the two recordings that Aeron Cluster starts a member from: the service's, and the consensus module's. They
- * hold what {@code ServiceSnapshotTaker} and {@code ConsensusModuleSnapshotTaker} of 1.51.0 write, in the same codecs.
+ * Writes the two snapshot recordings from which Aeron Cluster starts a member. They have the same content and codecs as
+ * those of {@code ServiceSnapshotTaker} and {@code ConsensusModuleSnapshotTaker} in 1.51.0.
  *
- * <p>The consensus module's timers are left out: the service sets its own again with the new term that follows every
- * start ({@code DueTimer}). Messages of the service's own, which it would have to keep, there are none (design rule 3).
- * That a session was opened under some correlation id is forgotten; only the answer to its opening carries it.
+ * <p>Timers are omitted, because the service sets its timer again in the term that follows each start
+ * ({@code DueTimer}). There are no pending service messages (design rule 3). A session's correlation id is omitted,
+ * because only the response to its logon uses it. Not thread safe.
  */
 public final class LogStateRecorder {
     /** The application version in Aeron's snapshots: Aeron's default. */
@@ -49,11 +49,11 @@ public final class LogStateRecorder {
     private final long term;
 
     /**
-     * Prepares it.
+     * Creates a recorder.
      *
      * @param archive to have it recorded by.
-     * @param state   to record, with its service's snapshot done.
-     * @param term    of its position.
+     * @param state to record, with its service's snapshot done.
+     * @param term of its position.
      */
     LogStateRecorder(final AeronArchive archive, final LogState state, final long term) {
         this.archive = archive;
@@ -63,7 +63,7 @@ public final class LogStateRecorder {
     }
 
     /**
-     * Makes the service's.
+     * Records the service's snapshot.
      *
      * @return the recording's id.
      */
@@ -73,7 +73,7 @@ public final class LogStateRecorder {
     }
 
     /**
-     * Makes the consensus module's.
+     * Records the consensus module's snapshot.
      *
      * @return the recording's id.
      */

@@ -15,12 +15,12 @@ import java.util.stream.IntStream;
 import java.util.zip.CRC32C;
 
 /**
- * The end of the last segment of a recording.
+ * Finds the end of the intact data in the last segment of a recording.
  *
- * <p>A last fragment is torn if it reaches into a page that holds only zeros, and its checksum says that those are not
- * the message's own, as the zeros at the end of a cancel by order id are. A killed process leaves it where it died in a
- * write, which the kernel ends between two pages; it has acknowledged nothing of it. A machine that went down may have
- * lost the page after the fragment was acknowledged. Other damage is left for the replay to report.
+ * <p>The last fragment is torn if it extends into a page of zeros and its checksum is wrong. The checksum is needed
+ * because some messages, such as a cancel by order id, end in zeros. A process that is killed during a write leaves
+ * such a fragment, but has not acknowledged it. After a machine failure, the lost page may belong to an acknowledged
+ * fragment. The replay reports any other damage.
  */
 final class SegmentTail {
     private static final int PAGE = 4096;
@@ -43,7 +43,7 @@ final class SegmentTail {
         }
     }
 
-    /** Where the whole fragments end, of which the first begins at an offset; a torn one is told and cut off. */
+    /** Returns the end of the intact fragments from an offset. A torn fragment is reported and truncated. */
     static int end(final Path segment, final int first, final Runnable onCut) throws IOException {
         try (RandomAccessFile file = new RandomAccessFile(segment.toFile(), "rw")) {
             final MappedByteBuffer mapped = file.getChannel().map(FileChannel.MapMode.READ_ONLY, 0, file.length());

@@ -14,33 +14,31 @@ import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * The small record that the log's snapshot holds; the engine's state is in a file beside it (design rule 9).
+ * The service's record in a log snapshot. The engine's state is in a separate file (design rule 9).
  *
- * @param sequence       of the last record it covers.
- * @param chain          that record's checksum.
- * @param epoch          of that moment.
- * @param logPosition    of the newest log message it covers.
+ * @param sequence of the last record it covers.
+ * @param chain that record's checksum.
+ * @param epoch of that moment.
+ * @param logPosition of the newest log message it covers.
  * @param engineSequence of the newest engine snapshot that was finished then, which names its file; 0: none.
- * @param engineHash     of the state it holds.
+ * @param engineHash of the state it holds.
  * @param nextConnection above every connection that was opened until then.
  */
 public record ServiceSnapshot(
     long sequence, long chain, long epoch, long logPosition, long engineSequence, long engineHash,
     long nextConnection) {
-    /** In place of one: wherever the journal ends. */
+    /** A placeholder that stands for the end of the journal. */
     public static final ServiceSnapshot END = at(-1, 0);
 
     private static final int MAX_ATTEMPTS = 10_000;
     private static final int LENGTH = MessageHeaderEncoder.ENCODED_LENGTH + ServiceSnapshotEncoder.BLOCK_LENGTH;
 
-    /** In place of one, for a log that begins behind a record. */
+    /** Returns a placeholder for a log that starts after the given record. */
     public static ServiceSnapshot at(final long sequence, final long chain) {
         return new ServiceSnapshot(sequence, chain, 0, 0, -1, 0, 1);
     }
 
-    /**
-     * The same, where another snapshot of the engine is the newest.
-     */
+    /** Returns a copy that refers to another engine snapshot. */
     public ServiceSnapshot naming(final Finished engine) {
         return new ServiceSnapshot(
             sequence, chain, epoch, logPosition, engine.sequence(), engine.fullHash(), nextConnection);

@@ -17,7 +17,7 @@ import java.util.concurrent.locks.LockSupport;
 
 /** Starts the thread of a site's {@link ReplicationAgent}. */
 public final class Beacons {
-    /** A standby's lag grows by half of this. In return, the service never has to wake the courier. */
+    /** A standby's lag grows by half of this. In return, the service never has to wake the replication thread. */
     private static final long FEED_NS = TimeUnit.MICROSECONDS.toNanos(700);
 
     private Beacons() {
@@ -26,20 +26,21 @@ public final class Beacons {
     /** Sends the state machine's beacons and receives those of the other sites until the result is closed. */
     public static AutoCloseable start(final SiteResources site, final SiteProtocol protocol, final Peers peers) {
         final SiteConfig config = site.config;
-        final ReplicationAgent courier =
+        final ReplicationAgent replication =
             new ReplicationAgent(InquiryClient.connectUnattended(config, "courier", site.halt),
             config.self().consensus(), config.known(), site.directory.journal(), config.standbys().catchUp(),
             config.clusterSecret().stamp(), peers, protocol, () -> site.state.read().sequence());
-        final AgentRunner runner = new AgentRunner(idling(site.alarm, courier), site.errors("courier"), null, courier);
+        final AgentRunner runner =
+            new AgentRunner(idling(site.waker, replication), site.errors("courier"), null, replication);
         AgentRunner.startOnThread(runner, new PartThreads(() -> site.partEnded("courier")));
         return runner;
     }
 
-    private static IdleStrategy idling(final ThreadWaker waker, final ReplicationAgent courier) {
-        return waker.add(new Sleeper(waker, ThreadWaker.COURIER) {
+    private static IdleStrategy idling(final ThreadWaker waker, final ReplicationAgent replication) {
+        return waker.add(new Sleeper(waker, ThreadWaker.REPLICATION) {
             @Override
             public void sleep(final long ns) {
-                LockSupport.parkNanos(courier.isFeeding() ? FEED_NS : ns);
+                LockSupport.parkNanos(replication.isFeeding() ? FEED_NS : ns);
             }
 
             @Override

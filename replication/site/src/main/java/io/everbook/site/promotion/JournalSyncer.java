@@ -11,8 +11,8 @@ import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
 
 /**
- * Forces the journal to the disk beside its writer. The log of a new generation lacks the records before it, so its
- * members force them while clients wait: that should be few. The thread of {@code SiteRoleAgent}.
+ * Syncs the journal in the background. A new generation's log does not contain the earlier records, so its members must
+ * sync them while clients wait. Syncing ahead keeps that wait short. Called by the protocol thread.
  */
 final class JournalSyncer {
     private static final Log LOGGER = Log.of(JournalSyncer.class);
@@ -42,7 +42,7 @@ final class JournalSyncer {
         }
     }
 
-    /** Up to which sequence; any thread. */
+    /** The last synced sequence. Thread safe. */
     long forced() {
         return forced;
     }

@@ -21,11 +21,11 @@ import java.nio.file.Files;
 import java.util.List;
 
 /**
- * A standby's records: decides each command that is fed to it, holds the result to the source's checksum, and keeps
- * snapshots and keys as a member does. One thread.
+ * Applies a feed on a standby. It runs each command through the engine, compares the record's checksum with the
+ * source's, and maintains snapshots and keys as a member does. Used by the protocol thread.
  */
 final class StandbyReplica implements StandbyFeedReceiver.Sink {
-    private final SiteResources ground;
+    private final SiteResources resources;
     private final SiteState state;
     private final LogSnapshots snapshots;
     private final long limit;
@@ -36,12 +36,13 @@ final class StandbyReplica implements StandbyFeedReceiver.Sink {
     private long logPosition;
     private long accessChanges = -1;
 
-    /** Takes nothing beyond a sequence: from there on a member has the log. */
-    StandbyReplica(final SiteResources ground, final long limit) {
-        this.ground = ground;
+    /** Accepts no record after the limit, from which a member uses the log. */
+    StandbyReplica(final SiteResources resources, final long limit) {
+        this.resources = resources;
         this.limit = limit;
-        state = ground.state;
-        snapshots = new LogSnapshots(ground.config.snapshots(), ground.directory.cluster(), ground.directory.journal());
+        state = resources.state;
+        snapshots = new LogSnapshots(
+            resources.config.snapshots(), resources.directory.cluster(), resources.directory.journal());
         open();
         if (records.sequence() == 0) {
             state.keyring(Keyring.UNKNOWN);
@@ -79,19 +80,19 @@ final class StandbyReplica implements StandbyFeedReceiver.Sink {
         return true;
     }
 
-    /** Aeron goes on behind a handler that throws, so that what a record threw is thrown here (design rule 4). */
+    /** Aeron continues after a handler throws, so a record's exception is rethrown here (design rule 4). */
     void rethrow() {
         if (failure != null) {
             LangUtil.rethrowUnchecked(failure);
         }
     }
 
-    /** After records that came together. */
+    /** Call it after each batch of records. */
     void applied() {
         outlook.tell(logPosition);
     }
 
-    /** For when it holds what the others do: on the way there, revoked keys would come back. */
+    /** Call it only when the standby has caught up. Before that, it would reinstate revoked keys. */
     void tellKeys() {
         if (accessChanges != records.engine().accessChanges() && records.sequence() > 0) {
             accessChanges = records.engine().accessChanges();
@@ -99,11 +100,11 @@ final class StandbyReplica implements StandbyFeedReceiver.Sink {
         }
     }
 
-    /** Begins an empty journal behind the newest snapshot of a site that has deleted its first records. */
+    /** Starts an empty journal after the newest snapshot of a site that has deleted its first records. */
     void beginBehind(final SiteMember peer) {
         records.close();
-        try (JournalWriter journal = SiteRecords.journal(ground.config, ground.directory, ground.parts)) {
-            new MissingRecords(ground.config, List.of(peer), journal, ground.directory.snapshots()).begin();
+        try (JournalWriter journal = SiteRecords.journal(resources.config, resources.directory, resources.parts)) {
+            new MissingRecords(resources.config, List.of(peer), journal, resources.directory.snapshots()).begin();
         }
         open();
     }
@@ -111,19 +112,19 @@ final class StandbyReplica implements StandbyFeedReceiver.Sink {
     /** The source may have been the wrong one: a record that agrees after the next start clears this site. */
     private void compare(final long checksum) throws IOException {
         if (records.chain() != checksum) {
-            SyncedFile.write(ground.directory.differs(), records.sequence() + "\n");
+            SyncedFile.write(resources.directory.differs(), records.sequence() + "\n");
             throw new EverbookException(Category.FATAL, "this standby has diverged from its source at sequence "
                 + records.sequence() + ". Keep its directory as evidence, find the difference with ./everbook journal"
                 + " diff, and restart the standby with an empty directory");
         }
         if (!hasAgreed) {
             hasAgreed = true;
-            Files.deleteIfExists(ground.directory.differs());
+            Files.deleteIfExists(resources.directory.differs());
         }
     }
 
     private void open() {
-        records = ground.records();
+        records = resources.records();
         outlook = new SiteStateUpdater(records, state);
         outlook.tell(logPosition);
     }

@@ -8,7 +8,7 @@ import io.everbook.client.history.Lineage;
  * @param role   as a status reports it.
  * @param hops   0 if it has caught up with a leader, n if its source has n - 1, {@link #NONE} if no new records come.
  * @param leader the leader that it follows or hears itself, or {@link #NONE}.
- * @param called the sites that it asks to keep their journals synced for a planned move.
+ * @param called the sites that it asks to keep their journals synced for a planned migration.
  */
 public record Beacon(
     int site, History history, SiteIds.Version list, long agreement, Position position, int role, int hops, int leader,

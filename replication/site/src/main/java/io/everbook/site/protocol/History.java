@@ -39,7 +39,7 @@ public record History(Generation generation, Lineage lineage) {
         return generation.number();
     }
 
-    /** Whether this generation follows directly from the other by a planned move. */
+    /** Whether this generation follows directly from the other by a planned migration. */
     public boolean isMoveFrom(final History before) {
         return generation.isMoveFrom(before.generation)
             && before.lineage.relationTo(lineage) == Lineage.Relation.OLDER;

@@ -2,12 +2,15 @@ package io.everbook.site.protocol;
 
 import java.util.concurrent.TimeUnit;
 
-/** Keeps a journal synced where a generation may begin from it: always on a standby, and on any site during a move. */
+/**
+ * Schedules syncs of a journal from which a generation may start: always on a standby, and on any site during a planned
+ * migration.
+ */
 final class JournalSyncSchedule {
     private static final long STANDBY_NS = TimeUnit.SECONDS.toNanos(1);
     /** Members do not sync otherwise, because their writer would have to fault its prepared pages in again. */
     private static final long MOVE_NS = TimeUnit.MILLISECONDS.toNanos(100);
-    /** The new members may need the same disks and processors first. */
+    /** The new members may need the same disks and CPUs first. */
     private static final long AFTER_A_MOVE_NS = TimeUnit.SECONDS.toNanos(5);
 
     private final SiteView view;

@@ -141,7 +141,7 @@ public record Ports(LongSupplier wallClock, Disk disk, Journal journal, Log log,
         /** The description of a fork, or an empty string when it has ended. */
         void onFork(String description);
 
-        /** How a site that copies records stands. {@code furthest} is the peer with the most records, or null. */
+        /** The progress of a site that copies records. {@code furthest} is the peer with the most records, or null. */
         void onCopying(int source, Beacon furthest, boolean isCaughtUp, String notReady);
     }
 }

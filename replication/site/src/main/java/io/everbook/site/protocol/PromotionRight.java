@@ -8,8 +8,9 @@ import io.everbook.site.generation.PromotionBlocker;
 import java.util.List;
 
 /**
- * Decides whether this site may be promoted. The log names the standby with the right. A site that passes the right on
- * renounces it on its disk first, because it may never see the record that names the next one.
+ * Decides whether this site may be promoted. The log names the standby that holds the promotion right. A site that
+ * transfers the promotion right first renounces it on disk, because it may never see the record that names the next
+ * holder.
  */
 final class PromotionRight {
     private static final String FILE = "renounced";
@@ -46,7 +47,7 @@ final class PromotionRight {
         view.ports.disk().write(FILE, renounced);
     }
 
-    /** A leader gives the right to the first standby that answers, unless a listed site has it. */
+    /** A leader gives the promotion right to the first standby that responds, unless a listed site holds it. */
     void nameHeir() {
         final GenerationState.Heir heir = view.shared.heir();
         if (view.ownLeader == view.self && heir.isInForce() && !view.shared.isEnding()

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  * give the same outputs. One thread polls it; any thread may read {@link #beacon} and call {@link #contacts}.
  */
 public final class SiteProtocol {
-    /** A site that has just started takes no request until it has heard the others. */
+    /** A site that has just started accepts no request until the other sites' beacons could arrive. */
     private static final long LISTEN_NS = TimeUnit.SECONDS.toNanos(2);
     /** How long a leader, or the founder's presence in the previous generation, counts as recent. */
     private static final long RECENT_NS = TimeUnit.SECONDS.toNanos(5);
@@ -84,7 +84,7 @@ public final class SiteProtocol {
             return this == CATCHING_UP || this == ABSTAINING || this == STANDBY;
         }
 
-        /** Whether the site serves nobody. */
+        /** Whether the site has stopped serving clients. */
         public boolean isFinal() {
             return this == SUPERSEDED || this == REMOVED;
         }

@@ -10,7 +10,7 @@ import java.util.concurrent.TimeUnit;
  * else a standby. If none of them receives new records, it chooses the one that holds the most.
  */
 final class Sources {
-    /** Standbys that follow each other in a circle count up to this, and then find that they follow nobody. */
+    /** Standbys that follow each other in a cycle count up to this limit, and then find that they have no source. */
     private static final int HOPS_MAX = 8;
     /** A change costs two round trips without records, and a busy machine seems this much farther away. */
     private static final long MARGIN_NS = TimeUnit.MILLISECONDS.toNanos(20);

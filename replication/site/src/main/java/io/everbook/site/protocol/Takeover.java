@@ -19,7 +19,7 @@ import java.util.stream.LongStream;
 import static io.everbook.site.protocol.Procedure.require;
 
 /**
- * The procedures by which this site begins a generation. In a planned move the members hand over through their log.
+ * The procedures by which this site begins a generation. In a planned migration the members hand over in their log.
  * A promotion, a recovery and the resolution of a fork all continue from the longest journal that can be reached.
  */
 final class Takeover {
@@ -50,7 +50,7 @@ final class Takeover {
         number = Epoch.generationAfter(before, view.self);
     }
 
-    /** The right is checked again after copying, because the copied records may have passed it on. */
+    /** The promotion right is checked again after copying, because the copied records may have transferred it. */
     Procedure promotion() {
         if (request.isForced() && site.histories.isForked() && view.anyLeader != Beacon.NONE) {
             return resolutionWhileServing();

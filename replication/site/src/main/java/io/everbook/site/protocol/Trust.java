@@ -2,7 +2,7 @@ package io.everbook.site.protocol;
 
 /** Whether a site still has all its votes and log entries, from best to worst. Beacons carry the ordinal. */
 public enum Trust {
-    /** It has. */
+    /** The site has all its votes and log entries. */
     INTACT,
     /** A power cut may have taken the end of its log. It does know its generation. */
     POWER_CUT,

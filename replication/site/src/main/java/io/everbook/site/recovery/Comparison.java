@@ -14,8 +14,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Holds a site's configuration against what another site tells of its own, each key by its kind: rolling ones may
- * differ, those that change by the log may not.
+ * Compares this site's configuration with the one that a peer reports. Settings that change in a rolling restart may
+ * differ, and settings that change through the log may not.
  */
 public final class Comparison {
     private static final String SECRET = "cluster.secret";
@@ -25,9 +25,9 @@ public final class Comparison {
     private static final String INTERVAL = "timers.heartbeatInterval";
     private static final Pattern ROLLING =
         Pattern.compile("timers\\..*|durability|divergence\\.interval|log\\.termLength|auth.*|cluster\\.secret.*");
-    /** A leader whose heartbeats come less often than a third of a timeout is voted out for nothing. */
+    /** With fewer heartbeats per timeout, a healthy leader would be voted out. */
     private static final int HEARTBEATS_A_TIMEOUT = 3;
-    /** Builds that know this logic version let rolling keys differ; older ones refuse to start beside such a site. */
+    /** Builds from this logic version on allow rolling settings to differ. Older builds refuse to start. */
     private static final int ROLLS_SINCE = 6;
 
     private final Map<String, String> here;
@@ -51,7 +51,7 @@ public final class Comparison {
             .map(key -> new Difference(key, here.get(key), other.name(), there.get(key), refusal(key))).toList();
     }
 
-    /** Strangers aren't told of secrets. Once a list has replaced the first members, files needn't name them. */
+    /** Only sites receive the fingerprints of secrets. The initial members are ignored once a list replaces them. */
     private boolean isCompared(final String key) {
         if (Agreement.isSecret(key)) {
             return there.containsKey(SECRET);

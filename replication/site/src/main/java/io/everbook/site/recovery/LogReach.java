@@ -7,10 +7,9 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
- * Whether this site can catch up with the one that leads: only while its own log reaches the other's beginning, below
- * which the other deleted it. A site that runs, but was cut off until it can't, would ask for what is gone again and
- * again, which costs the leader an error each time, and an election if it asks while there is one. So it ends and says
- * how it comes back. One thread.
+ * Checks that this site can still catch up, which requires that the leader has not purged the log beyond this site's
+ * end. Otherwise the site would request purged data repeatedly, causing errors at the leader and disrupting elections.
+ * It therefore stops with instructions for reseeding. Not thread safe.
  */
 public final class LogReach {
     private final LongSupplier began;
@@ -19,11 +18,11 @@ public final class LogReach {
     private long end;
 
     /**
-     * Creates it.
+     * Creates the check.
      *
-     * @param began    where this site's log ended when it started.
-     * @param position up to where the log is being recorded, -1 while it isn't; cheap.
-     * @param recorded what the archive holds of it; asked only where the others don't suffice.
+     * @param began where this site's log ended when it started.
+     * @param position up to where the log is being recorded, -1 while it is not; cheap.
+     * @param recorded what the archive holds of it; asked only where the others do not suffice.
      */
     public LogReach(final LongSupplier began, final LongSupplier position, final Supplier<LogExtent> recorded) {
         this.began = began;
@@ -32,11 +31,11 @@ public final class LogReach {
     }
 
     /**
-     * Takes what the leader says.
+     * Checks this site's log against the start of the leader's log.
      *
-     * @param start    of the leader's log.
-     * @param caughtUp whether this site has caught up since it started. Until then its log may be one that began anew
-     *                 at the leader's beginning, behind what the site never saw.
+     * @param start of the leader's log.
+     * @param caughtUp whether this site has caught up since it started. Until then its recording may have restarted at
+     *     the leader's start position, after entries that it never received.
      * @throws AgentTerminationException if this site's log ends before.
      */
     public void onLeader(final long start, final boolean caughtUp) {

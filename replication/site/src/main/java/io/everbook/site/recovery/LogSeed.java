@@ -18,13 +18,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Brings an empty site what of the log its peers still have: the newest snapshot and the log from where the peer's
- * begins, as far as it is committed, into this site's archive, and a recording log that names them. From there the site
- * starts as one that was away; its journal is filled from the peers' ({@link MissingRecords}). The recording log gets
- * its name last, so that a kill leaves an empty site.
+ * Copies a peer's newest log snapshot and its remaining committed log into an empty site's archive, and writes a
+ * matching recording log. The site then starts like a returning member, and {@link MissingRecords} fills its journal.
+ * The recording log is renamed into place last, so a crash leaves an empty site. Not thread safe.
  */
 public final class LogSeed {
-    private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(10);
+    private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(10);
     private static final long LOOK_NS = TimeUnit.MILLISECONDS.toNanos(100);
     private static final int SERVICES = 1;
 
@@ -37,10 +36,10 @@ public final class LogSeed {
     private boolean ended;
 
     /**
-     * Creates it.
+     * Prepares the copy.
      *
-     * @param config  of the site.
-     * @param peer    to copy from.
+     * @param config of the site.
+     * @param peer to copy from.
      * @param context of this site's archive, for this use alone.
      */
     public LogSeed(final SiteConfig config, final SiteMember peer, final AeronArchive.Context context) {
@@ -52,7 +51,7 @@ public final class LogSeed {
     }
 
     /**
-     * Copies.
+     * Copies the snapshot and the log.
      *
      * @param toPosition of the log, committed, at or above the peer's newest snapshot.
      */
@@ -103,7 +102,7 @@ public final class LogSeed {
         }
     }
 
-    /** Zeros that a power cut left among the entries are none, see {@code RecordingLogTail}. */
+    /** Zeros left by a power failure are not entries; see {@code RecordingLogTail}. */
     private static boolean isTerm(final RecordingLog.Entry entry) {
         return entry.isValid && entry.type == RecordingLog.ENTRY_TYPE_TERM && entry.timestamp > 0;
     }
@@ -149,14 +148,14 @@ public final class LogSeed {
 
     private void awaitEnd() {
         long reached = 0;
-        long deadlineNs = System.nanoTime() + PATIENCE_NS;
+        long deadlineNs = System.nanoTime() + TIMEOUT_NS;
         while (!ended || !stopped) {
             LockSupport.parkNanos(LOOK_NS);
             archive.pollForRecordingSignals();
             final long now = replicated < 0 || stopped ? reached : archive.getRecordingPosition(replicated);
             if (now != reached) {
                 reached = now;
-                deadlineNs = System.nanoTime() + PATIENCE_NS;
+                deadlineNs = System.nanoTime() + TIMEOUT_NS;
             } else if (System.nanoTime() - deadlineNs > 0) {
                 throw new EverbookException("cannot seed from " + peer.name() + ": its archive stopped sending");
             }

@@ -12,11 +12,11 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * Fills a journal that ends before the log's snapshot, from the peers' journals (design rule 10): a record is taken
- * only if its checksum follows from the one before, and the last must have the snapshot's chain. Nothing is dropped.
+ * Completes a journal that ends before the log snapshot with records from peers (design rule 10). Each record's
+ * checksum must follow from its predecessor, and the last must equal the snapshot's chain. No record is discarded.
  *
- * <p>Where the peers have deleted the first records of all, a journal without any begins behind a snapshot of their
- * engine.
+ * <p>If the peers have deleted their first records, an empty journal starts after one of their engine snapshots. Not
+ * thread safe.
  */
 public final class MissingRecords {
     private static final Log LOGGER = Log.of(MissingRecords.class);
@@ -61,7 +61,7 @@ public final class MissingRecords {
             + snapshot.sequence() + " were copied from other sites");
     }
 
-    /** Begins an empty journal behind the newest snapshot of the first peer, with the record that follows. */
+    /** Starts an empty journal with the record after the first peer's newest snapshot. */
     public void begin() {
         if (beginAfterSnapshot(peers.get(0), Long.MAX_VALUE)) {
             try (PeerCopy from = new PeerCopy(config, peers.get(0))) {

@@ -35,14 +35,14 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
- * Asks another site for what this one needs to come back, and waits for it: for sites that don't run yet. One thread;
- * needs the site's media driver.
+ * Fetches recovery data from another site with blocking calls, before this site is in service. It needs the site's
+ * media driver. Not thread safe.
  */
 final class PeerCopy implements AutoCloseable {
     private static final int RESPONSE_STREAM = 24;
     private static final int FRAGMENT_LIMIT = 16;
     private static final MessageShape PART = MessageShape.of(SiteCopyPartDecoder.class);
-    private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(5);
+    private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(5);
 
     private final MessageHeaderDecoder messageHeader = new MessageHeaderDecoder();
     private final SiteCopyPartDecoder part = new SiteCopyPartDecoder();
@@ -68,8 +68,8 @@ final class PeerCopy implements AutoCloseable {
      * Appends the records that the peer has beyond the journal's last, each only where its checksum follows.
      *
      * @param journal    to append to.
-     * @param toSequence of the last wanted; fewer come where the peer has fewer, or doesn't answer.
-     * @throws EverbookException if one doesn't follow.
+     * @param toSequence of the last wanted; fewer come where the peer has fewer, or does not answer.
+     * @throws EverbookException if one does not follow.
      */
     void records(final JournalWriter journal, final long toSequence) {
         long from;
@@ -82,7 +82,7 @@ final class PeerCopy implements AutoCloseable {
     /**
      * The peer's recording log.
      *
-     * @return the file's bytes; null if it doesn't answer.
+     * @return the file's bytes; null if it does not answer.
      */
     byte[] recordingLog() {
         final ExpandableArrayBuffer bytes = new ExpandableArrayBuffer();
@@ -101,7 +101,7 @@ final class PeerCopy implements AutoCloseable {
      *
      * @param directory   to put it into, under a name that the next start deletes.
      * @param maxSequence the highest sequence wanted.
-     * @return the file, whose content is not verified yet; null if the peer has none, or doesn't answer.
+     * @return the file, whose content is not verified yet; null if the peer has none, or does not answer.
      */
     static Path snapshot(
         final SiteConfig config, final SiteMember peer, final Path directory, final long maxSequence,
@@ -124,7 +124,7 @@ final class PeerCopy implements AutoCloseable {
         return download.file();
     }
 
-    /** An answer has its time: what is missing then is asked for again. */
+    /** Each response has a deadline, after which the remainder is requested again. */
     private boolean fill(final SnapshotDownload download) {
         boolean whole = false;
         long from = -1;
@@ -147,14 +147,14 @@ final class PeerCopy implements AutoCloseable {
         return await(() -> send(fromSequence, toSequence)) && await(() -> last);
     }
 
-    /** Waits as long as something comes. */
+    /** Waits for as long as data keeps arriving. */
     private boolean await(final BooleanSupplier condition) {
-        long deadlineNs = System.nanoTime() + PATIENCE_NS;
+        long deadlineNs = System.nanoTime() + TIMEOUT_NS;
         while (!condition.getAsBoolean()) {
             aeron.conductorAgentInvoker().invoke();
             final int fragments = subscription.poll(assembler, FRAGMENT_LIMIT);
             final long nowNs = System.nanoTime();
-            deadlineNs = fragments > 0 ? nowNs + PATIENCE_NS : deadlineNs;
+            deadlineNs = fragments > 0 ? nowNs + TIMEOUT_NS : deadlineNs;
             if (nowNs - deadlineNs > 0) {
                 return false;
             }

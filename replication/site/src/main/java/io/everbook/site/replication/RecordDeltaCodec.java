@@ -10,13 +10,13 @@ import org.agrona.concurrent.UnsafeBuffer;
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
 /**
- * The records of one message of a feed, each as it differs from the one before: links between providers are paid for by
- * the byte, and carry a packet at the same cost however full it is.
+ * Delta-encodes the records in one feed message, because traffic between providers is charged by the byte and each
+ * packet also has a fixed cost.
  *
- * <p>A record is the int16 length of its command, then words of 64 bits: time, log position, connection, checksum, and
- * the command, filled up with zeros to a pair of words. Each word is XORed with the last one at its place in this
- * message, and loses its high bytes that are zero then. A byte before each pair says how many are left, of the first
- * in its low half. Little-endian. One thread.
+ * <p>A record is the int16 length of its command followed by 64-bit words: time, log position, connection, checksum,
+ * and the command padded with zeros to a pair of words. Each word is XORed with the previous word at the same index in
+ * this message, and its high zero bytes are dropped. A byte before each pair holds the two remaining lengths, the first
+ * in its low four bits. All values are little-endian. Not thread safe.
  */
 final class RecordDeltaCodec {
     private static final int HEAD = 4 * Long.BYTES;
@@ -32,13 +32,13 @@ final class RecordDeltaCodec {
     private int used;
     private int commandLength;
 
-    /** A message begins. */
+    /** Resets the state for a new message. */
     void clear() {
         last.setMemory(0, used, (byte) 0);
         used = 0;
     }
 
-    /** Gives where it ends. */
+    /** Encodes a record and returns its end offset. */
     int put(final JournalRecord record, final MutableDirectBuffer to, final int offset) {
         final int end = extend(record.commandLength());
         next.putLong(end - PAIR, 0);
@@ -59,7 +59,7 @@ final class RecordDeltaCodec {
         return at;
     }
 
-    /** Reads a record, for {@link #give}; gives where it ends, or MALFORMED. */
+    /** Decodes a record for {@link #give}, and returns its end offset or MALFORMED. */
     int take(final DirectBuffer from, final int offset, final int limit) {
         final int length = from.getShort(offset, LITTLE_ENDIAN);
         if (length < 0 || length > RecordLayout.MAX_COMMAND_LENGTH) {

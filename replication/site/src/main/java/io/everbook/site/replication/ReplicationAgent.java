@@ -31,15 +31,15 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
- * Tells the other sites where this one stands, hears where they do, and feeds those that want it. It reads the journal
- * and nothing else of the site, on a thread of its own, so that no standby holds anybody up.
+ * Exchanges beacons with the other sites and serves journal feeds. It runs on its own thread and reads records from the
+ * journal, so a slow standby cannot delay trading.
  */
 public final class ReplicationAgent implements Agent {
     /** The stream of beacons, to a site's consensus port. */
     public static final int BEACONS = 26;
     /** The stream of feeds, to the same. */
     public static final int RECORDS = 27;
-    /** How many bytes of a feed may be under way: 25 MB a second where a round trip takes 80 ms. */
+    /** The maximum bytes of a feed in flight, which allows 25 MB/s at a round trip of 80 ms. */
     public static final int WINDOW = 1 << 21;
     /** Bounds each reader of the journal, so that a series of large records does not delay the beacons. */
     static final int JOURNAL_BYTES_A_TURN = 8 << 20;
@@ -53,7 +53,7 @@ public final class ReplicationAgent implements Agent {
 
     private final Refusals refusals = new Refusals("beacons and feeds", LOGGER::warn);
     private final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer();
-    private final List<Way> ways = new ArrayList<>();
+    private final List<Link> links = new ArrayList<>();
     private final FragmentHandler onFragment = this::onFragment;
     private final Aeron aeron;
     private final SiteListSource listing;
@@ -75,21 +75,21 @@ public final class ReplicationAgent implements Agent {
     private int feeds;
     private boolean hasStandbys;
 
-    /** The way to one other site. */
-    private final class Way {
+    /** The link to one other site. */
+    private final class Link {
         private final int site;
         private final String endpoint;
         private final ExclusivePublication beacons;
         private StandbyFeedSender feed;
 
-        Way(final int site, final String endpoint) {
+        Link(final int site, final String endpoint) {
             this.site = site;
             this.endpoint = endpoint;
             beacons = aeron.addExclusivePublication("aeron:udp?term-length=64k|endpoint=" + endpoint, BEACONS);
         }
     }
 
-    /** Takes for its own an Aeron client that has a thread, and hears beacons at an endpoint. */
+    /** Takes ownership of an Aeron client that has its own thread, and receives beacons at the endpoint. */
     public ReplicationAgent(
         final Aeron aeron,
         final String endpoint,
@@ -125,9 +125,9 @@ public final class ReplicationAgent implements Agent {
             workCount += subscription.poll(onFragment, FRAGMENT_LIMIT);
             workCount += nowNs - lookedNs >= LOOK_NS || protocol.beacon().isNewsAfter(told) ? look(nowNs) : 0;
             feeds = 0;
-            for (int i = 0; i < ways.size(); i++) {
-                workCount += feed(ways.get(i), nowNs);
-                feeds += ways.get(i).feed == null ? 0 : 1;
+            for (int i = 0; i < links.size(); i++) {
+                workCount += feed(links.get(i), nowNs);
+                feeds += links.get(i).feed == null ? 0 : 1;
             }
         } catch (final RuntimeException | InternalError ex) {
             marks.close();
@@ -150,7 +150,7 @@ public final class ReplicationAgent implements Agent {
             toldNs = nowNs;
             round++;
             relist(nowNs);
-            ways.forEach(way -> tell(way, nowNs));
+            links.forEach(link -> tell(link, nowNs));
         }
         // Before the first record the writer may still be making the journal.
         if (now.hops() == 0 && sequence > 0 && hasStandbys) {
@@ -163,46 +163,46 @@ public final class ReplicationAgent implements Agent {
         final List<Integer> listed = listing.current().ids();
         final Map<Integer, String> endpoints = new HashMap<>(listing.endpoints());
         endpoints.keySet().removeIf(site -> !protocol.contacts(site, listed.contains(site), nowNs));
-        for (final Way way : List.copyOf(ways)) {
-            if (!endpoints.remove(way.site, way.endpoint)) {
-                CloseHelper.quietCloseAll(way.feed, way.beacons);
-                ways.remove(way);
+        for (final Link link : List.copyOf(links)) {
+            if (!endpoints.remove(link.site, link.endpoint)) {
+                CloseHelper.quietCloseAll(link.feed, link.beacons);
+                links.remove(link);
             }
         }
-        endpoints.forEach((site, endpoint) -> ways.add(new Way(site, endpoint)));
+        endpoints.forEach((site, endpoint) -> links.add(new Link(site, endpoint)));
     }
 
-    private void tell(final Way way, final long nowNs) {
-        final Peers.Heard heard = peers.of(way.site);
+    private void tell(final Link link, final long nowNs) {
+        final Peers.Heard heard = peers.of(link.site);
         if (now.list().number() > 0 && (heard == null || nowNs - heard.atNs() > 2 * INTERVAL_NS)) {
-            send(way, listing.encode(buffer));
+            send(link, listing.encode(buffer));
         }
         final SiteBeaconEncoder beacon = BeaconCodec.encode(now, buffer)
             .sentNs(nowNs).echoNs(heard == null ? 0 : heard.sentNs() + nowNs - heard.atNs());
         marks.encode(beacon, heard == null ? Long.MAX_VALUE : heard.beacon().sequence(), round);
-        send(way, beacon.limit());
+        send(link, beacon.limit());
     }
 
-    private void send(final Way way, final int unstamped) {
+    private void send(final Link link, final int unstamped) {
         final int length = stamp.put(buffer, unstamped);
-        if (way.beacons.offer(buffer, 0, length) == Publication.ADMIN_ACTION) {
-            way.beacons.offer(buffer, 0, length);
+        if (link.beacons.offer(buffer, 0, length) == Publication.ADMIN_ACTION) {
+            link.beacons.offer(buffer, 0, length);
         }
     }
 
-    private int feed(final Way way, final long nowNs) {
-        final Peers.Heard heard = peers.of(way.site);
+    private int feed(final Link link, final long nowNs) {
+        final Peers.Heard heard = peers.of(link.site);
         final boolean isWanted = heard != null && nowNs - heard.atNs() < GONE_NS && now.feeds(heard.beacon());
-        if (way.feed != null && (!isWanted || way.feed.id() != heard.beacon().want().id())) {
-            way.feed.close();
-            way.feed = null;
+        if (link.feed != null && (!isWanted || link.feed.id() != heard.beacon().want().id())) {
+            link.feed.close();
+            link.feed = null;
         }
-        if (isWanted && way.feed == null) {
-            way.feed = new StandbyFeedSender(aeron, way.endpoint, journal, heard.beacon().want(), catchUp);
+        if (isWanted && link.feed == null) {
+            link.feed = new StandbyFeedSender(aeron, link.endpoint, journal, heard.beacon().want(), catchUp);
             fedNs = nowNs;
             return 1;
         }
-        final int sent = isWanted ? way.feed.doWork(sequence) : 0;
+        final int sent = isWanted ? link.feed.doWork(sequence) : 0;
         fedNs = sent > 0 ? nowNs : fedNs;
         return sent;
     }
@@ -234,7 +234,7 @@ public final class ReplicationAgent implements Agent {
 
     @Override
     public void onClose() {
-        ways.forEach(way -> CloseHelper.quietClose(way.feed));
+        links.forEach(link -> CloseHelper.quietClose(link.feed));
         CloseHelper.quietCloseAll(marks, aeron);
     }
 }

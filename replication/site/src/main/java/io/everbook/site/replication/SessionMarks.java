@@ -18,12 +18,12 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Reads a member's journal as it grows, and keeps each session's last command. Beacons tell them, so that a standby
- * that lags knows whose commands it lacks when it is promoted. The courier's thread.
+ * Follows a member's journal and tracks the last command of each session. Beacons carry these numbers, so that a
+ * lagging standby can report at its promotion which sessions have lost commands. Used by the replication thread.
  */
 final class SessionMarks implements AutoCloseable {
     private static final int RECORDS_A_TURN = 4_096;
-    /** With all else they fit into one packet. */
+    /** The number of sessions that fit into one beacon packet. */
     static final int TOLD_AT_ONCE = 20;
     private static final int LENGTH = 2 * Long.BYTES;
     private static final int COMMAND_NUMBER_OFFSET =
@@ -47,7 +47,7 @@ final class SessionMarks implements AutoCloseable {
         this.journal = journal;
     }
 
-    /** The first time, it begins behind a sequence. */
+    /** Reads new records. The first call starts after the given sequence. */
     void follow(final long sequence) {
         if (reader == null) {
             reader = JournalReader.open(journal);
@@ -78,7 +78,9 @@ final class SessionMarks implements AutoCloseable {
         mark.sequence = record.sequence();
     }
 
-    /** Tells those above a sequence; where they are too many, others with each round. */
+    /**
+     * Encodes the sessions with commands after a sequence. If there are too many, each round sends a different part.
+     */
     void encode(final SiteBeaconEncoder to, final long above, final long round) {
         int length = 0;
         for (int i = 0; i < marks.size() && length < told.capacity(); i++) {

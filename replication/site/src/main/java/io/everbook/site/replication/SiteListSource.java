@@ -6,7 +6,9 @@ import org.agrona.MutableDirectBuffer;
 
 import java.util.Map;
 
-/** The list of sites as the courier needs it. The list may change while the courier runs. */
+/**
+ * The replication agent's view of the list of sites, which can change while the agent runs.
+ */
 public interface SiteListSource {
     /** The list in force. */
     SiteIds current();
@@ -17,6 +19,6 @@ public interface SiteListSource {
     /** Writes the list as a message to the start of a buffer, and returns its length. */
     int encode(MutableDirectBuffer buffer);
 
-    /** Offers a list to the state machine. Returns false unless the bytes are a list signed by the sites' secret. */
+    /** Offers a list to the state machine. Returns false unless the bytes are a list signed by the cluster secret. */
     boolean hear(DirectBuffer buffer, int offset, int length);
 }

@@ -13,8 +13,8 @@ import org.agrona.concurrent.UnsafeBuffer;
 import java.security.SecureRandom;
 
 /**
- * Takes the records of the feed that a standby wants, each once and in order. A feed's id is chance, and known to the
- * two sites alone, so that nobody else can put records in. One thread.
+ * Receives a standby's feed and delivers each record once and in order. The feed's id is random and known only to the
+ * two sites, which keeps other senders from injecting records. Not thread safe.
  */
 public final class StandbyFeedReceiver implements FragmentHandler {
     private static final MessageShape SHAPE = MessageShape.of(FedRecordsDecoder.class);
@@ -37,12 +37,12 @@ public final class StandbyFeedReceiver implements FragmentHandler {
             long timeNs, long position, long connection, long checksum, DirectBuffer command, int offset, int length);
     }
 
-    /** Wants nothing yet. */
+    /** Creates a receiver without a feed. */
     public StandbyFeedReceiver(final Sink sink) {
         this.sink = sink;
     }
 
-    /** Wants another feed, or none, in place of the one before. */
+    /** Replaces the requested feed with a new one, or with none. */
     public Beacon.Want open(final int source, final long behind, final long chain) {
         want = source == Beacon.NONE ? Beacon.Want.NOTHING : new Beacon.Want(source, random.nextLong(), behind, chain);
         refusal = FeedRefusal.NONE;
@@ -50,7 +50,7 @@ public final class StandbyFeedReceiver implements FragmentHandler {
         return want;
     }
 
-    /** {@return NONE while the feed goes on} */
+    /** {@return why the feed has ended, or NONE while it continues} */
     public FeedRefusal refusal() {
         return refusal;
     }

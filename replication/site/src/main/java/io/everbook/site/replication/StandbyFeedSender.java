@@ -16,8 +16,8 @@ import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Sends one standby the journal as it grows, without the events: the standby computes them, and the checksum says
- * whether it got the same. A journal holds nothing that isn't committed. Never waits; the courier's thread.
+ * Streams the journal, which contains only committed records, to one standby. Events are omitted: the standby
+ * recomputes them and verifies the checksum. Used by the replication thread; it never blocks.
  */
 final class StandbyFeedSender implements AutoCloseable {
     static final int BLOCK_END = MessageHeaderEncoder.ENCODED_LENGTH + FedRecordsEncoder.BLOCK_LENGTH;
@@ -48,7 +48,7 @@ final class StandbyFeedSender implements AutoCloseable {
     private int length;
     private long readBytes;
 
-    /** A standby that is behind gains so many records a second: links and driver carry the log too. */
+    /** The catch-up rate of a lagging standby is limited, because the network and the driver also carry the log. */
     StandbyFeedSender(
         final Aeron aeron, final String endpoint, final Path journal, final Beacon.Want want, final int catchUp) {
         recordNs = Math.max(1, TimeUnit.SECONDS.toNanos(1) / catchUp);
@@ -64,7 +64,7 @@ final class StandbyFeedSender implements AutoCloseable {
         return want.id();
     }
 
-    /** Sends what there is, where the journal goes to that sequence at least. A failure ends the feed. */
+    /** Sends the available records; the journal reaches at least the given sequence. A failure ends the feed. */
     int doWork(final long sequence) {
         try {
             if (publication == null && !isOver) {
@@ -138,7 +138,7 @@ final class StandbyFeedSender implements AutoCloseable {
         return end <= PACKET;
     }
 
-    /** What is still under way is dropped: it would be sent again and again, for nobody. */
+    /** Drops the data in flight, which would otherwise be retransmitted without a receiver. */
     @Override
     public void close() {
         CloseHelper.quietCloseAll(

@@ -1,5 +1,4 @@
 /**
- * Carries beacons, lists of sites and journal feeds between sites, beside the consensus log and on a thread of its own.
- * Internal.
+ * Transports beacons, lists of sites and journal feeds between sites, outside the Raft log and on a separate thread.
  */
 package io.everbook.site.replication;

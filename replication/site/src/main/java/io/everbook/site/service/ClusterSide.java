@@ -7,10 +7,10 @@ import java.util.function.Function;
 import java.util.function.LongSupplier;
 
 /**
- * What a service uses of its cluster beside the log.
+ * The facilities of the cluster that the service uses in addition to the log.
  *
- * @param committed makes what tells up to which position the log is committed; it may tell less than it is.
- * @param egress    makes what answers the connections.
+ * @param committed creates the supplier of the commit position, which may lag.
+ * @param egress creates the egress to client connections.
  */
 public record ClusterSide(
     Function<Cluster, LongSupplier> committed, Function<Cluster, EgressPublisher.Egress> egress) {

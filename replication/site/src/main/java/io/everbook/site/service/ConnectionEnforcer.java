@@ -12,9 +12,9 @@ import org.agrona.collections.Long2ObjectHashMap;
 import java.util.function.LongConsumer;
 
 /**
- * Tells the site's doors who may come in by the log, and on the leader closes the connections that have to go: those
- * that the engine has ended, and those beyond a quota. A close comes back through the log, so that nothing here needs
- * to be the same on all sites. The service's thread.
+ * Publishes the keys in the log to the site's authenticators. On the leader it also closes connections that the engine
+ * has ended or that exceed a quota. A close takes effect through the log, so this class need not be deterministic. Runs
+ * on the service's thread.
  */
 public final class ConnectionEnforcer {
     private static final Log LOGGER = Log.of(ConnectionEnforcer.class);
@@ -29,7 +29,7 @@ public final class ConnectionEnforcer {
     private long seen = NEVER;
     private long dismissedSeen = NEVER;
 
-    /** Whoever is closed is silenced first: a refusal would tell its client that another logon took its session. */
+    /** A connection is muted before it is closed, since a rejection would suggest that another logon took over. */
     public ConnectionEnforcer(
         final Cluster cluster, final SiteRecords records, final SiteState state, final LongConsumer silence) {
         this.cluster = cluster;
@@ -65,12 +65,12 @@ public final class ConnectionEnforcer {
         }
     }
 
-    /** The leader before may have been lost before it closed what it had to. */
+    /** The previous leader may have failed before it closed all the connections that it had to. */
     public void termStarted() {
         cluster.clientSessions().forEach(this::closeIfEnded);
     }
 
-    /** A site that replays what its journal has already keeps what it knew: revoked keys don't come back meanwhile. */
+    /** During a replay of journaled records the site keeps its latest keys, so revoked keys are not reinstated. */
     public void look() {
         final long changes = records.engine().accessChanges();
         if (changes != seen && !records.isReplaying()) {

@@ -3,14 +3,13 @@ package io.everbook.site.service;
 import io.aeron.cluster.service.Cluster;
 
 /**
- * Has the log come by when the engine has something to do by itself, or a snapshot is due: one timer of the cluster's,
- * which is a hint alone (design rule 6). It is set where there is something to do earlier than it would fire; one that
- * fires too early finds nothing to do, and the next is set. One that can't be set is left to the next command, a site's
- * report at the latest.
+ * Schedules one cluster timer for the engine's next timed work or the next snapshot. The timer is only a hint (design
+ * rule 6). It is rescheduled when work is due earlier, and firing early is harmless. If it cannot be scheduled, the
+ * next command, or at the latest a site's report, tries again.
  *
- * <p>Each term has a timer of its own, known by the log's time at which the term began. The leader's alone fires, and a
- * site that hears of one which it hasn't set, since its snapshots are due at other times, takes the next of the same id
- * for one that has fired. With one id for ever, a site that came to lead would wait for a timer that it never had.
+ * <p>The timer's id is the start time of the term. Only the leader's timer fires, and a follower that sees the expiry
+ * of a timer that it never set treats the next timer with that id as expired. With a constant id, such a follower could
+ * become the leader and wait for a timer that does not exist. Runs on the service's thread.
  */
 public final class DueTimer {
     private static final long NONE = Long.MAX_VALUE;
@@ -33,10 +32,10 @@ public final class DueTimer {
     }
 
     /**
-     * Sees to it that the log comes by in time.
+     * Schedules the timer unless it already fires early enough.
      *
      * @param cluster that keeps the timer.
-     * @param dueNs   when there is something to do, of the log's time; Long.MAX_VALUE: never.
+     * @param dueNs when there is something to do, of the log's time; Long.MAX_VALUE: never.
      */
     public void setTo(final Cluster cluster, final long dueNs) {
         if (dueNs < setToNs && cluster.scheduleTimer(id, dueNs)) {
@@ -44,7 +43,7 @@ public final class DueTimer {
         }
     }
 
-    /** It fired. */
+    /** Records that the timer has fired. */
     public void forget() {
         setToNs = NONE;
     }

@@ -13,14 +13,13 @@ import org.agrona.concurrent.UnsafeBuffer;
 import java.util.function.IntToLongFunction;
 
 /**
- * Sends the events of records from the leader: numbered events to the connection their session is bound to, signals to
- * the connection of the command. A message holds as many events as follow one another for the same connection and fit
- * into one packet, of one record or of several. It leaves when the next event has no place in it, or with
- * {@link #flush}, which the service calls when it has applied all that is committed: no event waits for a command that
- * isn't there yet.
+ * Sends events from the leader: numbered events to the connection of their session, and signals to the connection that
+ * sent the command. Consecutive events for one connection are batched into a packet, also across records. A batch is
+ * sent when the next event does not fit, or on {@link #flush}, which the service calls when it has applied everything
+ * committed. An event therefore never waits for a future command.
  *
- * <p>What can't be sent at once is dropped and counted, never waited for (design rule 16): numbered events are asked
- * for again from the journal, and a signal by a test request. Runs on the service's thread.
+ * <p>A message that cannot be sent at once is dropped and counted (design rule 16). The client recovers numbered events
+ * from the journal, and a signal with a test request. Runs on the service's thread.
  */
 public final class EgressPublisher {
     /** The longest message, in bytes. */
@@ -99,9 +98,7 @@ public final class EgressPublisher {
         }
     }
 
-    /**
-     * Drops, and counts, what was taken and not sent yet: who leads no more has nobody to tell.
-     */
+    /** Drops and counts the unsent events when this site is no longer the leader. */
     public void drop() {
         dropped += messageLength > 0 ? 1 : 0;
         messageLength = 0;
@@ -137,7 +134,7 @@ public final class EgressPublisher {
          */
         long offer(long connection, DirectBuffer buffer, int offset, int length);
 
-        /** Called again and again with the newest step of a planned move, whose target this site may be. */
+        /** Called repeatedly with the latest step of a switchover, whose target may be this site. */
         default void prepareFor(final LeaderMoves.Step step, final long nowNs) {
         }
 
@@ -145,7 +142,7 @@ public final class EgressPublisher {
         default void close(final long connection) {
         }
 
-        /** This site leads no more. */
+        /** Called when this site is no longer the leader. */
         default void closeAll() {
         }
     }

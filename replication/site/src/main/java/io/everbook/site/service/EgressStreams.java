@@ -15,9 +15,9 @@ import org.agrona.collections.LongHashSet;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * The streams by which a leader's service answers connections, each opened when there is something to say. Aeron's
- * service container opens one to every connection before a new leader may go on, 3 ms each, those of clients that are
- * gone included. Ahead of a planned move its {@link SwitchoverPreconnector} lays them. The service's thread.
+ * The leader's response streams to clients, each opened on first use. Aeron's service container would open one for
+ * every connection, including dead ones, before a new leader could continue. Before a switchover, the
+ * {@link SwitchoverPreconnector} opens them in advance. Used by the service's thread.
  */
 public final class EgressStreams implements EgressPublisher.Egress {
     private final Long2ObjectHashMap<Publication> streams = new Long2ObjectHashMap<>();

@@ -21,8 +21,8 @@ record EngineSnapshot(MatchingEngine engine, long chain, Finished finished) {
     private static final Log LOGGER = Log.of(EngineSnapshot.class);
 
     /**
-     * Restores the newest engine snapshot at or below the log's, passing over those that are damaged; without one, the
-     * engine is that of genesis.
+     * Restores the newest intact engine snapshot at or before the log snapshot. Without one, it creates the initial
+     * engine.
      *
      * @throws EverbookException if the log's snapshot names it with another hash.
      */

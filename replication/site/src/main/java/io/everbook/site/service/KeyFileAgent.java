@@ -15,7 +15,8 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Keeps the site's {@link KeyFile} as the service has it, off the service's thread.
+ * Writes changed keys to the site's {@link KeyFile}. It runs on the inquiry thread so that the service does not wait
+ * for the disk.
  */
 public final class KeyFileAgent implements Agent {
     private static final long INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(20);
@@ -26,7 +27,7 @@ public final class KeyFileAgent implements Agent {
     private Keyring written;
     private long nextNs = System.nanoTime();
 
-    /** The site begins with what it knew last; one that is seeded gets records before it learns of any key. */
+    /** Starts with the stored keys. A seeded site receives records before it learns of any key. */
     KeyFileAgent(final SiteConfig config, final SiteState state, final Log errors) {
         this.state = state;
         failures = new Refusals("writes of the key file", errors::warn);

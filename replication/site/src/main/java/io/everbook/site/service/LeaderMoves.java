@@ -17,15 +17,15 @@ import org.agrona.concurrent.UnsafeBuffer;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Sees the steps of planned moves go by in the log, and hands them to the site's {@code LeaderMover}; the leader tells
- * its connections to hold. A step that comes late, as in a replay of the log, is nothing: losing one is harmless.
+ * Observes the steps of a switchover in the log and passes them to the site's {@code LeaderMover}. On the leader it
+ * asks clients to pause. Late steps, as in a replay of the log, are ignored, since losing a step is harmless.
  *
- * <p>The service's thread writes, any other reads.
+ * <p>The service's thread writes, and any thread may read.
  */
 public final class LeaderMoves {
-    /** Asked for; the leader decides. */
+    /** The switchover is requested, and the leader decides on it. */
     public static final int ASKED = 1;
-    /** Begun: connections hold, what is under way is decided. */
+    /** The switchover has begun: clients pause, and commands in flight are decided. */
     public static final int BEGUN = 2;
     /** Every site elects now. */
     public static final int ELECT = 3;
@@ -41,7 +41,7 @@ public final class LeaderMoves {
     private final Runnable onStep;
     private volatile Step newest = new Step(0, 0, -1, 0);
 
-    /** The hook wakes whoever reads the steps: connections hold for as long as it sleeps. */
+    /** The hook wakes the thread that reads the steps, because clients stay paused while it sleeps. */
     public LeaderMoves(final SiteClock clock, final Runnable onStep) {
         this.clock = clock;
         this.onStep = onStep;
@@ -91,7 +91,7 @@ public final class LeaderMoves {
         return true;
     }
 
-    /** Looks at a person's MoveLeader, which asks for a move if the engine has accepted it. */
+    /** Handles an operator's MoveLeader, which requests a switchover if the engine has accepted it. */
     public void onAsked(
         final EventBuffer told, final long sequence, final long timestamp, final DirectBuffer buffer,
         final int offset) {

@@ -12,9 +12,9 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 
 /**
- * Sends every record from the leader to the connections whose keys may read the journal, as {@link EgressPublisher}
- * sends events to the others: together while more is committed, and dropped where they can't be sent at once. Whoever
- * misses some asks a site for a copy. The service's thread.
+ * Sends every record from the leader to the connections whose keys may read the journal. Like {@link EgressPublisher},
+ * it batches while more is committed and drops what cannot be sent at once. A subscriber fills gaps with a copy
+ * request. Runs on the service's thread.
  */
 public final class RecordEgress {
     private static final int HEADER_LENGTH = MessageHeaderEncoder.ENCODED_LENGTH + LiveRecordsEncoder.BLOCK_LENGTH;
@@ -45,7 +45,7 @@ public final class RecordEgress {
         return followers.containsLong(connection);
     }
 
-    /** Takes the record that lies before and around its events. */
+    /** Buffers the record that encloses the given events. */
     public void publish(final long sequence, final EventBuffer events, final int commandLength, final long checksum) {
         if (followers.isEmpty()) {
             return;

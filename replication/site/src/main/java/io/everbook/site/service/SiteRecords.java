@@ -34,12 +34,13 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * The engine of a site, the journal its records go to, and the snapshots it starts from.
+ * A site's engine together with its journal and snapshots.
  *
- * <p>Restore (design rule 9): the newest engine snapshot at or below that of the log, an older one if that is damaged,
- * then the journal up to it, then the log, whose commands are compared with what the journal holds already and appended
- * beyond (rule 8). Where the journal ends before the log's snapshot, the records between are copied from a peer, and
- * held to the snapshot's chain (rule 10). One thread at a time: the service's, or a standby's.
+ * <p>Recovery loads the newest intact engine snapshot at or before the log snapshot, and replays the journal up to the
+ * log snapshot (design rule 9). Commands from the log are then compared with the existing records, and appended after
+ * the journal's end (rule 8). If the journal ends before the log snapshot, the missing records are copied from a peer
+ * and validated against the snapshot's chain (rule 10). Used by one thread at a time: the service's thread, or a
+ * standby's protocol thread.
  */
 public final class SiteRecords implements AutoCloseable {
     private static final Log LOGGER = Log.of(SiteRecords.class);
@@ -174,8 +175,8 @@ public final class SiteRecords implements AutoCloseable {
     }
 
     /**
-     * Forces the journal, has the engine's snapshot written beside this thread, and returns what the log's snapshot,
-     * for which the whole cluster waits, is to hold meanwhile.
+     * Syncs the journal, starts an engine snapshot in the background, and returns the content of the log snapshot for
+     * which the whole cluster is waiting.
      */
     public ServiceSnapshot snapshot(final long logPosition, final long nextConnection) {
         journal.force();
@@ -186,7 +187,7 @@ public final class SiteRecords implements AutoCloseable {
     }
 
     /**
-     * Has the engine's snapshot written beside this thread, which waits for nothing.
+     * Starts an engine snapshot in the background without blocking.
      *
      * @return what the log's snapshot is to hold, once the engine's is finished, or has failed.
      */
@@ -209,7 +210,7 @@ public final class SiteRecords implements AutoCloseable {
             newest.fullHash(), nextConnection);
     }
 
-    /** Those that the log has handed over to. */
+    /** The members of the generation to which the log has handed over. */
     public List<SiteMember> nextMembers() {
         final int bits = engine().outage().nextMembers();
         return known.ever().stream().filter(site -> (bits & SiteIds.bit(site.id())) != 0).toList();
@@ -223,13 +224,13 @@ public final class SiteRecords implements AutoCloseable {
         }
     }
 
-    /** Beside the service's thread; what the snapshot covers may go now. */
+    /** Runs on a background thread. The data that the snapshot covers may now be deleted. */
     private void finished(final Finished snapshot, final long timeNs, final boolean isMember) {
         finished(snapshot);
         retention.apply(timeNs, isMember);
     }
 
-    /** The follower has forced the journal up to there. */
+    /** The snapshot thread has synced the journal up to the snapshot. */
     private void finished(final Finished snapshot) {
         journal.synced(snapshot.sequence());
         if (snapshot.sequence() > 0) {

@@ -35,22 +35,22 @@ import java.time.Instant;
 import java.util.concurrent.ThreadFactory;
 
 /**
- * What a site has for as long as its process runs, whether it votes or follows: its directory, its media driver, its
- * records, and the thread that answers for it.
+ * The resources that a site holds for its whole lifetime, as a member or a standby: its directory, media driver,
+ * records and inquiry thread.
  */
 public final class SiteResources implements AutoCloseable {
     private static final Log LOGGER = Log.of(SiteResources.class);
 
     public final SiteState state = new SiteState();
     public final ReceiverLiveness receivers = new ReceiverLiveness();
-    public final ConnectionOwners speakers = new ConnectionOwners();
+    public final ConnectionOwners owners = new ConnectionOwners();
     public final SiteConfig config;
     public final SiteParts parts;
     public final FailStop halt;
     public final SiteClock clock;
     public final SiteReporter reporter;
     public final SiteDirectory directory;
-    public final ThreadWaker alarm;
+    public final ThreadWaker waker;
     private final Runnable onTermination;
     private final Slot watch = new Slot();
     private final ThreadFactory driverThreads = new PartThreads(() -> partEnded("driver"));
@@ -60,7 +60,7 @@ public final class SiteResources implements AutoCloseable {
     private AgentRunner inquiry;
     private volatile SiteRecords records;
 
-    /** The place of a member's watch on the thread that answers. */
+    /** Holds a member's watch on the inquiry thread. */
     private static final class Slot implements Agent {
         private Agent agent;
 
@@ -90,7 +90,7 @@ public final class SiteResources implements AutoCloseable {
         halt = new FailStop(parts.halt());
         clock = new SiteClock(parts.wall(), SystemNanoClock.INSTANCE);
         reporter = new SiteReporter(config, parts.out(), this::recordEngine);
-        alarm = new ThreadWaker(SystemNanoClock.INSTANCE, config.idleNs());
+        waker = new ThreadWaker(SystemNanoClock.INSTANCE, config.idleNs());
         directory = SiteDirectory.open(config.directory());
         state.fresh(directory.isFresh());
         if (!directory.hasJournal()) {
@@ -103,15 +103,15 @@ public final class SiteResources implements AutoCloseable {
         EngineFile.record(config.directory(), config.engine());
     }
 
-    /** Not after a crash: the others may be waiting for its vote. */
+    /** The warm-up is skipped after a crash, because the other members may be waiting for this site's vote. */
     public boolean warmsUp() {
         return config.warmUpNs() > 0 && !directory.hasCrashed();
     }
 
     /** Starts the site's media driver. */
     public void launchDriver() {
-        driverSleeper = alarm.add(new SocketSleeper(alarm));
-        driver = MediaDriver.launch(SiteDriver.context(config, state.figures(), receivers, speakers, driverSleeper,
+        driverSleeper = waker.add(new SocketSleeper(waker));
+        driver = MediaDriver.launch(SiteDriver.context(config, state.figures(), receivers, owners, driverSleeper,
             driverThreads, errors("driver")));
         DriverMetrics.add(state.figures(), driver);
     }
@@ -126,10 +126,10 @@ public final class SiteResources implements AutoCloseable {
         return driver.context().countersManager();
     }
 
-    /** Answers inquiries from now on. */
+    /** Starts serving inquiries. */
     public void answer() {
         if (inquiry == null) {
-            inquiry = new AgentRunner(alarm.add(new ParkingSleeper(alarm, ThreadWaker.WATCH, () -> ThreadWaker.DRIVER)),
+            inquiry = new AgentRunner(waker.add(new ParkingSleeper(waker, ThreadWaker.WATCH, () -> ThreadWaker.DRIVER)),
                 errors("inquiry agent"), null,
                 new CompositeAgent(new KeyFileAgent(config, state, LOGGER), watch,
                     new InquiryAgent(config, state, clock, directory.journal(), reporter, LOGGER, halt)));
@@ -137,7 +137,7 @@ public final class SiteResources implements AutoCloseable {
         }
     }
 
-    /** Closes the watch that there was; null: there is none from now on. */
+    /** Closes the current watch and installs the next, which may be null. */
     public void watch(final Agent next) {
         watch.set(next);
     }
@@ -155,7 +155,7 @@ public final class SiteResources implements AutoCloseable {
         return records.level();
     }
 
-    /** The records where a log begins or goes on; null: before the first. Those of a standby are there already. */
+    /** Returns the records at a log snapshot, or at the start if it is null. A standby's records are already open. */
     public SiteRecords records(final ServiceSnapshot at) {
         if (records == null || records.isClosed() || at == null || records.sequence() != at.sequence()
             || records.chain() != at.chain()) {

@@ -11,7 +11,7 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Tells a site's other threads what its records have come to. The thread that applies them.
+ * Publishes the progress of a site's records to its other threads. Used by the thread that applies the records.
  */
 public final class SiteStateUpdater {
     private static final String LIMIT = "limit";
@@ -37,7 +37,7 @@ public final class SiteStateUpdater {
         standing.onRecord(records.engine(), records.chain(), command, offset);
     }
 
-    /** After as many as came together. */
+    /** Call it after each batch of records. */
     public void tell(final long logPosition) {
         state.logPosition(logPosition);
         state.logicVersions(records.engine().logicVersion(), records.engine().maxLogicVersion());

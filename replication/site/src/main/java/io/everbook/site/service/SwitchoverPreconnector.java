@@ -16,21 +16,22 @@ import org.agrona.collections.LongHashSet;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The target of a planned move lays the streams to and from the clients while they still trade. Each costs two media
- * drivers some milliseconds, which else pass behind the election, with everybody waiting.
+ * Opens the streams between the target of a switchover and the clients while trading continues. Opening them after the
+ * election would lengthen the outage.
  *
- * <p>It opens a stream to each client, and tells it by a redirect where to open its own; a client that doesn't know
- * this way ignores that. The consensus module stops listening for the election, so it listens in its place, and the
- * clients' streams stay. All is given up after a while: a stream that lies idle can die unseen. The service's thread.
+ * <p>The target opens a stream to each client and sends a redirect, on which the client opens its own stream; older
+ * clients ignore it. The consensus module closes its ingress during the election, so this class holds a subscription
+ * that keeps those streams alive. Unused streams are closed after a timeout, because an idle stream can fail unnoticed.
+ * Used by the service's thread.
  */
 public final class SwitchoverPreconnector {
     /** More would keep the media driver busy into the election. */
     static final int MOST_CLIENTS = 64;
-    /** Longer than a client counts on it. */
+    /** Longer than a client relies on the prepared streams. */
     static final long KEPT_NS = TimeUnit.SECONDS.toNanos(3);
-    /** A leader of the first release leaves no time, and has begun by then: the work would hold up the election. */
+    /** A leader of the first release starts the election within this time, and the work would then delay it. */
     static final long DELAY_NS = TimeUnit.MILLISECONDS.toNanos(50);
-    /** What a leader leaves the target. */
+    /** The preparation time that a leader gives the target. */
     public static final long NEEDED_NS = DELAY_NS + TimeUnit.MILLISECONDS.toNanos(250);
     private static final long NONE = Aeron.NULL_VALUE;
 
@@ -99,7 +100,7 @@ public final class SwitchoverPreconnector {
         return stream.offer(invitation, 0, length) > 0;
     }
 
-    /** A client whose channel the driver refuses is treated as if nothing was laid. */
+    /** A client whose channel the driver refuses is treated as not preconnected. */
     private Publication find(final long connection) {
         final long registration = registrations.get(connection);
         try {
@@ -111,8 +112,8 @@ public final class SwitchoverPreconnector {
     }
 
     /**
-     * Hands over the stream to a client, for this site leads now. So the consensus module listens again, and whoever
-     * listens beside it without reading would hold the clients back.
+     * Hands over the stream to a client when this site has become the leader. The temporary subscription is no longer
+     * needed, and would apply back-pressure to the clients because it is never polled.
      *
      * @return null if none is ready.
      */

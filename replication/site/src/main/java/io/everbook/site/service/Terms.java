@@ -4,7 +4,9 @@ import io.everbook.site.state.StatusMetrics;
 
 import java.util.concurrent.TimeUnit;
 
-/** What a site tells of changes of the leadership. */
+/**
+ * Maintains the metrics about leader changes. Updated by the service's thread.
+ */
 public final class Terms {
     private long beganAt;
     private boolean leads;
@@ -20,8 +22,8 @@ public final class Terms {
     }
 
     /**
-     * A term begins behind the record of that sequence and time. The one before was lost alive if this very process
-     * led it, and no move was asked for.
+     * Records a term that starts after the given record. The previous leader counts as deposed while alive if it was
+     * this process and no switchover was requested.
      */
     public void onTerm(
         final long sequence, final long lastTimeNs, final long timestamp, final boolean isLeader,

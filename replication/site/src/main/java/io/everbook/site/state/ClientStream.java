@@ -12,26 +12,24 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Where a client listens to the exchange.
+ * The address at which a client receives responses.
  *
  * @param endpoint of its media driver.
- * @param stream   there.
+ * @param stream the stream id.
  */
 public record ClientStream(String endpoint, int stream) {
     /** The sites' own connections are among them. */
     private static final int NEWEST = 10;
     private static final int SOME = 3;
 
-    /**
-     * The newest of those connected, which are the same on every site: who left without a word is among the older.
-     */
+    /** Picks the newest connections, which are the same on every site. Vanished clients tend to be among the older. */
     public static List<ClientStream> some(final Collection<ClientSession> sessions) {
         final List<ClientStream> newest = sessions.stream().skip(Math.max(0, sessions.size() - NEWEST))
             .flatMap(ClientStream::of).distinct().toList();
         return newest.subList(Math.max(0, newest.size() - SOME), newest.size());
     }
 
-    /** Of a participant that named an address. */
+    /** Returns the stream of a participant's session, if its response channel has an address. */
     private static Stream<ClientStream> of(final ClientSession session) {
         final String endpoint =
             ChannelUri.parse(session.responseChannel()).get(CommonContext.ENDPOINT_PARAM_NAME, "");

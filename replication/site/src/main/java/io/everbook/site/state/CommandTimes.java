@@ -15,7 +15,8 @@ import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.function.LongSupplier;
 
 /**
- * Times one command in 1,024 through its stages, on the service's thread; the others cost a count. Any thread may read.
+ * Measures the stage latencies of one command in 1,024 on the service's thread. Other commands only increment a
+ * counter. Any thread may read the results.
  */
 public final class CommandTimes {
     private static final int EVERY = 1_024;
@@ -23,7 +24,7 @@ public final class CommandTimes {
         CommandStage.BOUNDS_US.stream().mapToLong(TimeUnit.MICROSECONDS::toNanos).toArray();
     /** A stage's buckets, and its sum. */
     private static final int ROW = BOUNDS_NS.length + 2;
-    /** A stamp that is older is no time, or that of a command sent again long after. */
+    /** An older timestamp is invalid, or belongs to a command that was resent much later. */
     private static final long OLDEST_NS = TimeUnit.MINUTES.toNanos(1);
     private static final int STAMP_END = MessageHeaderDecoder.ENCODED_LENGTH + CommandHeaderDecoder.ENCODED_LENGTH;
 
@@ -34,7 +35,7 @@ public final class CommandTimes {
     private long sinceNs;
     private int commands;
 
-    /** Before the service starts: the clock that stamps the log. */
+    /** Sets the clock that timestamps the log. Call it before the service starts. */
     public void goBy(final LongSupplier siteClock) {
         clock = siteClock;
     }
@@ -75,7 +76,7 @@ public final class CommandTimes {
         drop();
     }
 
-    /** The command that is being timed won't be answered here. */
+    /** The command that is being timed will not be answered here. */
     public void drop() {
         running = null;
     }

@@ -5,7 +5,8 @@ import org.agrona.concurrent.status.CountersReader;
 import java.util.stream.IntStream;
 
 /**
- * Finds counters of a media driver. Agrona's own walk makes a string of every label, and each client has a dozen.
+ * Finds a media driver's counters by type. Agrona's iteration allocates a string for every label, and each client has
+ * about a dozen counters. Stateless.
  */
 public final class CounterIds {
     private CounterIds() {

@@ -5,8 +5,8 @@ import io.everbook.site.aeron.AeronTexts;
 import java.util.regex.Matcher;
 
 /**
- * Up to where the log in this site's archive was deleted, or is about to be, so that what another site asks of it in
- * that moment isn't taken for damage. Safe for several threads.
+ * Records the position up to which the log is being purged, so that a concurrent request for a purged segment is not
+ * mistaken for corruption. Thread safe.
  */
 public final class DeletedLog {
     private volatile Beginning deleted = new Beginning(-1, 0);

@@ -5,10 +5,11 @@ import io.everbook.api.EverbookException.Category;
 import org.agrona.concurrent.AtomicBuffer;
 
 /**
- * The places in Aeron's mark files where each part notes its errors before anybody else hears of them.
+ * Preallocates the error buffers in Aeron's mark files, to which each component writes an error before it calls the
+ * error handler.
  *
- * <p>Those files are made without room on the disk. On a full one the first note would end the thread that makes it,
- * and the site would never learn that its disk is full, and not halt.
+ * <p>The files are sparse. On a full disk the first write would kill the thread, so the site would never learn of the
+ * error and would not halt. Stateless.
  */
 public final class ErrorLogs {
     private static final int PAGE = 4096;
@@ -16,7 +17,7 @@ public final class ErrorLogs {
     private ErrorLogs() {
     }
 
-    /** Takes the room that they need from the disk; what they say stays, and may change meanwhile. */
+    /** Allocates disk blocks for the buffers without changing their content, which may be written concurrently. */
     public static void allocate(final AtomicBuffer... logs) {
         try {
             for (final AtomicBuffer log : logs) {

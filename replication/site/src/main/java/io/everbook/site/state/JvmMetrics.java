@@ -4,7 +4,9 @@ import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;
 import java.util.List;
 
-/** What a site tells of its JVM. */
+/**
+ * Adds JVM metrics to a site's status. Stateless.
+ */
 public final class JvmMetrics {
     private JvmMetrics() {
     }

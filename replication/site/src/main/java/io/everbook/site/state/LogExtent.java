@@ -6,10 +6,10 @@ import io.aeron.cluster.ConsensusModule;
 import org.agrona.collections.MutableLong;
 
 /**
- * How much of the log an archive holds. Stateless.
+ * The range of the log that an archive holds.
  *
- * @param start position of its first byte; 0: the log is whole, or there is none.
- * @param end   position behind its last; 0: there is none.
+ * @param start the position of the first byte; 0 if the log is complete or absent.
+ * @param end the position after the last byte; 0 if there is no log.
  */
 public record LogExtent(long start, long end) {
     public static final LogExtent NOTHING = new LogExtent(0, 0);

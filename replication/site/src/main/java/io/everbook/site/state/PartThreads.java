@@ -3,8 +3,8 @@ package io.everbook.site.state;
 import java.util.concurrent.ThreadFactory;
 
 /**
- * Makes the thread of a site's part and tells of its end, however it came: a part that failed in its start, say, prints
- * its error and is gone, and the others wait for it for ever.
+ * Creates the thread of a site's component and reports when it ends for any reason. Otherwise a component that fails
+ * during start-up would leave the others waiting indefinitely.
  */
 public final class PartThreads implements ThreadFactory {
     private final Runnable onEnd;

@@ -7,9 +7,9 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
 /**
- * What a power cut or a full disk leaves behind the last entry of a site's recording log: zeros, up to the end of a
- * page. Aeron 1.51.0 takes them for entries of the first term and goes on behind them; nobody can be seeded from such a
- * log.
+ * Repairs the zeros that a power failure or a full disk can leave after the last entry of the recording log, up to the
+ * end of a page. Aeron 1.51.0 reads them as entries of the first term and appends after them, and no site can be seeded
+ * from such a log.
  */
 final class RecordingLogTail {
     private static final int ENTRY_ALIGNMENT = 64;

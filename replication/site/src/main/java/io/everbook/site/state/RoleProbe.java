@@ -9,8 +9,8 @@ import io.everbook.site.protocol.GenerationState;
 import org.agrona.concurrent.status.CountersReader;
 
 /**
- * Reads this site's role from the consensus module's counters, in the media driver's memory that the reader's own Aeron
- * client maps, so that it outlives the consensus module. One thread.
+ * Reads this site's role from the consensus module's counters. It uses the mapping of the caller's Aeron client, so it
+ * remains usable after the consensus module has closed. Not thread safe.
  */
 public final class RoleProbe {
     public static final int STARTING = Beacon.STARTING;
@@ -38,7 +38,7 @@ public final class RoleProbe {
     }
 
     /**
-     * Up to which position of the log this site knows it committed, 0 if it doesn't know.
+     * Up to which position of the log this site knows it committed, 0 if it does not know.
      */
     public long commitPosition() {
         commitCounter = find(commitCounter, ConsensusModule.Configuration.COMMIT_POSITION_TYPE_ID);

@@ -13,14 +13,14 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The sites of a configuration, as one generation divides them.
+ * The division of the sites into members and standbys in one generation.
  *
- * @param members  those that vote.
+ * @param members those that vote.
  * @param standbys all others, those of {@code cluster.standbys} first.
- * @param self     this site's id.
+ * @param self this site's id.
  */
 public record Roster(List<SiteMember> members, List<SiteMember> standbys, int self) {
-    /** As the exchange begins. */
+    /** The roster of the first generation. */
     public static Roster of(final SiteConfig config) {
         return of(config, config.members());
     }
@@ -30,7 +30,7 @@ public record Roster(List<SiteMember> members, List<SiteMember> standbys, int se
         return generation.number() == 0 ? of(config) : of(config, generation.members());
     }
 
-    /** With a bit for each member. */
+    /** The roster with the members in a bit mask. */
     public static Roster of(final SiteConfig config, final int bits) {
         return of(config, among(config.known().ever(), bits));
     }

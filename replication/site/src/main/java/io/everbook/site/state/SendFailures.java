@@ -14,16 +14,16 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 
 /**
- * Takes what a media driver reports of packets that the machine refused to send: no route, no permission, no buffer, no
- * neighbour, no key of a tunnel. Such a packet is lost like one that the network drops. It is counted, and each host is
- * told of once when it begins and once when it ends; every other error goes to the handler behind.
+ * Handles the media driver's errors for packets that the kernel refused to send, for lack of a route, permission,
+ * buffer, neighbour or tunnel key. They are counted as packet loss. For each host, the start and the end of the failure
+ * are logged once. All other errors go to the next handler.
  *
- * <p>The driver's thread, but for {@link #count}.
+ * <p>Used by the driver's thread, except for {@link #count}.
  */
 public final class SendFailures implements ErrorHandler {
     private static final long QUIET_NS = TimeUnit.SECONDS.toNanos(1);
     private static final long FORGOTTEN_NS = TimeUnit.MINUTES.toNanos(1);
-    /** Whoever makes a site answer to one unreachable host after the other fills no log. */
+    /** Bounds the log output if an attacker makes the site respond to many unreachable hosts. */
     private static final int MAX_HOSTS = 16;
 
     private final Map<String, Outage> outages = new HashMap<>();

@@ -18,25 +18,24 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.stream.Stream;
 
 /**
- * The files of a site, held by one process through an OS lock that dies with it.
- *
+ * A site's directory. One process owns it through an operating system lock, which is released when the process ends.
  * <pre>
  * site.dir/
  *   site.lock     locked while a process runs the site; holds its process id
  *   running       the boot id of the machine the site runs on; removed by a clean stop
- *   incomplete    there while the site may lack what it once acknowledged; removed when it is admitted
+ *   incomplete    present while the site may lack acknowledged entries; removed when it is admitted
  *   history          the exchange's id and the ancestry of the generation
  *   original*        reveal whether the directory is a copy
  *   lost-tail-spent  the sites that were in service with site.acceptLostTail still set
  *   engine.*      the engine's settings and later policies, for the journal tools
- *   seed          what a peer had when the site was seeded from it
+ *   seed          the peer's state when the site was seeded from it
  *   quarantine    the commands that the site skips
- *   generation    who votes since the last promotion or planned move; absent before the first
- *   superseded    there if the exchange has left this site's last records behind
- *   differs       there while its last record as a standby is not that of its source
- *   renounced     the right to be promoted that it has passed on
+ *   generation    the members since the last promotion or planned migration; absent before the first
+ *   superseded    present if this site's last records are not part of the exchange's history
+ *   differs       present while a standby's last record differs from that of its source
+ *   renounced     the promotion right that the site has transferred
  *   promotion-N.txt  what was known when this site began generation N
- *   proven        when a drill last made a copy of it lead
+ *   proven        the time of the last successful drill
  *   log-N/        archive and cluster of generation N, which is over
  *   evidence-N/   all of the above, as it was when --seed-from brought the site to generation N
  *   journal/      records
@@ -49,7 +48,7 @@ import java.util.stream.Stream;
 public final class SiteDirectory implements AutoCloseable {
     private static final String[] ARCHIVE_MARKS = {"archive-mark.dat"};
     private static final String[] CLUSTER_MARKS = {"cluster-mark.dat", "cluster-mark-service-0.dat"};
-    /** The journal tells who trades what; a directory that is there keeps its own. */
+    /** The journal is confidential. An existing directory keeps its permissions. */
     private static final String OWNERS = "rwx------";
     private static final String SYNCED = SiteDurability.DISK_QUORUM.name();
     private static final String UNSYNCED = SiteDurability.MEMORY_QUORUM.name();
@@ -130,16 +129,14 @@ public final class SiteDirectory implements AutoCloseable {
         return root.resolve("failures");
     }
 
-    /**
-     * Whether the machine went down under the site, so that what wasn't forced to disk may be gone.
-     */
+    /** Whether the machine went down while the site was running, so that unsynced data may be lost. */
     public boolean rebootedWithoutStop() {
         return rebootedWithoutStop;
     }
 
     /**
-     * Whether the site has never voted, as far as its directory knows: a power cut may leave an empty recording log,
-     * which tells nothing of the log that the archive has.
+     * Whether the directory shows no sign that the site has voted. A power failure can leave an empty recording log
+     * although the archive has a log.
      */
     public boolean isFresh() {
         return fresh;
@@ -230,9 +227,7 @@ public final class SiteDirectory implements AutoCloseable {
         SyncedFile.write(root.resolve(name), text);
     }
 
-    /**
-     * Forces every file to disk and notes a clean stop.
-     */
+    /** Syncs every file to disk and records a clean stop. */
     public void markStopped() {
         try (Stream<Path> files = Files.walk(root)) {
             for (final Path file : (Iterable<Path>) files::iterator) {

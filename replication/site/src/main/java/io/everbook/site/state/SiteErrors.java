@@ -23,26 +23,28 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Takes the errors of a site's parts: warnings are printed on one line, errors with their stack. What ends a part's
- * thread, an Error or its termination, ends the process, since a site that lost a thread only looks alive. So does an
- * error while the log is read: Aeron goes on behind the message that it could not read, and this site alone would skip
- * it. And so does a log that can't be recorded, or whose recording ends before it should or goes on where something
- * lies already, as after a disk that failed while data waited to be written: Aeron would try without end. So does a
- * service that missed a part of the log, for which Aeron would wait without end. So does a process that may open no
- * more files: it would lead on, and serve nobody. A recording that is interrupted is no such failure: that is how the
- * archive is closed. Nor is one of which a segment is missing that this site has deleted itself ({@link DeletedLog}):
- * another site asked for it in the moment before.
+ * The error handler of a site's components. It logs warnings on one line and errors with their stack trace, and halts
+ * the site in these cases:
+ * <ul>
+ * <li>An Error or a termination ends a component's thread. The site would only appear to be alive.
+ * <li>Reading the log fails. Aeron would skip the message on this site only.
+ * <li>The log cannot be recorded, or its recording is too short or overlaps existing data, as after a disk failure.
+ * Aeron would retry indefinitely.
+ * <li>The service has missed part of the log. Aeron would wait indefinitely.
+ * <li>The process has run out of file descriptors. It would remain the leader without serving clients.
+ * </ul>
  *
- * <p>What doesn't end the site is told 100 times at once, then once a second, so that nothing which repeats itself
- * fills the disk.
+ * <p>An interrupted recording is not fatal, because that is how the archive closes. Neither is a request for a segment
+ * that this site has just purged ({@link DeletedLog}).
  *
- * <p>Safe for several threads.
+ * <p>Other errors are limited to a burst of 100 and then one per second, so that they cannot fill the disk. Thread
+ * safe.
  */
 public final class SiteErrors implements ErrorHandler {
 
     private static final int TOLD_AT_ONCE = 100;
-    private static final int TOLD_PER_SECOND = 1;
-    /** They may go in a circle. */
+    private static final int LOGGED_PER_SECOND = 1;
+    /** Causes can form a cycle. */
     private static final int MOST_CAUSES = 100;
     private static final String NO_FILES = "Too many open files";
     private static final Pattern EPHEMERAL_PORT = Pattern.compile("endpoint=[^|]+:0(\\||$)");
@@ -51,8 +53,8 @@ public final class SiteErrors implements ErrorHandler {
     private final Log log;
     private final Halt halt;
     private final DeletedLog deleted;
-    private final TokenBucket told = new TokenBucket(TOLD_AT_ONCE, TOLD_PER_SECOND);
-    private long untold;
+    private final TokenBucket told = new TokenBucket(TOLD_AT_ONCE, LOGGED_PER_SECOND);
+    private long suppressed;
 
     /** Creates the error handler of the named component; fatal errors call {@code halt}. */
     public SiteErrors(final String part, final Log log, final Halt halt, final DeletedLog deleted) {
@@ -73,7 +75,7 @@ public final class SiteErrors implements ErrorHandler {
         }
         final String when = Instant.now() + " " + part + ": ";
         if (isWarning(error)) {
-            if (mayBeTold()) {
+            if (mayLog()) {
                 log.warn(when + PlainText.of(error.getMessage()));
             }
             return;
@@ -81,7 +83,7 @@ public final class SiteErrors implements ErrorHandler {
         final String why = whyFatal(error);
         final boolean isEnd = why != null || error instanceof Error || error instanceof AgentTerminationException;
         try {
-            if (isEnd || mayBeTold()) {
+            if (isEnd || mayLog()) {
                 final StringJoiner lines = new StringJoiner(System.lineSeparator()).add(when + PlainText.of(error));
                 addStack(lines, "", error, Collections.newSetFromMap(new IdentityHashMap<>()));
                 log.error(lines.toString());
@@ -96,7 +98,7 @@ public final class SiteErrors implements ErrorHandler {
         }
     }
 
-    /** As the error itself would, but for what its message holds; each once, since causes may go in a circle. */
+    /** Prints a stack trace with escaped messages. Each cause is printed once, since causes can form a cycle. */
     private static void addStack(
         final StringJoiner lines, final String caption, final Throwable error, final Set<Throwable> printed) {
         lines.add(caption + PlainText.of(error));
@@ -109,14 +111,14 @@ public final class SiteErrors implements ErrorHandler {
         }
     }
 
-    private synchronized boolean mayBeTold() {
+    private synchronized boolean mayLog() {
         if (!told.take(System.nanoTime())) {
-            untold++;
+            suppressed++;
             return false;
         }
-        if (untold > 0) {
-            log.warn(part + ": " + untold + " more warnings and errors were suppressed by the log rate limit");
-            untold = 0;
+        if (suppressed > 0) {
+            log.warn(part + ": " + suppressed + " more warnings and errors were suppressed by the log rate limit");
+            suppressed = 0;
         }
         return true;
     }
@@ -156,7 +158,7 @@ public final class SiteErrors implements ErrorHandler {
                 + " directory away, keep it as evidence, and start the site with --seed-from" : null;
     }
 
-    /** Aeron wraps it where a log buffer can't be mapped. */
+    /** Aeron wraps it where a log buffer cannot be mapped. */
     private static boolean isOutOfFiles(final Throwable error) {
         return Stream.iterate(error, Objects::nonNull, Throwable::getCause).limit(MOST_CAUSES)
             .anyMatch(each -> each.toString().contains(NO_FILES));

@@ -18,16 +18,16 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
 /**
- * What a site is given from outside, where a test gives something else.
+ * The dependencies of a site that tests can replace.
  *
- * @param stopPoints reached on the way.
- * @param halt       what ends the process when the site can't go on.
- * @param out        for the lines that tell its state.
- * @param engines    make its engine.
- * @param wall       the machine's clock.
- * @param journals   open its journal.
- * @param services   what stands between consensus and the exchange; nothing.
- * @param disabled   the safeguards of the protocol that a test leaves out.
+ * @param stopPoints fault injection points.
+ * @param halt called after a fatal error.
+ * @param out receives the status lines.
+ * @param engines creates the engine.
+ * @param wall the machine's clock.
+ * @param journals opens the journal.
+ * @param services decorates the clustered service; the identity in production.
+ * @param disabled the safeguards of the protocol that a test leaves out.
  */
 public record SiteParts(
     StopPoints stopPoints, Halt halt, Log out, Function<EngineConfig, EngineFactory> engines,

@@ -4,8 +4,7 @@ import io.everbook.logging.Log;
 import io.everbook.site.SiteConfig;
 
 /**
- * Prints one line for every change of a site's state, for people and for harnesses that follow it:
- *
+ * Logs one line for each change of a site's state, for operators and scripts:
  * <pre>
  * SITE name member=0 role=LEADER epoch=3 sequence=1042 ready=true
  * SITE name member=0 role=LEADER epoch=3 sequence=1042 ready=false why: its clock is …
@@ -13,9 +12,9 @@ import io.everbook.site.SiteConfig;
  * CAUGHT_UP name member=0 role=LEADER epoch=3 sequence=1042
  * </pre>
  *
- * <p>{@code READY} comes once, when the site leads or follows a leader for the first time, {@code CAUGHT_UP} once, when
- * it has held all that the leader then had: until a site that returned says so, the loss of another may lose what
- * was acknowledged (MEMORY_QUORUM).
+ * <p>{@code READY} is logged once, when the site first leads or follows a leader. {@code CAUGHT_UP} is logged once,
+ * when it has caught up with the leader. With MEMORY_QUORUM, the loss of another member before a returning member has
+ * caught up can lose acknowledged commands.
  */
 public final class SiteReporter {
     private final SiteConfig config;

@@ -12,11 +12,11 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Where a site's service stands, written by the service's thread and read by any other without stopping it.
+ * The state that a site's service publishes to other threads without blocking.
  *
- * <p>Sequence, chain and epoch are read together from one moment: the writer makes the version odd while it writes, and
- * a reader that saw an odd or a changed version reads again. What changes with every record is written without the
- * barrier that a volatile write brings.
+ * <p>A sequence lock keeps sequence, chain and epoch consistent: the version is odd during a write, and a reader
+ * retries if it sees an odd or changed version. Values that change with every record are written without the full
+ * barrier of a volatile write.
  */
 public final class SiteState {
     private static final String STARTING = "starting";
@@ -215,7 +215,7 @@ public final class SiteState {
         });
     }
 
-    /** Who may come in. */
+    /** {@return the keys in force} */
     public Keyring keyring() {
         return keyring;
     }
@@ -240,7 +240,7 @@ public final class SiteState {
         return standing;
     }
 
-    /** The site is a member no more: what it knew of that generation's log and connections is void. */
+    /** Clears the state of the log and its connections when the site stops being a member. */
     public void leftItsLog() {
         leader = -1;
         caughtUp = false;
@@ -251,7 +251,7 @@ public final class SiteState {
         log(LogExtent.NOTHING);
     }
 
-    /** Where the time of commands goes. */
+    /** The latency histograms of commands. */
     public CommandTimes times() {
         return times;
     }
@@ -266,7 +266,7 @@ public final class SiteState {
         return maxConnections;
     }
 
-    /** What the site's parts count. */
+    /** The metrics of the site's components. */
     public StatusMetrics figures() {
         return figures;
     }

@@ -18,8 +18,8 @@ import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
 /**
- * The whole numbers that a site tells behind its status, by name, so that the next stall names its cause. Any part of a
- * site adds its own, each read when a status leaves. Safe for several threads.
+ * The named integer metrics that a site appends to its status. Each component registers its own, and they are read when
+ * a status is sent. Thread safe.
  */
 public final class StatusMetrics {
     private static final MessageShape SHAPE = MessageShape.of(SiteFiguresDecoder.class);
@@ -29,21 +29,21 @@ public final class StatusMetrics {
     private final Map<String, Supplier<Map<String, Long>>> groups = new ConcurrentSkipListMap<>();
 
     /**
-     * Adds a figure, in place of one of that name.
+     * Registers a metric, replacing any of the same name.
      *
-     * @param name  in letters.
+     * @param name in letters.
      * @param value safe for any thread.
      */
     public void add(final String name, final LongSupplier value) {
         figures.put(name, value);
     }
 
-    /** Sets all figures whose names begin alike, in place of those that did. */
+    /** Replaces all metrics that have the prefix. */
     public void replace(final String prefix, final Map<String, Long> values) {
         groups.put(prefix, () -> values);
     }
 
-    /** The same for figures that come and go, and are read when they are told. */
+    /** Registers a changing set of metrics, which is read when a status is sent. */
     public void addAll(final String prefix, final Supplier<Map<String, Long>> values) {
         groups.put(prefix, values);
     }
@@ -65,9 +65,9 @@ public final class StatusMetrics {
     }
 
     /**
-     * Reads the message, where one stands.
+     * Decodes the metrics, skipping invalid entries.
      *
-     * @param length of what is there; 0: an older site sent none. What is no figure is passed over.
+     * @param length the available bytes; 0 if an older site sent no metrics.
      */
     public static Map<String, Long> decode(final DirectBuffer buffer, final int offset, final int length) {
         final Map<String, Long> figures = new LinkedHashMap<>();

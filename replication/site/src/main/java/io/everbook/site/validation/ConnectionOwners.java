@@ -11,60 +11,58 @@ import java.util.function.LongPredicate;
 import java.util.function.Predicate;
 
 /**
- * Who may speak for which connection to the cluster. Aeron takes a message for the connection that it names, whoever
- * sends it, and connections are numbered one by one: a stranger who has never logged on could speak as the operator.
+ * Tracks which sender owns each cluster connection. Aeron accepts a message for any connection id from any sender, and
+ * the ids are sequential, so an unauthenticated sender could otherwise act as the operator.
  *
- * <p>A connection belongs to the image by which it logged on. A new leader has heard none of its clients; there it
- * belongs to the first image that shows its {@link ConnectionToken} from the address of its response channel. For a
- * client without a token, the address alone decides. All loopback addresses count as one.
+ * <p>A connection belongs to the image on which it logged on. A new leader has not seen those logons, so it assigns a
+ * connection to the first image that presents its {@link ConnectionToken} from the address of its response channel. For
+ * a client without a token, only the address is checked. All loopback addresses count as one.
  *
- * <p>Updated by the consensus module's thread and read by the driver's.
+ * <p>Updated by the consensus module's thread and read by the driver's thread.
  */
 public final class ConnectionOwners {
     /** For a port that no cluster listens to. */
     static final ConnectionOwners ANYBODY = new ConnectionOwners(null);
 
-    private volatile Long2ObjectHashMap<Speaker> all;
+    private volatile Long2ObjectHashMap<Owner> all;
     private Predicate<byte[]> isSite = credentials -> false;
     private LogonBudget logons;
 
-    /**
-     * Creates them for a site: nobody may speak yet.
-     */
+    /** Creates the table for a site, without any owners. */
     public ConnectionOwners() {
         this(new Long2ObjectHashMap<>());
     }
 
-    private ConnectionOwners(final Long2ObjectHashMap<Speaker> all) {
+    private ConnectionOwners(final Long2ObjectHashMap<Owner> all) {
         this.all = all;
     }
 
-    /** The answer to a message. */
+    /** The result of checking a message. */
     enum Verdict {
-        /** It comes from whom it says. */
+        /** The message comes from the connection's owner. */
         OWN,
-        /** It names a connection that isn't open here. */
+        /** It names a connection that is not open here. */
         NOBODYS,
-        /** It names the connection of somebody else. */
+        /** The message names another client's connection. */
         FOREIGN
     }
 
-    /** Who speaks for one connection. */
-    private static final class Speaker {
+    /** The owner of one connection. */
+    private static final class Owner {
         private final InetAddress address;
         private final String alias;
         private boolean isHeard;
         private int image;
-        /** The number of an image is no secret to who reads along. */
+        /** The address is also checked, because an eavesdropper can learn the image's session id. */
         private InetAddress heardFrom;
 
         /** A null address allows any. */
-        Speaker(final InetAddress address, final String alias) {
+        Owner(final InetAddress address, final String alias) {
             this.address = address;
             this.alias = alias;
         }
 
-        Speaker(final int image) {
+        Owner(final int image) {
             this(null, "");
             isHeard = true;
             this.image = image;
@@ -116,11 +114,11 @@ public final class ConnectionOwners {
      * @param channels the response channel of each connection.
      */
     public void begin(final Map<Long, String> channels) {
-        final Long2ObjectHashMap<Speaker> next = new Long2ObjectHashMap<>();
+        final Long2ObjectHashMap<Owner> next = new Long2ObjectHashMap<>();
         channels.forEach((connection, channel) -> {
             final ChannelUri uri = ChannelUri.parse(channel);
             next.put(connection.longValue(),
-                new Speaker(ResponseChannels.address(uri), uri.get(CommonContext.ALIAS_PARAM_NAME, "")));
+                new Owner(ResponseChannels.address(uri), uri.get(CommonContext.ALIAS_PARAM_NAME, "")));
         });
         all = next;
     }
@@ -129,41 +127,37 @@ public final class ConnectionOwners {
      * A connection is about to be opened.
      *
      * @param connection its number.
-     * @param image      the session of the stream by which it logged on; null if that isn't known.
+     * @param image      the session of the stream by which it logged on; null if that is not known.
      */
     public void open(final long connection, final Integer image) {
-        final Long2ObjectHashMap<Speaker> next = new Long2ObjectHashMap<>(all);
-        next.put(connection, image == null ? new Speaker(null, "") : new Speaker(image));
+        final Long2ObjectHashMap<Owner> next = new Long2ObjectHashMap<>(all);
+        next.put(connection, image == null ? new Owner(null, "") : new Owner(image));
         all = next;
     }
 
     /**
-     * Forgets those that have gone.
+     * Removes closed connections.
      *
      * @param isOpen whether a connection is still there.
      */
     public void keep(final LongPredicate isOpen) {
-        final Long2ObjectHashMap<Speaker> next = new Long2ObjectHashMap<>(all);
+        final Long2ObjectHashMap<Owner> next = new Long2ObjectHashMap<>(all);
         next.keySet().removeIf(connection -> !isOpen.test(connection));
         all = next;
     }
 
-    /**
-     * How many are known.
-     *
-     * @return their number.
-     */
+    /** {@return the number of tracked connections} */
     public int size() {
         return all.size();
     }
 
-    /** Whether a stream's session may speak for a connection. */
+    /** Checks whether an image may send on a connection. */
     Verdict judge(final long connection, final int image, final InetAddress source, final long token) {
-        final Long2ObjectHashMap<Speaker> known = all;
+        final Long2ObjectHashMap<Owner> known = all;
         if (known == null) {
             return Verdict.OWN;
         }
-        final Speaker speaker = known.get(connection);
-        return speaker == null ? Verdict.NOBODYS : speaker.is(image, source, token) ? Verdict.OWN : Verdict.FOREIGN;
+        final Owner owner = known.get(connection);
+        return owner == null ? Verdict.NOBODYS : owner.is(image, source, token) ? Verdict.OWN : Verdict.FOREIGN;
     }
 }

@@ -3,8 +3,8 @@ package io.everbook.site.validation;
 import io.aeron.cluster.ConsensusModule;
 
 /**
- * The stream on which members elect and commit. Each generation has its own: a member that slept through the end of one
- * would else ask the next for votes, with a term and a log that mean nothing there.
+ * Computes the id of the stream on which members elect and commit. Each generation has its own stream, so a member that
+ * missed the end of its generation cannot request votes from the next. Stateless.
  */
 public final class ConsensusStream {
     private static final int FIRST = ConsensusModule.Configuration.consensusStreamId();
@@ -22,7 +22,7 @@ public final class ConsensusStream {
     }
 
     /**
-     * {@return the first generation's for that of any; every other stream as it is}
+     * {@return the first generation's stream for any consensus stream, and any other stream unchanged}
      *
      * @param stream of a packet.
      */

@@ -10,17 +10,15 @@ import java.net.InetSocketAddress;
 import java.nio.ByteOrder;
 
 /**
- * Checks every frame of a packet before Aeron's driver copies it into an image, which it does unchecked.
- *
+ * Validates every frame of a packet, because Aeron's driver copies packets into an image unchecked.
  * <ul>
- * <li>A packet whose frames don't fill it, don't belong together, or don't fit into their term and among the frames
- *     that are there, is dropped.
- * <li>A message that {@link SessionMessages} refuses becomes padding in its place: whoever reads the stream passes over
- *     it, and the stream goes on. So do the parts of a message that is longer than any is, and what is said for a
- *     connection by somebody else than its {@link ConnectionOwners speaker}.
+ * <li>A packet is dropped if its frames do not fill it, are inconsistent, exceed their term or overlap existing frames.
+ * <li>A message that {@link SessionMessages} refuses is replaced with padding, so that subscribers skip it and the
+ * stream continues. The same applies to the fragments of an oversized message, and to a message that does not come from
+ * its connection's {@link ConnectionOwners owner}.
  * </ul>
  *
- * <p>Used by the driver's thread; allocates only for a logon and for the first message to a new leader.
+ * <p>Used by the driver's thread. It allocates only for a logon and for the first message to a new leader.
  */
 final class FrameGuard {
     private static final int HEADER_LENGTH = DataHeaderFlyweight.HEADER_LENGTH;
@@ -28,20 +26,20 @@ final class FrameGuard {
     private static final int UNFINISHED_MAX = 1 << 13;
 
     private final SessionMessages messages = new SessionMessages();
-    private final ConnectionOwners speakers;
+    private final ConnectionOwners owners;
     private long padded;
     private long foreign;
 
-    FrameGuard(final ConnectionOwners speakers) {
-        this.speakers = speakers;
+    FrameGuard(final ConnectionOwners owners) {
+        this.owners = owners;
     }
 
-    /** How many messages have become padding since they don't hold what they claim to. */
+    /** The number of malformed messages replaced with padding. */
     long padded() {
         return padded;
     }
 
-    /** How many have since they name another's connection. */
+    /** The number of messages replaced with padding because they named another client's connection. */
     long foreign() {
         return foreign;
     }
@@ -133,7 +131,7 @@ final class FrameGuard {
             || isAuthorised(image, packet, offset, source, nowNs);
     }
 
-    /** Aeron's archive executes a request for any session that it names, whoever sends it. */
+    /** Aeron's archive executes a request for any session that it names, regardless of the sender. */
     private boolean isAuthorised(
         final GuardedImage image,
         final UnsafeBuffer packet,
@@ -148,8 +146,8 @@ final class FrameGuard {
         if (credentials == null) {
             return image.isOfSite || !SessionMessages.isArchive(stream);
         }
-        image.isOfSite |= speakers.isSite(credentials);
-        return image.isOfSite || speakers.mayLogOn(source.getAddress(), nowNs);
+        image.isOfSite |= owners.isSite(credentials);
+        return image.isOfSite || owners.mayLogOn(source.getAddress(), nowNs);
     }
 
     private boolean isSound(
@@ -167,9 +165,9 @@ final class FrameGuard {
                 DataHeaderFlyweight.streamId(packet, offset), packet, offset + HEADER_LENGTH, length, source, nowNs));
     }
 
-    /** What is sent for a connection that isn't open here any more does no harm, and is no offence. */
+    /** A message for a connection that has been closed is harmless, and is not counted as a violation. */
     private boolean isOwn(final UnsafeBuffer packet, final int offset, final InetSocketAddress source) {
-        final ConnectionOwners.Verdict verdict = speakers.judge(
+        final ConnectionOwners.Verdict verdict = owners.judge(
             SessionMessages.connection(packet, offset + HEADER_LENGTH),
             DataHeaderFlyweight.sessionId(packet, offset), source.getAddress(),
             packet.getLong(offset + DataHeaderFlyweight.RESERVED_VALUE_OFFSET, ByteOrder.LITTLE_ENDIAN));

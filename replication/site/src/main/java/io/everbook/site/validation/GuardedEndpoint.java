@@ -19,25 +19,24 @@ import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 
 /**
- * Receives streams, and measures what comes before Aeron's driver believes it: {@link FrameGuard} each packet,
- * {@link GuardedImages} who may open an image. What is refused counts among the driver's invalid packets, and is told
- * each time its count has grown sixteenfold.
+ * A receive endpoint that validates input before Aeron's driver processes it. {@link FrameGuard} checks each packet,
+ * and {@link GuardedImages} decides which senders may open an image. Refused packets are counted as invalid and logged
+ * each time their count has grown sixteenfold.
  *
- * <p>How long an image lives is told by the driver's clock, which a site hastens; how much a sender may ask for, by
- * time itself.
+ * <p>Image lifetimes use the driver's clock, which a site accelerates. Rate limits use real time.
  *
- * <p>For a driver that has one thread (SHARED or INVOKER), which uses it alone: it learns of an image that the setup
- * frame made before the next packet comes. An image that comes about in any other way is reported, and gets no data.
+ * <p>The driver must be single-threaded (SHARED or INVOKER), so that an image is created while its setup frame is
+ * handled. An image that is created in any other way is reported and receives no data.
  */
 public class GuardedEndpoint extends ReceiveChannelEndpoint {
-    /** Thrown away in one turn of the driver. */
+    /** The maximum number of packets discarded per duty cycle. */
     private static final int IGNORED_A_TURN = 64;
     private static final int TERMS_AHEAD = 1 << 30;
 
     private final DataHeaderFlyweight heartbeat =
         new DataHeaderFlyweight(ByteBuffer.allocateDirect(DataHeaderFlyweight.HEADER_LENGTH));
     private final FrameGuard frames;
-    private final MalformedSenderFilter nuisances = new MalformedSenderFilter();
+    private final MalformedSenderFilter malformedSenders = new MalformedSenderFilter();
     private final GuardedImages images;
     private final ReceiveBudget intake;
     private final CachedNanoClock clock;
@@ -48,12 +47,12 @@ public class GuardedEndpoint extends ReceiveChannelEndpoint {
     private boolean isInSetup;
 
     /**
-     * Creates one, as the driver asks for it, for a port that no cluster listens to.
+     * Creates an endpoint for a port that no cluster uses.
      *
-     * @param channel    to receive on.
+     * @param channel to receive on.
      * @param dispatcher that takes what is let through.
-     * @param status     of the channel.
-     * @param context    of the driver.
+     * @param status of the channel.
+     * @param context of the driver.
      */
     public GuardedEndpoint(
         final UdpChannel channel,
@@ -64,22 +63,22 @@ public class GuardedEndpoint extends ReceiveChannelEndpoint {
     }
 
     /**
-     * Creates one for a site.
+     * Creates an endpoint for a site.
      *
-     * @param speakers   of the cluster's connections.
-     * @param channel    to receive on.
+     * @param owners of the cluster's connections.
+     * @param channel to receive on.
      * @param dispatcher that takes what is let through.
-     * @param status     of the channel.
-     * @param context    of the driver.
+     * @param status of the channel.
+     * @param context of the driver.
      */
     protected GuardedEndpoint(
-        final ConnectionOwners speakers,
+        final ConnectionOwners owners,
         final UdpChannel channel,
         final DataPacketDispatcher dispatcher,
         final AtomicCounter status,
         final MediaDriver.Context context) {
         super(channel, dispatcher, status, context);
-        frames = new FrameGuard(speakers);
+        frames = new FrameGuard(owners);
         images = new GuardedImages();
         intake = new ReceiveBudget(context.systemCounters().get(SystemCounterDescriptor.BYTES_RECEIVED));
         clock = context.receiverCachedNanoClock();
@@ -93,11 +92,11 @@ public class GuardedEndpoint extends ReceiveChannelEndpoint {
         return intake.receive(this, buffer, imageCount);
     }
 
-    /** Reads the next packet that isn't a nuisance's, and gives its source; null if there is none. */
+    /** Reads the next packet from a sender that is not ignored. Returns its source, or null if there is none. */
     InetSocketAddress read(final ByteBuffer buffer) {
         for (int i = 0; i < IGNORED_A_TURN; i++) {
             final InetSocketAddress source = super.receive(buffer);
-            if (source == null || !nuisances.isIgnored(source, System.nanoTime())) {
+            if (source == null || !malformedSenders.isIgnored(source, System.nanoTime())) {
                 return source;
             }
             invalid.increment();
@@ -254,7 +253,7 @@ public class GuardedEndpoint extends ReceiveChannelEndpoint {
     }
 
     private int refuse(final String why, final InetSocketAddress source) {
-        nuisances.add(source, System.nanoTime());
+        malformedSenders.add(source, System.nanoTime());
         count(why, source);
         return 0;
     }

@@ -4,18 +4,18 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 
 /**
- * What the guard knows of an image. Used by the driver's thread.
+ * The validation state of one image. Used by the driver's thread.
  */
 final class GuardedImage {
     final ImageFrames frames;
     final StatusRepeats statuses = new StatusRepeats();
     final InetAddress source;
-    /** For how long the driver keeps it when it is silent. */
+    /** How long the driver keeps the image without traffic. */
     final long lifeNs;
 
-    /** When something came last, by the driver's clock. */
+    /** The time of the last packet, by the driver's clock. */
     long lastNs;
-    /** What has come since a message ended, in bytes. */
+    /** The bytes received since the end of the last complete message. */
     int unfinished;
     /** Whether it has carried a logon with the cluster secret. */
     boolean isOfSite;
@@ -36,7 +36,7 @@ final class GuardedImage {
         return socket.equals(sender);
     }
 
-    /** Whether the driver has given it up: a sender whose packets don't fit is heard again from its beginning. */
+    /** Whether the driver has dropped the image. A sender whose packets do not fit can then start again. */
     boolean isDead(final long nowNs) {
         return nowNs - lastNs > 2 * lifeNs;
     }

@@ -14,12 +14,12 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 
 /**
- * The images of one port, and who may open another. The driver would make one for every setup frame, with three terms
- * of whatever length it asks for, and remember every stranger's session that nobody listens to.
+ * Tracks the images of one port and limits new ones. Without it the driver would create an image for every setup frame,
+ * with three term buffers of any requested length, and would remember every unknown session.
  *
- * <p>An image is let in for a stream that is listened to, with terms no longer than ordinary clients have, as long as
- * its address holds fewer places than are free: one source gets half of them at most, and each has a share of so many
- * new images a second. Used by the driver's thread; packets of known images allocate nothing.
+ * <p>An image is accepted if its stream has a subscriber, its terms are no longer than those of ordinary clients, and
+ * its address holds fewer slots than remain free. One address thus gets at most half of the slots, and its rate of new
+ * images is also limited. Used by the driver's thread; packets of known images cause no allocation.
  */
 final class GuardedImages {
     private static final int PLACES = 2_176;
@@ -57,7 +57,7 @@ final class GuardedImages {
         return streams.contains(stream) || isAskedFor(stream, session);
     }
 
-    /** Whether a source may be called upon to send the setup frame that is missing. */
+    /** Whether a source may be asked for a missing setup frame. */
     boolean mayBeCalled(final InetSocketAddress source, final long nowNs) {
         return called.take(source, nowNs);
     }
@@ -66,7 +66,7 @@ final class GuardedImages {
         return sessions.contains(Hashing.compoundKey(stream, session));
     }
 
-    /** Whether a setup frame asks for an image that a sender may have. */
+    /** Whether the parameters of a setup frame are acceptable. */
     boolean isSensible(final SetupFlyweight setup) {
         return isTermLength(setup.termLength(), isAskedFor(setup.streamId(), setup.sessionId()))
             && setup.mtuLength() > DataHeaderFlyweight.HEADER_LENGTH && setup.mtuLength() <= MTU_MAX
@@ -85,7 +85,7 @@ final class GuardedImages {
         images.values().removeIf(image -> image.isDead(driverNs));
     }
 
-    /** Whether a source gets one more place among those of the images that live. */
+    /** Whether a source may open another image. */
     boolean hasPlace(final int stream, final InetSocketAddress source, final long nowNs) {
         final boolean isOfSites = SessionMessages.isOfSites(stream);
         final int free = (isOfSites ? PLACES_OF_SITES : PLACES) - images.size();

@@ -3,13 +3,11 @@ package io.everbook.site.validation;
 import io.aeron.logbuffer.LogBufferDescriptor;
 
 /**
- * Where the frames lie that came of one image, so that none may lie across another: Aeron's driver copies a packet to
- * wherever it says that it belongs, and whoever reads the image would take bytes of a message for the length of the
- * next.
+ * Tracks the frame boundaries in one image to reject overlapping frames. Aeron's driver copies a packet to the offset
+ * that it claims, so a subscriber could otherwise read payload bytes as a frame length.
  *
- * <p>Two rows of bits, one for every 32 bytes, tell what is taken and where a frame starts. They cover what the driver
- * accepts: half a term from the position that its last status message named. Used by the driver's thread; allocates
- * nothing.
+ * <p>Two bitmaps, with one bit per 32 bytes, mark occupied space and frame starts. They cover the range that the driver
+ * accepts: half a term from the position in its last status message. Used by the driver's thread; it does not allocate.
  */
 final class ImageFrames {
     private static final int CELL_SHIFT = 5;
@@ -57,10 +55,10 @@ final class ImageFrames {
     }
 
     /**
-     * Takes the place of a frame.
+     * Reserves the range of a frame.
      *
      * @param position of the frame in the stream, inside of what is accepted.
-     * @param length   aligned; padding may reach beyond what is accepted.
+     * @param length aligned; padding may reach beyond what is accepted.
      * @return whether the place was free, or held a frame of the same extent.
      */
     boolean take(final long position, final int length) {

@@ -4,12 +4,12 @@ import java.net.InetSocketAddress;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Who sent so many malformed packets that no more of them are looked at for the rest of a second.
+ * Ignores a sender for the rest of a second after it has sent too many malformed packets.
  *
- * <p>A driver takes one packet of a port in each of its turns, and looks after all streams in between. Whoever sends
- * faster than that would fill the port's buffer, and others' packets would wait in it or be lost. To throw one away
- * takes a fraction of a turn. Senders are told apart by address and port, and ordinary ones send no malformed packet.
- * Where two meet in one place, the newer takes it. Used by the driver's thread; allocates nothing.
+ * <p>The driver receives one packet per port in each duty cycle, so a faster sender would fill the socket buffer and
+ * delay or displace other packets. Discarding a packet takes only a fraction of a duty cycle. Senders are identified by
+ * address and port, and on a hash collision the newer sender takes the slot. Used by the driver's thread; it does not
+ * allocate.
  */
 final class MalformedSenderFilter {
     private static final int PLACES = 1_024;

@@ -6,15 +6,15 @@ import org.agrona.DirectBuffer;
 import java.nio.ByteOrder;
 
 /**
- * What a message of one kind must hold before it is decoded: its block, and behind it every text with its length in
- * front. The decoders that are generated from a schema believe these lengths, with bounds checks off: 28 bytes that
- * claim a text of 2 GB would have them allocate 2 GB, or read memory that isn't there.
+ * Validates the block and the variable-length fields of an SBE message before it is decoded. Generated decoders trust
+ * these lengths, and bounds checks are off, so a 28-byte message that declares a 2 GB field would cause a huge
+ * allocation or an out-of-bounds read.
  *
- * <p>It is read from the decoder itself, so that a text that is added to a schema can't be forgotten here. Immutable;
- * measuring allocates nothing.
+ * <p>The layout is read from the decoder, so new fields in the schema are covered automatically. Immutable; validation
+ * does not allocate.
  */
 public final class MessageShape {
-    /** Instead of a length: the message is not what it claims to be. */
+    /** The result for a malformed message. */
     public static final int REFUSED = -1;
 
     static final int HEADER_LENGTH = 8;
@@ -57,12 +57,12 @@ public final class MessageShape {
     }
 
     /**
-     * Measures a message.
+     * Validates a message and returns its length.
      *
      * @param buffer holding it.
      * @param offset where its header should be.
      * @param length of what came, in bytes.
-     * @return the message's own length, at most that; {@link #REFUSED} if it is of another kind, or doesn't fit.
+     * @return the message's own length, at most that; {@link #REFUSED} if it is of another kind, or does not fit.
      */
     public int measure(final DirectBuffer buffer, final int offset, final int length) {
         if (length < HEADER_LENGTH + blockLength

@@ -1,18 +1,18 @@
 package io.everbook.site.validation;
 
 /**
- * Text from elsewhere as it may stand in a log and on a terminal: what would begin a line of its own, move the cursor
- * or turn the writing round stands there by its number. Stateless.
+ * Escapes untrusted text for logs and terminals. Characters that could start a new line, move the cursor or change the
+ * writing direction are replaced with Unicode escapes. Stateless.
  */
 public final class PlainText {
     private PlainText() {
     }
 
     /**
-     * Makes text plain.
+     * Escapes a text.
      *
      * @param text from anywhere; null is "null".
-     * @return on one line; the same where nothing is to be done.
+     * @return a single line; the same text if nothing needs escaping.
      */
     public static String of(final Object text) {
         final String given = String.valueOf(text);

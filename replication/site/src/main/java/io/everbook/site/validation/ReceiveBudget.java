@@ -8,13 +8,13 @@ import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 
 /**
- * Takes more packets a turn from a port the more streams come there.
+ * Scales the number of packets received per duty cycle with the number of streams on a port.
  *
- * <p>Aeron's driver takes one, and in each turn it looks after every stream. So more clients send more packets and
- * leave fewer turns, until their heartbeats alone fill the socket and the leader hears nobody. The driver's thread.
+ * <p>Aeron's driver receives one packet per cycle, and services every stream in each cycle. More clients thus mean more
+ * packets and fewer cycles, until heartbeats alone overflow the socket. Used by the driver's thread.
  */
 final class ReceiveBudget {
-    /** For each so many streams, one packet more. */
+    /** The number of images for which one more packet is received per duty cycle. */
     static final int IMAGES_A_PACKET = 16;
 
     private final DataHeaderFlyweight packet = new DataHeaderFlyweight();
@@ -27,7 +27,7 @@ final class ReceiveBudget {
     }
 
     /**
-     * Hands waiting data to the endpoint, but leaves the last packet in the driver's buffer: by that it knows of work.
+     * Passes waiting packets to the endpoint, but leaves the last in the driver's buffer so that the driver sees work.
      *
      * @return where that one is from, null if none has come.
      */

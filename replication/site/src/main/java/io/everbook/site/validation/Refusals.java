@@ -3,8 +3,8 @@ package io.everbook.site.validation;
 import java.util.function.Consumer;
 
 /**
- * Counts what was refused, and tells of it each time the count has grown sixteenfold: a flood of any length writes 16
- * lines at most. Used by one thread.
+ * Counts refusals and logs one each time the count has grown sixteenfold, so that a flood produces at most 16 lines.
+ * Used by one thread.
  */
 public final class Refusals {
     private final String what;

@@ -18,12 +18,11 @@ import java.util.HashSet;
 import java.util.Set;
 
 /**
- * The messages that Aeron's cluster and archive read of their ports, believing every length in them: what clients send
- * to the cluster, what its members send each other, and what asks an archive. Each must be one that the port takes, and
- * hold what it claims to.
+ * Validates the messages that Aeron's cluster and archive would decode without checking their lengths: client ingress,
+ * consensus messages and archive requests. Each must be well formed and of a type that its port accepts.
  *
- * <p>Some open a session before the sender has authenticated. Their response channel must pass
- * {@link ResponseChannels}, and each address may send a limited number per second. Used by the driver's thread.
+ * <p>Some messages open a session before the sender has authenticated. Their response channel must pass
+ * {@link ResponseChannels}, and their rate is limited per address. Used by the driver's thread.
  */
 final class SessionMessages {
     private static final String CLIENTS = "SessionMessageHeader SessionConnectRequest SessionCloseRequest "
@@ -44,7 +43,7 @@ final class SessionMessages {
     private static final Set<String> OPENING = Set.of(
         "SessionConnectRequest", "BackupQuery", "HeartbeatRequest", "ConnectRequest", "AuthConnectRequest");
 
-    /** Clients say these for a connection, whose number stands second in each. */
+    /** The client messages that name a connection, always in their second field. */
     private static final IntHashSet FOR_CONNECTION = new IntHashSet();
     private static final int CONNECTION_OFFSET = MessageShape.HEADER_LENGTH + Long.BYTES;
 
@@ -102,17 +101,17 @@ final class SessionMessages {
         return ConsensusStream.plain(stream) == MEMBERS_STREAM || stream == ARCHIVE_STREAM;
     }
 
-    /** Whether an admitted message is one that a client says for a connection of its own. */
+    /** Whether an admitted message names a client connection. */
     static boolean isForConnection(final int stream, final DirectBuffer buffer, final int offset) {
         return stream == CLIENTS_STREAM && FOR_CONNECTION.contains(MessageShape.templateId(buffer, offset));
     }
 
-    /** For which connection. */
+    /** Returns the connection that the message names. */
     static long connection(final DirectBuffer buffer, final int offset) {
         return buffer.getLong(offset + CONNECTION_OFFSET, ByteOrder.LITTLE_ENDIAN);
     }
 
-    /** Whether a message may be read, or the beginning of one that goes on in the next frame. */
+    /** Whether a message, or the first fragment of one, may be decoded. */
     boolean admit(
         final int stream,
         final DirectBuffer buffer,

@@ -3,8 +3,8 @@ package io.everbook.site.validation;
 import java.net.InetSocketAddress;
 
 /**
- * An allowance for each address that packets come from, so that who sends too much takes nothing from the others.
- * Addresses are told apart by a few bits of their hash, which bounds the memory. Used by one thread; allocates nothing.
+ * A rate limiter per source address, so that one sender cannot use up the allowance of others. Addresses are hashed
+ * into a fixed table, which bounds the memory. Not thread safe; it does not allocate.
  */
 final class SourceRateLimiter {
     private static final int COUNT = 64;
@@ -17,7 +17,7 @@ final class SourceRateLimiter {
         }
     }
 
-    /** Takes one of the source's share, if one is left. */
+    /** Takes a token of the source, if one is left. */
     boolean take(final InetSocketAddress source, final long nowNs) {
         final int hash = source.getAddress().hashCode();
         return shares[(hash ^ hash >>> Byte.SIZE ^ hash >>> Short.SIZE ^ hash >>> 3 * Byte.SIZE) & COUNT - 1]

@@ -3,11 +3,11 @@ package io.everbook.site.validation;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Tells which status messages of an image can be spared. By a site's hastened clock they come every 20 ms where Aeron
- * means 200, and at rest each wakes two sites.
+ * Decides which status messages of an image can be suppressed. With a site's accelerated clock they are due every 20 ms
+ * instead of every 200 ms, and each wakes two idle sites.
  *
- * <p>What is new is told at once, and three times, since one may be lost; then only as often as a sender needs to know
- * that somebody listens.
+ * <p>A changed status is sent at once, and three times in case of loss. After that it is repeated only often enough to
+ * keep the sender connected. Used by the driver's thread.
  */
 final class StatusRepeats {
     private static final int ALL_OF_THE_FIRST = 3;
@@ -19,7 +19,7 @@ final class StatusRepeats {
     private int repeated;
     private long sentNs;
 
-    /** Whether the message, about to be sent, only says again what was said a moment ago. */
+    /** Whether the status message only repeats a recent one. */
     boolean isSpare(final int newTermId, final int newTermOffset, final int newWindow, final long nowNs) {
         if (newTermId != termId || newTermOffset != termOffset || newWindow != window) {
             termId = newTermId;

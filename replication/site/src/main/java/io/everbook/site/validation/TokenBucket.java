@@ -3,7 +3,7 @@ package io.everbook.site.validation;
 import java.util.concurrent.TimeUnit;
 
 /**
- * How much may be taken at once, and how fast what was taken comes back. Used by one thread.
+ * A token bucket rate limiter with a burst size and a refill rate. Not thread safe.
  */
 public final class TokenBucket {
     private final long burstNs;
@@ -12,10 +12,10 @@ public final class TokenBucket {
     private boolean used;
 
     /**
-     * Creates a full one.
+     * Creates a full bucket.
      *
-     * @param burst     that may be taken at once.
-     * @param perSecond that come back.
+     * @param burst the capacity.
+     * @param perSecond the refill rate.
      */
     public TokenBucket(final int burst, final int perSecond) {
         costNs = TimeUnit.SECONDS.toNanos(1) / perSecond;
@@ -23,7 +23,7 @@ public final class TokenBucket {
     }
 
     /**
-     * Takes one, if one is left.
+     * Takes a token, if one is left.
      *
      * @param nowNs of any monotonic clock, always the same.
      * @return whether one was left.
@@ -41,7 +41,7 @@ public final class TokenBucket {
     }
 
     /**
-     * Whether one is left.
+     * Tests whether a token is left.
      *
      * @param nowNs of the same clock.
      * @return whether {@link #take} would take it.

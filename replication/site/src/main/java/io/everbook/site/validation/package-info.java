@@ -1,4 +1,4 @@
 /**
- * Measures what comes from outside before it is believed.
+ * Validates and rate-limits untrusted network input before Aeron or the site processes it.
  */
 package io.everbook.site.validation;
