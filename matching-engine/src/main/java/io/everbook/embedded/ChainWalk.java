@@ -13,8 +13,8 @@ import org.agrona.concurrent.ringbuffer.OneToOneRingBuffer;
 import org.agrona.concurrent.ringbuffer.RingBufferDescriptor;
 
 /**
- * Reads a journal on a thread of its own, verifies lengths, sequences and chained checksums, and hands each record on
- * by a ring that a cache holds: whoever computes them anew is spared the reading.
+ * Reads a journal on its own thread and verifies lengths, sequences and chained checksums. It passes the records to the
+ * replaying thread through a ring buffer that fits the CPU cache, so reading and replay run in parallel.
  */
 final class ChainWalk implements Runnable, AutoCloseable {
     /** Message: a record, as it lies in the journal. */

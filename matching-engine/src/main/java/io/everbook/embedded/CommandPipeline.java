@@ -16,14 +16,16 @@ import org.agrona.MutableDirectBuffer;
 import java.util.function.LongPredicate;
 
 /**
- * Takes commands in their order through the engine into the journal: the one way in, of the embedded exchange and of a
- * site.
+ * Applies commands to the engine in order and appends their records to the journal. Both the embedded exchange and a
+ * site process every command through this class.
  *
- * <p>While the journal holds the command's sequence already, because the engine starts from a snapshot below the
- * journal's end, the record computed is compared with the one recorded, byte for byte, and not appended again.
+ * <p>If the engine starts from a snapshot before the end of the journal, the journal already holds the next records.
+ * The pipeline then compares each computed record with the stored one, byte for byte, instead of appending it.
  *
- * <p>After anything was thrown from {@link #process} or {@link #replay} the pipeline is dead: engine and journal may
- * disagree, and every later call throws. One thread; allocates nothing in steady state.
+ * <p>After {@link #process} or {@link #replay} has thrown, the engine and the journal may disagree, so every later call
+ * throws. The pipeline is not thread-safe and does not allocate in steady state.
+ *
+ * @hidden
  */
 public final class CommandPipeline implements AutoCloseable {
     private final MatchingEngine engine;
@@ -39,12 +41,12 @@ public final class CommandPipeline implements AutoCloseable {
     private long chain;
 
     /**
-     * Creates it for an engine in the state of some sequence at or below the journal's last.
+     * Creates a pipeline for an engine whose sequence is at or before the end of the journal.
      *
-     * @param engine     at its sequence.
-     * @param chain      checksum of the journal's record at that sequence, as the snapshot tells; 0 at genesis.
-     * @param journal    to append to.
-     * @param stopPoints told of {@link StopPoint#BEFORE_APPEND} and {@link StopPoint#AFTER_APPEND}.
+     * @param engine the engine.
+     * @param chain the checksum of the record at the engine's sequence, from the snapshot; 0 at genesis.
+     * @param journal the journal to append to.
+     * @param stopPoints is called at {@link StopPoint#BEFORE_APPEND} and {@link StopPoint#AFTER_APPEND}.
      * @throws EverbookException if the journal does not hold that sequence with that checksum.
      */
     public CommandPipeline(
@@ -53,13 +55,13 @@ public final class CommandPipeline implements AutoCloseable {
     }
 
     /**
-     * Creates it for an engine in the state of some sequence at or below the journal's last.
+     * Creates a pipeline that skips quarantined commands.
      *
-     * @param engine     at its sequence.
-     * @param chain      checksum of the journal's record at that sequence, as the snapshot tells; 0 at genesis.
-     * @param journal    to append to.
-     * @param stopPoints told of {@link StopPoint#BEFORE_APPEND} and {@link StopPoint#AFTER_APPEND}.
-     * @param skipped    whether the command of a sequence is quarantined.
+     * @param engine the engine, at or before the end of the journal.
+     * @param chain the checksum of the record at the engine's sequence, from the snapshot; 0 at genesis.
+     * @param journal the journal to append to.
+     * @param stopPoints is called at {@link StopPoint#BEFORE_APPEND} and {@link StopPoint#AFTER_APPEND}.
+     * @param skipped tests whether the command at a sequence is quarantined.
      * @throws EverbookException if the journal does not hold that sequence with that checksum.
      */
     public CommandPipeline(
@@ -100,16 +102,16 @@ public final class CommandPipeline implements AutoCloseable {
     }
 
     /**
-     * Takes the next command: applies it, then appends its record, or compares it with the recorded one.
+     * Applies the next command, then appends its record or compares it with the stored record.
      *
-     * @param timeNs      that the log gives, nanoseconds since the epoch; the record has the engine's time.
-     * @param logPosition of the newest log message whose position is known, this one included; 0 without a log.
-     * @param connection  that delivered it; 0: the log itself.
-     * @param command     holding the command.
-     * @param offset      of its message header.
-     * @param length      of the message in bytes, at most {@link MatchingEngine#MAX_COMMAND_LENGTH} + 8.
-     * @throws DivergenceException if the journal recorded something else for it.
-     * @throws EverbookException   if it could not be appended.
+     * @param timeNs the log's timestamp in nanoseconds since the epoch; the record holds the engine time.
+     * @param logPosition the latest known log position up to and including this command; 0 without a log.
+     * @param connection the connection that sent the command, or 0 if the log itself generated it.
+     * @param command the buffer that holds the command.
+     * @param offset the offset of the message header.
+     * @param length the message length in bytes, at most {@link MatchingEngine#MAX_COMMAND_LENGTH} + 8.
+     * @throws DivergenceException if the computed record differs from the stored record.
+     * @throws EverbookException if the record could not be appended.
      */
     public void process(
         final long timeNs,
@@ -131,10 +133,10 @@ public final class CommandPipeline implements AutoCloseable {
     }
 
     /**
-     * Takes every command that the journal holds above the engine's sequence, from the journal itself.
+     * Replays all records that the journal holds after the engine's sequence.
      *
-     * @return how many there were.
-     * @throws DivergenceException if the journal recorded something else than is computed now.
+     * @return the number of records replayed.
+     * @throws DivergenceException if a computed record differs from the stored record.
      */
     public long replay() {
         requireAlive();
@@ -226,52 +228,32 @@ public final class CommandPipeline implements AutoCloseable {
         }
     }
 
-    /**
-     * The sequence of the last command taken.
-     *
-     * @return 0 at genesis.
-     */
+    /** {@return the sequence of the last command processed, or 0 at genesis} */
     public long sequence() {
         return engine.sequence();
     }
 
-    /**
-     * The checksum of the last record, which stands for the whole journal up to it.
-     *
-     * @return 0 at genesis.
-     */
+    /** {@return the chained checksum of the last record, which covers all records up to it, or 0 at genesis} */
     public long chain() {
         return chain;
     }
 
-    /**
-     * Whether the next command is one that the journal holds already.
-     *
-     * @return true while commands are compared, false once they are appended.
-     */
+    /** {@return whether the journal already holds the next record, which is then compared instead of appended} */
     public boolean isComparing() {
         return reader != null;
     }
 
-    /**
-     * The events of the last command taken.
-     *
-     * @return valid until the next command.
-     */
+    /** {@return the events of the last command, which are valid until the next command} */
     public EventBuffer events() {
         return events;
     }
 
-    /**
-     * Whether it takes commands still.
-     *
-     * @return false after anything was thrown from {@link #process} or {@link #replay}.
-     */
+    /** {@return whether commands are accepted, which ends when {@link #process} or {@link #replay} throws} */
     public boolean isAlive() {
         return death == null;
     }
 
-    /** Null while it is alive. */
+    /** Returns the failure that stopped the pipeline, or null. */
     Throwable failure() {
         return death;
     }
@@ -283,9 +265,7 @@ public final class CommandPipeline implements AutoCloseable {
         }
     }
 
-    /**
-     * Closes what it opened; engine and journal are the caller's.
-     */
+    /** Closes the pipeline's own reader. The caller still owns the engine and the journal. */
     @Override
     public void close() {
         CloseHelper.close(reader);

@@ -3,8 +3,8 @@ package io.everbook.embedded;
 import io.everbook.api.EverbookException;
 
 /**
- * What the engine computed for a command is not what the journal recorded for it: the engine, its configuration or the
- * record is another than it was. Nothing was changed on disk.
+ * Thrown when replaying a command produces a record that differs from the one in the journal. The engine, its
+ * configuration or the record has changed since the record was written. Nothing on disk was modified.
  */
 public final class DivergenceException extends EverbookException {
     private static final long serialVersionUID = 1L;
@@ -33,20 +33,12 @@ public final class DivergenceException extends EverbookException {
             + " --to " + (sequence - 1) + " JOURNAL --out NEW, then replace JOURNAL with NEW");
     }
 
-    /**
-     * The first record that differs.
-     *
-     * @return its sequence.
-     */
+    /** {@return the sequence of the first record that differs} */
     public long sequence() {
         return sequence;
     }
 
-    /**
-     * The first field or byte of the record that differs, with both its values.
-     *
-     * @return in words.
-     */
+    /** {@return a description of the first field or byte that differs, with both values} */
     public String difference() {
         return difference;
     }

@@ -16,10 +16,10 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /**
- * The settings of an {@link EmbeddedExchange}: set fluently on a builder, concluded once, unchangeable from then on.
+ * The immutable settings of an {@link EmbeddedExchange}. Create them with {@link #builder()}.
  */
 public final class EmbeddedConfig {
-    /** The listener unless another is set, which needn't be told anything. */
+    /** The default listener, for which event delivery is skipped. */
     static final EventListener NOBODY = new EventListener() {
     };
 
@@ -39,43 +39,27 @@ public final class EmbeddedConfig {
             .conclude();
     }
 
-    /**
-     * Starts with every setting at its default; the directory has none.
-     *
-     * @return a new builder.
-     */
+    /** {@return a builder with default settings, on which the directory must still be set} */
     public static Builder builder() {
         return new Builder();
     }
 
-    /**
-     * The directory of the exchange.
-     *
-     * @return the path.
-     */
+    /** {@return the directory of the exchange} */
     public Path directory() {
         return settings.directory;
     }
 
-    /**
-     * The bounds of the engine.
-     *
-     * @return the engine's settings.
-     */
+    /** {@return the engine's settings} */
     public EngineConfig engine() {
         return settings.engine;
     }
 
-    /**
-     * What an acknowledgement waits for.
-     *
-     * @return the durability.
-     */
+    /** {@return how durable a command must be before it is acknowledged} */
     public Durability durability() {
         return settings.durability;
     }
 
-    /** The same for an engine that began with other rules. */
+    /** Returns a copy with other engine settings, for an exchange that began with another logic version. */
     EmbeddedConfig with(final EngineConfig engine) {
         return new EmbeddedConfig(settings.copy().engine(engine));
     }
@@ -149,18 +133,16 @@ public final class EmbeddedConfig {
         return settings.stopPoints;
     }
 
-    /**
-     * Sets what an {@link EmbeddedConfig} holds. Not thread safe.
-     */
+    /** Builds an {@link EmbeddedConfig}. A builder is not thread-safe. */
     public static final class Builder implements Cloneable {
-        /** Default of {@link #groupCommit}: commands in a group. */
+        /** The default number of commands in a group; see {@link #groupCommit}. */
         public static final int GROUP_COMMANDS_DEFAULT = 64;
-        /** Default of {@link #groupCommit}: a millisecond. */
+        /** The default delay of {@link #groupCommit}: 1 ms. */
         public static final long GROUP_DELAY_NS_DEFAULT = 1_000_000;
-        /** Default of {@link #cancelReserve}: 64 MiB. */
+        /** The default of {@link #cancelReserve}: 64 MiB. */
         public static final long CANCEL_RESERVE_DEFAULT = 64L << 20;
 
-        /** Default of {@link #maxWaiting}: commands that submitters handed over. */
+        /** The default of {@link #maxWaiting}. */
         public static final int MAX_WAITING_DEFAULT = 4096;
 
         private static final int MAX_WAITING_LIMIT = 1 << 24;
@@ -190,9 +172,9 @@ public final class EmbeddedConfig {
         }
 
         /**
-         * Sets the directory, which holds everything the exchange keeps and nothing else; made if it isn't there.
+         * Sets the directory for all files of the exchange. This setting is required.
          *
-         * @param directory the path.
+         * @param directory a directory that is used for nothing else; it is created if necessary.
          * @return this.
          */
         public Builder directory(final Path directory) {
@@ -201,8 +183,8 @@ public final class EmbeddedConfig {
         }
 
         /**
-         * Sets the bounds of the engine; they stay what they were when the directory was first opened, also
-         * after {@link io.everbook.api.RaiseLimits}.
+         * Sets the engine's initial limits and policies. They must stay as they were when the directory was first
+         * opened, even after {@link io.everbook.api.RaiseLimits}.
          *
          * @param engine the engine's settings.
          * @return this.
@@ -213,9 +195,9 @@ public final class EmbeddedConfig {
         }
 
         /**
-         * Sets what an acknowledgement waits for; PROCESS unless set.
+         * Sets how durable a command must be before it is acknowledged.
          *
-         * @param durability the durability.
+         * @param durability the durability; the default is {@link Durability#PROCESS}.
          * @return this.
          */
         public Builder durability(final Durability durability) {
@@ -224,9 +206,9 @@ public final class EmbeddedConfig {
         }
 
         /**
-         * Sets the clock; a {@link SteadyClock} unless set. Engine time never goes back, whatever it says.
+         * Sets the clock; the default is a {@link SteadyClock}. Engine time never decreases, even if the clock does.
          *
-         * @param clock gives nanoseconds since the epoch.
+         * @param clock returns nanoseconds since the epoch.
          * @return this.
          */
         public Builder clock(final LongSupplier clock) {
@@ -235,9 +217,9 @@ public final class EmbeddedConfig {
         }
 
         /**
-         * Sets the listener that is told every event of the exchange, whomever it is for, before the session's own is.
+         * Sets a listener that receives the events of all sessions, each before the session's own listener does.
          *
-         * @param listener called on the exchange's thread.
+         * @param listener is called on the exchange's thread.
          * @return this.
          */
         public Builder listener(final EventListener listener) {
@@ -246,10 +228,10 @@ public final class EmbeddedConfig {
         }
 
         /**
-         * Sets who is told in words what an operator should know, such as a snapshot that was passed over; a
-         * {@link System.Logger} of this class at WARNING unless set.
+         * Sets the handler of warnings for the operator, such as a skipped snapshot. By default they are logged to a
+         * {@link System.Logger} at WARNING.
          *
-         * @param messages called on the exchange's thread, or on that of its {@link SnapshotFollower}.
+         * @param messages is called on the exchange's thread or on the thread that writes snapshots.
          * @return this.
          */
         public Builder messages(final Consumer<String> messages) {
@@ -270,10 +252,11 @@ public final class EmbeddedConfig {
         }
 
         /**
-         * Sets who is told of stop points; nobody unless set.
+         * Sets a hook for crash tests; by default there is none.
          *
-         * @param stopPoints called on the exchange's thread.
+         * @param stopPoints is called on the thread that reaches the stop point.
          * @return this.
+         * @hidden
          */
         public Builder stopPoints(final StopPoints stopPoints) {
             this.stopPoints = stopPoints;
@@ -281,9 +264,9 @@ public final class EmbeddedConfig {
         }
 
         /**
-         * Sets how much time a file of the journal spans; a day unless set.
+         * Sets the period that one journal file covers.
          *
-         * @param cycle the cycle.
+         * @param cycle the roll cycle; the default is {@link JournalCycle#DAILY}.
          * @return this.
          */
         public Builder cycle(final JournalCycle cycle) {
@@ -292,9 +275,9 @@ public final class EmbeddedConfig {
         }
 
         /**
-         * Sets how much of a file of the journal is mapped at a time.
+         * Sets how much of a journal file is memory-mapped at a time.
          *
-         * @param blockSize in bytes, as {@link JournalConfig.Builder#blockSize(long)} says.
+         * @param blockSize the size in bytes; see {@link JournalConfig.Builder#blockSize(long)}.
          * @return this.
          */
         public Builder blockSize(final long blockSize) {
@@ -303,13 +286,13 @@ public final class EmbeddedConfig {
         }
 
         /**
-         * Sets how commands are grouped with {@link Durability#DISK}: the journal is forced to the disk once so many
-         * are waiting, or when the oldest has waited so long at a submit or poll, or when a session has as many
-         * unanswered as its window holds. One command in a group: listeners are told before {@code submit} returns.
+         * Configures group commit for {@link Durability#DISK}. The journal is synced (fsync) when the group is full,
+         * when a submit or poll finds that the oldest command has waited for the delay, or when a session's in-flight
+         * window is full. With a group size of 1, listeners are called before {@code submit} returns.
          *
-         * @param commands in a group at most, from 1; {@value #GROUP_COMMANDS_DEFAULT} unless set.
-         * @param delayNs  that the oldest waits at most, given that the caller polls; {@value #GROUP_DELAY_NS_DEFAULT}
-         *                 nanoseconds unless set.
+         * @param commands the maximum group size, at least 1; the default is {@value #GROUP_COMMANDS_DEFAULT}.
+         * @param delayNs the maximum delay in nanoseconds, provided that the application polls; the default is
+         *     {@value #GROUP_DELAY_NS_DEFAULT}.
          * @return this.
          */
         public Builder groupCommit(final int commands, final long delayNs) {
@@ -319,9 +302,9 @@ public final class EmbeddedConfig {
         }
 
         /**
-         * Sets the free space of the disk below which the exchange stops; 64 MiB unless set.
+         * Sets the free disk space below which the exchange stops.
          *
-         * @param freeSpaceFloor in bytes.
+         * @param freeSpaceFloor the space in bytes; the default is 64 MiB.
          * @return this.
          */
         public Builder freeSpaceFloor(final long freeSpaceFloor) {
@@ -330,10 +313,10 @@ public final class EmbeddedConfig {
         }
 
         /**
-         * Sets the free space above the floor that is kept for cancels: while no more than that is left, new orders are
-         * refused with {@link io.everbook.api.TradingSession#NO_SPACE}. 64 MiB unless set.
+         * Sets the disk space above the floor that is reserved for cancels. While only this reserve is left, new orders
+         * are refused with {@link io.everbook.api.TradingSession#NO_SPACE}.
          *
-         * @param cancelReserve in bytes.
+         * @param cancelReserve the space in bytes; the default is 64 MiB.
          * @return this.
          */
         public Builder cancelReserve(final long cancelReserve) {
@@ -342,10 +325,10 @@ public final class EmbeddedConfig {
         }
 
         /**
-         * Sets how many commands and questions of other threads may wait for the exchange's own; a {@link Submitter}
-         * refuses what comes beyond.
+         * Sets the capacity of the queue that carries commands and calls from other threads to the exchange's thread. A
+         * {@link Submitter} refuses commands while the queue is full.
          *
-         * @param maxWaiting from 2, rounded up to a power of two; {@value #MAX_WAITING_DEFAULT} unless set.
+         * @param maxWaiting at least 2, rounded up to a power of two; the default is {@value #MAX_WAITING_DEFAULT}.
          * @return this.
          */
         public Builder maxWaiting(final int maxWaiting) {
@@ -354,14 +337,16 @@ public final class EmbeddedConfig {
         }
 
         /**
-         * Has snapshots written by themselves, as {@link EmbeddedExchange#snapshot()} does, whenever so many commands
-         * were decided since the newest one, or so much engine time has passed since it, or since the opening, with at
-         * least one command. Unless this is set, only a call of {@code snapshot()} writes one, and opening again takes
-         * as long as computing the whole journal anew. None is begun while one is being written, nor while the disk is
-         * short of space; {@link #messages} are told of one that fails.
+         * Enables automatic snapshots. A snapshot is due when the given number of commands has been decided since the
+         * latest snapshot. It is also due when the given engine time has passed since that snapshot, or since the
+         * exchange was opened, and at least one command has been decided.
          *
-         * @param commands   0: however many.
-         * @param intervalNs in nanoseconds; 0: however long.
+         * <p>By default only {@link EmbeddedExchange#snapshot()} writes snapshots, and recovery without a snapshot
+         * replays the whole journal. No snapshot starts while another is being written or while disk space is low.
+         * Failures are reported to {@link #messages}.
+         *
+         * @param commands the number of commands between snapshots, or 0 to disable this trigger.
+         * @param intervalNs the engine time between snapshots in nanoseconds, or 0 to disable this trigger.
          * @return this.
          */
         public Builder snapshotEvery(final long commands, final long intervalNs) {
@@ -371,9 +356,9 @@ public final class EmbeddedConfig {
         }
 
         /**
-         * Sets what {@link EmbeddedExchange#snapshot()} deletes of what snapshots cover; nothing unless set.
+         * Sets which journal files and old snapshots are deleted after each snapshot.
          *
-         * @param retention the rule, or null to keep everything.
+         * @param retention the rule, or null to keep everything, which is the default.
          * @return this.
          */
         public Builder retention(final Retention retention) {
@@ -382,9 +367,9 @@ public final class EmbeddedConfig {
         }
 
         /**
-         * Sets which run of the machine this is, as {@link JournalConfig.Builder#bootId(long)} says.
+         * Overrides the machine's boot id, for tests of power loss; see {@link JournalConfig.Builder#bootId(long)}.
          *
-         * @param bootId a number of the run's own; 0 if it is not known.
+         * @param bootId a number that identifies this boot, or 0 if it is unknown.
          * @return this.
          */
         public Builder bootId(final long bootId) {
@@ -398,9 +383,10 @@ public final class EmbeddedConfig {
         }
 
         /**
-         * Checks the settings and ends the building.
+         * Validates the settings and creates the configuration.
          *
-         * @return the settings.
+         * @return the immutable configuration.
+         * @throws EverbookException if the directory is not set or a value is out of range.
          */
         public EmbeddedConfig conclude() {
             if (directory == null) {

@@ -19,41 +19,36 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
 /**
- * An exchange in the caller's own process: engine and journal, without sites.
+ * An exchange that runs inside the application's process: a matching engine and its journal, without replication.
  *
- * <p>A command is submitted, decided and appended to the journal. With {@link Durability#PROCESS} its listeners are
- * told then, before {@code submit} returns. With {@link Durability#DISK} they are told when the journal is forced to
- * the disk, once for a group of commands ({@link EmbeddedConfig.Builder#groupCommit}), by whichever submit, poll,
- * logon, logoff, snapshot or close of any session does that. So what a listener was told is there after a crash as the
- * durability says; what {@link #book} and {@link #sequence} show is not yet sure to be.
+ * <p><b>Durability.</b> Each command is decided and then appended to the journal. With {@link Durability#PROCESS},
+ * listeners receive its events before {@code submit} returns. With {@link Durability#DISK}, they receive them after the
+ * next fsync, which covers a group of commands ({@link EmbeddedConfig.Builder#groupCommit}). Any session's submit,
+ * poll, logon or logoff, a snapshot or a close can perform it. Delivered events are therefore durable, whereas
+ * {@link #book} and {@link #sequence} may show state that is not durable yet.
  *
- * <p>Free space is watched. When it falls into the reserve for cancels, {@code submit} refuses everything but cancels,
- * mass cancels, remarks and changes of an instrument's state, with {@link TradingSession#NO_SPACE}. Nothing of that is
- * sequenced: it takes no space, no number, and a replay, which sees the journal alone, comes to the same events. Below
- * the floor the exchange forces what it has, tells of it, closes, and throws what to do; with room again it opens and
- * goes on.
+ * <p><b>Disk space.</b> When only the reserve for cancels is left, {@code submit} returns
+ * {@link TradingSession#NO_SPACE} for everything except cancels, mass cancels, remarks and instrument state changes. A
+ * refused command is not sequenced, so it uses no space or number and does not affect replay. Below the floor, the
+ * exchange syncs the journal, delivers the pending events, closes and throws. Free disk space and open it again.
  *
- * <p>Opening a directory recovers: from the newest snapshot that verifies and is of this journal, at or below the
- * journal's last sequence, and from the journal above it. A snapshot that is damaged, of another journal, or above the
- * journal's end (then the journal has lost records that were once forced) is passed over for an older one, or for
- * genesis, and reported to {@link EmbeddedConfig.Builder#messages}; its file stays. Every record is computed again and
- * compared with the one recorded, and the first difference stops it ({@link DivergenceException}). Then every
- * connection that the run before left open is closed by a record of its own, so that no session is bound to a process
- * that is gone; orders stay.
+ * <p><b>Recovery.</b> Opening a directory restores the newest usable snapshot and replays the journal after it. A
+ * snapshot is skipped, but not deleted, if it is damaged, belongs to another journal, or is ahead of the journal (which
+ * has then lost synced records). This is reported to {@link EmbeddedConfig.Builder#messages}. The first replayed record
+ * that differs from the stored one causes a {@link DivergenceException}. Finally, a record closes each connection that
+ * the previous run left open. Orders remain, subject to their session's disconnect policy.
  *
- * <p>A listener that throws changes nothing: command, record and every other listener are done with when its exception
- * leaves the call that had it told of the event. The command counts as decided. A listener must not call back into
- * the exchange; that throws, and does nothing else.
+ * <p><b>Failures.</b> If a listener throws, the command stays decided and all other listeners are called. The exception
+ * then propagates from the call that delivered the event. A listener must not call back into the exchange; such a call
+ * throws and has no effect. If the journal fails, no events are delivered for that command or for commands that await
+ * an fsync, and every later call throws. Open the directory again to recover.
  *
- * <p>If the journal fails, the exchange is dead, nobody is told of the command, nor of those that waited for the disk,
- * and every later call throws: open the directory again. Submitting allocates nothing in steady state.
+ * <p><b>Threads.</b> One thread at a time may use the exchange and its sessions; a concurrent call throws and has no
+ * effect. The exchange may be handed to another thread between calls. For concurrent use, call {@link #submitter} or
+ * {@link #call}. The first such call starts a dedicated thread, unless {@link #agent} was called, and from then on only
+ * that thread may use the exchange directly. Direct submission does not allocate in steady state.
  *
- * <p>One thread at a time uses the exchange and its sessions; whoever comes while another is inside is told so, and
- * nothing else happens. Between two calls it may be passed on. Several threads use it through {@link #submitter} and
- * {@link #call}: with the first of these calls the exchange gets a thread of its own, unless {@link #agent} was called,
- * and from then on that one alone uses it directly.
- *
- * <p>What is due by time, such as an expiry or the end of an auction, is done by the next command or {@link #poll}.
+ * <p>Timed work, such as an expiry or the end of an auction, is performed by the next command or {@link #poll}.
  */
 public final class EmbeddedExchange implements AutoCloseable {
     private static final EventListener NOBODY = new EventListener() {
@@ -81,12 +76,12 @@ public final class EmbeddedExchange implements AutoCloseable {
     }
 
     /**
-     * Opens the exchange of a directory, or begins one.
+     * Recovers the exchange in the configured directory, or creates a new one there.
      *
      * @param config the settings.
-     * @return the exchange, to be closed.
-     * @throws DivergenceException if the journal holds something else than is computed from it.
-     * @throws EverbookException   if the directory is in use, damaged, or of another configuration.
+     * @return the exchange, which the caller must close.
+     * @throws DivergenceException if the replay differs from the journal.
+     * @throws EverbookException if the directory is in use, is damaged, or was created with other engine settings.
      */
     public static EmbeddedExchange open(final EmbeddedConfig config) {
         JvmFlags.require();
@@ -111,28 +106,28 @@ public final class EmbeddedExchange implements AutoCloseable {
     }
 
     /**
-     * Logs a session on, over a connection of its own that is authenticated as the session's participant. An earlier
-     * logon of the session is fenced: its {@link TradingSession} takes nothing any more.
+     * Logs a session on, over a new connection that is authenticated as the session's participant. An earlier logon of
+     * the session is fenced: its {@link TradingSession} accepts no more commands.
      *
-     * @param session  the session's id.
-     * @param listener told the session's events from now on, the first of them onLogonAccepted.
+     * @param session the session id.
+     * @param listener receives the session's events from now on, starting with {@code onLogonAccepted}.
      * @return the session.
-     * @throws EverbookException if there is no such session, or no connection is left.
+     * @throws EverbookException if there is no such session, or the connection limit is reached.
      */
     public TradingSession logon(final int session, final EventListener listener) {
         return logon(session, Long.MAX_VALUE, listener);
     }
 
     /**
-     * Logs a session on, as {@link #logon(int, EventListener)} does, and tells the listener, after onLogonAccepted,
-     * every event that it has missed, from the journal, in order. What it missed may be in records that were deleted;
-     * then {@link io.everbook.journal.RecordsRemovedException} is thrown, and the session is logged on all the same.
+     * Logs a session on, as {@link #logon(int, EventListener)} does, and replays its missed events from the journal, in
+     * order, after {@code onLogonAccepted}. If retention has deleted them, the session is still logged on, but
+     * {@link io.everbook.journal.RecordsRemovedException} is thrown.
      *
-     * @param session       the session's id.
-     * @param lastEventSeen the number of the last event the caller has seen; 0 for none.
-     * @param listener      told the session's events.
+     * @param session the session id.
+     * @param lastEventSeen the number of the last event that the application has processed, or 0 for none.
+     * @param listener receives the session's events.
      * @return the session.
-     * @throws EverbookException if there is no such session, or no connection is left.
+     * @throws EverbookException if there is no such session, or the connection limit is reached.
      */
     public TradingSession logon(final int session, final long lastEventSeen, final EventListener listener) {
         enter();
@@ -198,10 +193,10 @@ public final class EmbeddedExchange implements AutoCloseable {
     }
 
     /**
-     * Does what is due: orders expire, auctions end, switches trigger, and groups of commands are forced to the disk
-     * that have waited for long enough. Whoever has no command for a while calls it in a duty cycle; sessions' polls do
-     * the same. It also continues a command that is too large for one record, so the remaining fills of such an order
-     * arrive after {@code submit} has returned.
+     * Performs timed work: expires orders, ends auctions, triggers dead man's switches and syncs a group of commands
+     * whose delay has passed. Call this method, or a session's {@code poll}, regularly while there are no commands. It
+     * also continues a command that is too large for one record, so the remaining fills of such an order arrive after
+     * {@code submit} has returned.
      *
      * @return the amount of work done, 0 when idle.
      * @throws EverbookException if the exchange is closed.
@@ -260,7 +255,7 @@ public final class EmbeddedExchange implements AutoCloseable {
     }
 
     /**
-     * Has everybody told of everything decided, without waiting for a group of commands to fill.
+     * Commits the current group without waiting for it to fill, and delivers the events of all decided commands.
      *
      * @throws EverbookException if the exchange is closed, or the disk failed.
      */
@@ -274,22 +269,22 @@ public final class EmbeddedExchange implements AutoCloseable {
         }
     }
 
-    /** {@return the settings that it was opened with} */
+    /** {@return the settings with which the exchange was opened} */
     public EmbeddedConfig config() {
         return config;
     }
 
-    /** {@return whether it takes commands: it is neither closed, nor has its journal failed} */
+    /** {@return whether the exchange accepts commands, which it does until it is closed or fails} */
     public boolean isAlive() {
         return !closed && core.isAlive();
     }
 
     /**
-     * Gives what submits a session's commands from any thread and answers each of them. It is the same one until it is
-     * closed or the session logs on otherwise; an earlier {@link TradingSession} of the session is fenced. Any thread.
+     * Returns a thread-safe submitter for a session. Repeated calls return the same one until it is closed or the
+     * session logs on again. An earlier {@link TradingSession} is fenced. Any thread may call this method.
      *
-     * @param session the session's id.
-     * @return the submitter, to be closed, or left to the exchange to close.
+     * @param session the session id.
+     * @return the submitter, which is closed with the exchange at the latest.
      * @throws EverbookException if there is no such session, or the exchange is closed.
      */
     public Submitter submitter(final int session) {
@@ -300,11 +295,10 @@ public final class EmbeddedExchange implements AutoCloseable {
     }
 
     /**
-     * Logs a session on for any thread to submit from, as {@link #submitter(int)} does, with a listener for what
-     * happens to its orders later.
+     * Creates a submitter, as {@link #submitter(int)} does, with a listener for later events such as fills.
      *
-     * @param session  the session's id.
-     * @param listener told the session's events, on the exchange's thread.
+     * @param session the session id.
+     * @param listener receives the session's events on the exchange's thread.
      * @return a new submitter; an earlier one of the session is fenced.
      * @throws EverbookException if there is no such session, or the exchange is closed.
      */
@@ -318,31 +312,30 @@ public final class EmbeddedExchange implements AutoCloseable {
     }
 
     /**
-     * Has a question answered on the exchange's thread, between two commands: such as
-     * {@code call(e -> e.book(7).price(Side.BUY, 0))}. What it returns should be values, not views. Any thread.
+     * Runs a function on the exchange's thread between two commands, for example {@code call(e ->
+     * e.book(7).price(Side.BUY, 0))}. Any thread may call this method.
      *
-     * @param question given this exchange, which it may use as on one thread.
-     * @param <T>      of the answer.
-     * @return the answer, or what the question threw; chained to it as {@link Submitter} says.
+     * @param question the function, which may use the exchange directly and should return values, not live views.
+     * @param <T> the type of the result.
+     * @return the function's result or exception; see {@link Submitter} for the thread of dependent actions.
      */
     public <T> CompletableFuture<T> call(final Function<? super EmbeddedExchange, T> question) {
         return thread.agent().ask(question);
     }
 
     /**
-     * The duty cycle for a thread of the caller's, which alone uses the exchange directly from the agent's start to its
-     * end. Without this call the exchange starts a thread when it needs one.
+     * Returns the exchange's duty cycle, so that the application can run it on a thread of its choice. While the agent
+     * runs, only that thread may use the exchange directly. Otherwise the exchange starts a thread when needed.
      *
-     * @return to be run by an {@link org.agrona.concurrent.AgentRunner} or invoked, and closed before the exchange.
-     * @throws EverbookException if the exchange has a thread of its own already.
+     * @return an agent for an {@link org.agrona.concurrent.AgentRunner} or an invoker; close it before the exchange.
+     * @throws EverbookException if the exchange has already started its own thread.
      */
     public Agent agent() {
         return thread.runByCaller();
     }
 
     /**
-     * A live view of an instrument's book, for the thread that uses the exchange; others get values from it by
-     * {@link #call}.
+     * Returns a live view of an order book. Only the exchange's thread may read it; other threads use {@link #call}.
      *
      * @param instrument the instrument's id.
      * @return the view, or null if there is no such instrument.
@@ -352,33 +345,33 @@ public final class EmbeddedExchange implements AutoCloseable {
     }
 
     /**
-     * What an account owns of an asset (RSK-1).
+     * Returns an account's balance of an asset, including the reserved part (RSK-1).
      *
-     * @param account its id; 0: the account of the fees.
-     * @param asset   its id.
-     * @return in the asset's units, the reserved part included; 0 where there is no such account.
+     * @param account the account id, or 0 for the fee account.
+     * @param asset the asset id.
+     * @return the balance in the asset's units, or 0 if there is no such account.
      */
     public long balance(final int account, final int asset) {
         return readable().balance(account, asset);
     }
 
     /**
-     * What is reserved of that for open orders and positions.
+     * Returns the part of a balance that is reserved for open orders or by a custom risk policy.
      *
-     * @param account its id.
-     * @param asset   its id.
-     * @return 0 or above.
+     * @param account the account id.
+     * @param asset the asset id.
+     * @return the amount in the asset's units, which is never negative.
      */
     public long reserved(final int account, final int asset) {
         return readable().reserved(account, asset);
     }
 
     /**
-     * What an account has bought of an instrument less what it has sold (RSK-5).
+     * Returns an account's net position: the quantity bought minus the quantity sold (RSK-5).
      *
-     * @param account    its id.
-     * @param instrument its id.
-     * @return in quantity units; 0 where the risk policy has no positions.
+     * @param account the account id.
+     * @param instrument the instrument id.
+     * @return the position in quantity units, or 0 if the risk policy keeps no positions.
      */
     public long position(final int account, final int instrument) {
         return readable().position(account, instrument);
@@ -389,35 +382,27 @@ public final class EmbeddedExchange implements AutoCloseable {
         return core.engine();
     }
 
-    /**
-     * The sequence of the last command decided.
-     *
-     * @return 0 before the first.
-     */
+    /** {@return the sequence of the last decided command, or 0 if there is none} */
     public long sequence() {
         return core.engine().sequence();
     }
 
-    /**
-     * The checksum of the last record, which stands for the whole journal.
-     *
-     * @return 0 before the first.
-     */
+    /** {@return the chained checksum of the last record, which covers the whole journal, or 0 if there is none} */
     public long chain() {
         return core.chain();
     }
 
     /**
-     * The integrator's risk policy, whose state can be read where the exchange is used.
+     * Returns the custom risk policy. Read its state only on the exchange's thread.
      *
-     * @return null: there is none, or it is the exchange's own.
+     * @return the policy, or null if the exchange has a built-in policy or none.
      */
     public RiskPolicy riskPolicy() {
         return readable().riskPolicy();
     }
 
     /**
-     * Hashes the engine's whole state: a full pass over it.
+     * Hashes the whole state, including sessions, connections and time. The cost grows with the size of the state.
      *
      * @return the hash.
      */
@@ -426,7 +411,7 @@ public final class EmbeddedExchange implements AutoCloseable {
     }
 
     /**
-     * Hashes books, orders and instruments: a full pass over them.
+     * Hashes instruments, books and orders, which a rejected command leaves unchanged. The cost grows with their size.
      *
      * @return the hash.
      */
@@ -435,13 +420,13 @@ public final class EmbeddedExchange implements AutoCloseable {
     }
 
     /**
-     * Has a snapshot of this moment written, by a {@link SnapshotFollower}, while commands go on being taken; the
-     * journal is forced to the disk up to its sequence before. Then the follower deletes what the
-     * {@link EmbeddedConfig.Builder#retention} lets go, and says so if it can't.
+     * Writes a snapshot of the current sequence on a background thread while matching continues. That thread runs a
+     * second engine, which needs as much memory as the first. It syncs the journal up to the sequence, writes the
+     * snapshot, and then applies {@link EmbeddedConfig.Builder#retention}, with a warning if that fails.
      *
-     * @return completed with the finished file on the follower's thread, or with what went wrong; closing the exchange
-     *         before completes it so.
-     * @throws EverbookException if the disk has no more room than what is kept for cancels.
+     * @return a future that completes with the file on the background thread. It completes exceptionally if writing
+     *     fails or the exchange is closed first.
+     * @throws EverbookException if only the disk space that is reserved for cancels is left.
      */
     public CompletableFuture<Path> snapshot() {
         enter();
@@ -464,12 +449,12 @@ public final class EmbeddedExchange implements AutoCloseable {
     }
 
     /**
-     * Ends the exchange's own thread, if it has one, once that has answered everything it was asked; has listeners told
-     * of what is decided, once that is on the disk, then closes the journal. Sessions take nothing any more; their
-     * connections are closed in the journal by the next opening.
+     * Closes the exchange. Its own thread, if any, completes all queued requests and stops. Pending events are
+     * delivered once they are durable, and the journal is closed. Sessions accept no more commands; the next
+     * {@link #open} records that their connections are closed.
      *
-     * @throws EverbookException if the disk failed, and everything is closed all the same; or if another thread is
-     *                           inside, or runs the agent, and then nothing is closed.
+     * @throws EverbookException if the disk failed, in which case everything is still closed; or if another thread is
+     *     using the exchange or running its agent, in which case nothing is closed.
      */
     @Override
     public void close() {

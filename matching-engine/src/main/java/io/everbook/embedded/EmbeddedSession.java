@@ -5,7 +5,7 @@ import io.everbook.api.EventListener;
 import io.everbook.api.TradingSession;
 
 /**
- * A session logged on to an exchange in the same process.
+ * The trading session of an embedded exchange. It is used on the exchange's thread.
  */
 final class EmbeddedSession implements TradingSession {
     private final EmbeddedExchange exchange;

@@ -13,8 +13,8 @@ import org.agrona.concurrent.UnsafeBuffer;
 import java.util.UUID;
 
 /**
- * The bytes of a command, as it was when it was handed over: its sender may change it then. Encoded on the sender's
- * thread, numbered and read on the exchange's.
+ * An encoded copy of a submitted command, which lets the sender reuse the original. It is encoded on the sender's
+ * thread, and numbered and read on the exchange's thread.
  */
 final class EncodedCommand {
     private static final int HEADER = MessageHeaderEncoder.ENCODED_LENGTH;

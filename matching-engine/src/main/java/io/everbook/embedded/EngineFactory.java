@@ -5,29 +5,31 @@ import io.everbook.engine.MatchingEngine;
 import io.everbook.engine.SnapshotSource;
 
 /**
- * Makes engines that decide alike.
+ * Creates engines that have identical settings and therefore produce identical events.
+ *
+ * @hidden
  */
 public interface EngineFactory {
     /**
-     * Makes an engine in its genesis state.
+     * Creates an engine in its genesis state.
      *
      * @return the engine, at sequence 0.
      */
     MatchingEngine genesis();
 
     /**
-     * Makes an engine from a snapshot.
+     * Restores an engine from a snapshot.
      *
-     * @param source of the snapshot.
+     * @param source the snapshot's records.
      * @return the engine, at the snapshot's sequence.
      */
     MatchingEngine restore(SnapshotSource source);
 
     /**
-     * The engines of a configuration.
+     * Creates a factory for a configuration.
      *
-     * @param config the bounds.
-     * @return their factory.
+     * @param config the engine's settings.
+     * @return the factory.
      */
     static EngineFactory of(final EngineConfig config) {
         return new EngineFactory() {

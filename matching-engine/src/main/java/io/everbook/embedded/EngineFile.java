@@ -22,8 +22,10 @@ import java.util.stream.Stream;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 /**
- * Keeps the engine's settings in an exchange's directory, where they stay what they were when it began. The rules that
- * it began with are among them: a new one begins with the newest.
+ * Stores the engine's initial settings in the exchange's directory, so that a restart with other settings is detected.
+ * They include the initial logic version, which for a new exchange is the newest.
+ *
+ * @hidden
  */
 @Internal
 public final class EngineFile {

@@ -15,8 +15,8 @@ import java.util.Collections;
 import java.util.List;
 
 /**
- * An engine from which a journal's commands can be computed anew: in its genesis state, or restored from a snapshot
- * that is of the journal, as the checksum at its sequence shows. Changes nothing on disk.
+ * Creates the engine with which a journal replay starts. The engine is either in its genesis state or restored from a
+ * snapshot whose chained checksum matches the journal. This class modifies no files and is not thread-safe.
  */
 public final class EngineStart {
     private final EngineConfig config;
@@ -24,10 +24,10 @@ public final class EngineStart {
     private final List<String> passedOver = new ArrayList<>();
 
     /**
-     * Creates it.
+     * Creates an instance for one exchange.
      *
-     * @param config    the bounds that the journal's engine had.
-     * @param snapshots directory of its snapshots; one that isn't there has none.
+     * @param config the settings of the engine that wrote the journal.
+     * @param snapshots the snapshot directory, which need not exist.
      */
     public EngineStart(final EngineConfig config, final Path snapshots) {
         config.requirePolicies();
@@ -36,12 +36,12 @@ public final class EngineStart {
     }
 
     /**
-     * Makes an engine as early in the journal as can be: in its genesis state, unless the journal's beginning was
-     * removed. The reader is left where the engine's next command is.
+     * Creates an engine at the earliest possible sequence, which is genesis unless the start of the journal was
+     * deleted. The reader is left at the engine's next command.
      *
-     * @param reader of the journal, at its first record.
+     * @param reader a reader at the journal's first record.
      * @return the engine.
-     * @throws EverbookException if the journal's beginning was removed and no snapshot leads on.
+     * @throws EverbookException if the start of the journal was deleted and no usable snapshot covers it.
      */
     public MatchingEngine earliest(final JournalReader reader) {
         final long first = reader.firstSequence();
@@ -54,23 +54,18 @@ public final class EngineStart {
     }
 
     /**
-     * Makes an engine as late in the journal as can be, at or below a sequence. The reader is left where the engine's
-     * next command is.
+     * Creates an engine at the latest possible sequence up to a limit. The reader is left at the engine's next command.
      *
-     * @param reader      of the journal.
-     * @param maxSequence of the engine.
+     * @param reader the journal reader.
+     * @param maxSequence the highest acceptable sequence.
      * @return the engine.
-     * @throws EverbookException if the journal's beginning was removed and no snapshot at or below leads there.
+     * @throws EverbookException if the start of the journal was deleted and no snapshot within the limit covers it.
      */
     public MatchingEngine latest(final JournalReader reader, final long maxSequence) {
         return from(usable(reader.firstSequence() - 1, maxSequence), reader);
     }
 
-    /**
-     * The snapshots that were of no use.
-     *
-     * @return in words, with the reason of each.
-     */
+    /** {@return a description of each snapshot that was skipped, with the reason} */
     public List<String> passedOver() {
         return passedOver;
     }
@@ -80,6 +75,7 @@ public final class EngineStart {
      *
      * @param record that diverged.
      * @throws io.everbook.api.MissingPolicyException if it does.
+     * @hidden
      */
     @Internal
     public void requirePolicyOf(final JournalRecord record) {
@@ -92,7 +88,11 @@ public final class EngineStart {
         }
     }
 
-    /** {@return the settings with which the exchange began} */
+    /**
+     * {@return the settings with which the exchange began}
+     *
+     * @hidden
+     */
     @Internal
     public EngineConfig config() {
         return config;

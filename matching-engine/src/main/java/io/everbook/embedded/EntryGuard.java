@@ -5,9 +5,9 @@ import io.everbook.api.EverbookException;
 import java.util.concurrent.atomic.AtomicReference;
 
 /**
- * Lets one thread at a time into the exchange, and tells whoever else comes why it may not. What was done inside is
- * seen by the next thread, so that the exchange may be passed on between two calls without more ado. Once a thread owns
- * the exchange, no other may use it.
+ * Admits one thread at a time into the exchange, and throws on concurrent or re-entrant calls. It publishes each
+ * thread's writes to the next, so the exchange can change threads between calls. Once a thread owns the exchange, all
+ * other threads are refused.
  */
 final class EntryGuard {
     private final AtomicReference<Thread> inside = new AtomicReference<>();

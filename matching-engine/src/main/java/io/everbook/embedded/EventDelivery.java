@@ -10,8 +10,8 @@ import org.agrona.DirectBuffer;
 import org.agrona.LangUtil;
 
 /**
- * Hands the events of a record to those they are for. A listener that throws keeps nobody else from being told: what
- * the listeners threw is thrown when all have been called, the first with the others suppressed.
+ * Delivers a record's events to their listeners, on the exchange's thread. If listeners throw, the remaining listeners
+ * are still called. The first exception is thrown afterwards, with the others suppressed.
  */
 final class EventDelivery {
     private final EventDispatcher dispatcher = new EventDispatcher();

@@ -17,8 +17,8 @@ import java.util.concurrent.CompletionException;
 import java.util.function.Function;
 
 /**
- * The duty cycle of an exchange that several threads use: takes what they ask for in its order, does what is due by
- * time, and answers. Whoever finds the queue full, or the agent ended, is told at once.
+ * The duty cycle of an exchange that several threads use. It executes their requests in order, performs timed work and
+ * completes their futures. A request fails immediately if the queue is full or the agent has stopped.
  */
 final class ExchangeAgent implements Agent {
     private static final int BATCH = 256;

@@ -4,7 +4,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
 /**
- * A function of the exchange, asked for by another thread.
+ * A request from another thread to run a function on the exchange's thread.
  */
 final class ExchangeCall<T> implements Request {
     private final CompletableFuture<T> answer = new CompletableFuture<>();

@@ -18,8 +18,8 @@ import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Engine, journal and those who are told, as one: takes commands to the journal, and their events to listeners when
- * the durability lets. After each call {@link #throwIfAnyListenerThrew} is due. One thread.
+ * Connects the engine, the journal and the listeners. It journals commands and delivers their events once they are
+ * durable. Call {@link #throwIfAnyListenerThrew} after each operation. It is used on the exchange's thread.
  */
 final class ExchangeCore implements AutoCloseable {
     private final EmbeddedConfig config;

@@ -10,8 +10,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * The thread on which an exchange runs by itself, from the first time that somebody needs it; none where the caller
- * runs the agent. Any thread.
+ * Manages the exchange's own thread, which starts on first use unless the application runs the agent itself. Any thread
+ * may call this class.
  */
 final class ExchangeThread implements AutoCloseable {
     private static final int CLOSE_TIMEOUT_MS = (int) TimeUnit.MINUTES.toMillis(1);

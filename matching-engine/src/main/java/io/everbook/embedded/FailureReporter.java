@@ -3,7 +3,9 @@ package io.everbook.embedded;
 import io.everbook.logging.FatalErrors;
 import io.everbook.logging.Log;
 
-/** Reports an exchange's first fatal error when the failing call leaves it. Used by the thread that is inside. */
+/**
+ * Reports an exchange's first fatal error as the failing call returns. It is used on the thread of that call.
+ */
 final class FailureReporter {
     private final EmbeddedConfig config;
     private final EntryGuard guard;

@@ -9,8 +9,8 @@ import org.agrona.CloseHelper;
 import java.nio.file.Path;
 
 /**
- * An engine that follows a journal: it begins with the newest snapshot that verifies and is of the journal, an older
- * one if that is damaged, genesis if there is none, and decides each command anew, comparing the events. One thread.
+ * The second engine of the snapshot thread. It starts from the newest valid snapshot of the journal, or from genesis,
+ * then replays each record and compares the events.
  */
 final class FollowedEngine implements AutoCloseable {
     private final RecordView record = new RecordView();

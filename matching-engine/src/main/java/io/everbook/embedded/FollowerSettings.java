@@ -5,15 +5,16 @@ import java.util.function.Consumer;
 import java.util.function.LongPredicate;
 
 /**
- * What a {@link SnapshotFollower} works with.
+ * The settings of a {@link SnapshotFollower}.
  *
- * @param journal    directory that it follows.
- * @param snapshots  directory that it starts from and writes to.
- * @param engines    decide as those do whose records the journal holds.
- * @param skipped    whether the command of a sequence is quarantined.
- * @param keep       how many snapshots stay, the newest ones; 0: all.
- * @param stopPoints told of {@link StopPoint#MID_SNAPSHOT}, on the follower's thread.
- * @param messages   takes in words what an operator should know, on the follower's thread.
+ * @param journal the directory of the journal to replay.
+ * @param snapshots the directory in which snapshots are read and written.
+ * @param engines creates engines with the settings of the engine that writes the journal.
+ * @param skipped tests whether the command at a sequence is quarantined.
+ * @param keep the number of most recent snapshots to keep, or 0 to keep all.
+ * @param stopPoints is called at {@link StopPoint#MID_SNAPSHOT}, on the snapshot thread.
+ * @param messages receives warnings for the operator, on the snapshot thread.
+ * @hidden
  */
 public record FollowerSettings(
     Path journal,

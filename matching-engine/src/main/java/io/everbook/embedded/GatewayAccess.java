@@ -5,6 +5,8 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * Lets an embedded gateway write records that belong to no session. Use it on the exchange's thread.
+ *
+ * @hidden
  */
 @Internal
 public final class GatewayAccess {

@@ -8,9 +8,9 @@ import org.agrona.concurrent.UnsafeBuffer;
 import java.nio.ByteBuffer;
 
 /**
- * Holds back what commands came to until the journal is forced to the disk, once for a group of them, and only then has
- * listeners told; with {@link Durability#PROCESS} they are told at once. After a failed force nobody is told any more.
- * One thread; allocates nothing once its buffer is as large as the largest group.
+ * Buffers events until the journal has been synced, so that one fsync covers a group of commands. With
+ * {@link Durability#PROCESS}, events are delivered immediately. Nothing is delivered after a failed sync. It is used on
+ * the exchange's thread. It allocates only when its buffer grows.
  */
 final class GroupCommit {
     private static final int INITIAL_CAPACITY = 1 << 16;

@@ -5,22 +5,22 @@ import io.everbook.journal.JournalException;
 import java.nio.file.Path;
 
 /**
- * The first thing that is wrong with a journal.
+ * The first fault that verification found in a journal.
  *
- * @param file     that holds it.
- * @param offset   of the record in the file, in bytes; -1 where it could not be told.
- * @param sequence of the record.
- * @param what     is wrong, in words.
- * @param expected what should be there; null where {@code what} says all.
- * @param found    what is there instead; null where {@code what} says all.
+ * @param file the file that contains the fault.
+ * @param offset the record's offset in the file in bytes, or -1 if it is unknown.
+ * @param sequence the record's sequence.
+ * @param what a description of the fault.
+ * @param expected the expected value, or null if the description is sufficient.
+ * @param found the value found, or null if the description is sufficient.
  */
 public record JournalFault(String file, long offset, long sequence, String what, String expected, String found) {
     private static final long NO_OFFSET = -1;
 
     /**
-     * A record that does not verify.
+     * Describes a record that failed verification.
      *
-     * @param damage as its reader named it.
+     * @param damage the exception from the journal reader.
      * @return the fault.
      */
     public static JournalFault of(final JournalException damage) {
@@ -35,11 +35,11 @@ public record JournalFault(String file, long offset, long sequence, String what,
     }
 
     /**
-     * The same with what the fields say.
+     * Returns a copy with other expected and found values.
      *
-     * @param expectedFields what should be there.
-     * @param foundFields    what is there instead.
-     * @return the fault.
+     * @param expectedFields the expected field values.
+     * @param foundFields the field values found.
+     * @return the new fault.
      */
     public JournalFault with(final String expectedFields, final String foundFields) {
         return new JournalFault(file, offset, sequence, what, expectedFields, foundFields);

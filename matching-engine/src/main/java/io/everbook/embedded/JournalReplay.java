@@ -9,8 +9,8 @@ import org.agrona.concurrent.UnsafeBuffer;
 import java.util.function.LongPredicate;
 
 /**
- * Computes a journal's records anew, from their commands, and compares what comes of each with what was recorded.
- * Changes nothing and takes no lock. One thread; allocates nothing from record to record.
+ * Replays a journal's commands through an engine and compares the results with the stored records. It modifies no files
+ * and takes no lock. It is not thread-safe and does not allocate per record.
  */
 public final class JournalReplay {
     private final EventBuffer events = new EventBuffer();
@@ -22,11 +22,11 @@ public final class JournalReplay {
     private long firstExecutionId;
 
     /**
-     * Creates it.
+     * Creates a replay.
      *
-     * @param engine  in the state of the sequence before the reader's next.
-     * @param reader  of the journal; the caller's to close.
-     * @param skipped whether the command of a sequence is quarantined.
+     * @param engine an engine whose next sequence is that of the reader's next record.
+     * @param reader the journal reader, which the caller must close.
+     * @param skipped tests whether the command at a sequence is quarantined.
      */
     public JournalReplay(final MatchingEngine engine, final JournalReader reader, final LongPredicate skipped) {
         this.engine = engine;
@@ -35,11 +35,11 @@ public final class JournalReplay {
     }
 
     /**
-     * Computes the next record.
+     * Reads and replays the next record.
      *
-     * @param record to hold it.
-     * @return false if there is none.
-     * @throws DivergenceException if something else was recorded.
+     * @param record the view to wrap around the record.
+     * @return false at the end of the journal.
+     * @throws DivergenceException if the result differs from the stored record.
      */
     public boolean next(final RecordView record) {
         if (!reader.next(record)) {
@@ -49,7 +49,7 @@ public final class JournalReplay {
         return true;
     }
 
-    /** Computes a record that was read by another way. */
+    /** Replays a record that the caller has read. */
     void compute(final RecordView record) {
         firstExecutionId = engine.nextExecutionId();
         decide(record);
@@ -64,29 +64,17 @@ public final class JournalReplay {
         }
     }
 
-    /**
-     * The engine, in the state after the last record computed.
-     *
-     * @return the same in every call.
-     */
+    /** {@return the engine, in its state after the last replayed record} */
     public MatchingEngine engine() {
         return engine;
     }
 
-    /**
-     * The events that were computed for the last record.
-     *
-     * @return valid until the next.
-     */
+    /** {@return the events computed for the last record, which are valid until the next record} */
     public EventBuffer events() {
         return events;
     }
 
-    /**
-     * The first execution id that was computed for the last record.
-     *
-     * @return the id.
-     */
+    /** {@return the first execution id computed for the last record} */
     public long firstExecutionId() {
         return firstExecutionId;
     }

@@ -16,10 +16,12 @@ import java.util.function.LongConsumer;
 import java.util.function.LongPredicate;
 
 /**
- * Verifies a journal from a start to the record that was its newest when it was opened: lengths, sequences and chained
- * checksums on a thread of its own, and behind it, on the caller's, every command computed anew and compared with what
- * was recorded, and the engine's state with each snapshot on the way. Changes nothing on disk and takes no lock, so
- * that the journal's writer may go on. One use; one caller's thread.
+ * Verifies a journal up to the record that was its last when it was opened.
+ *
+ * <p>A background thread checks lengths, sequences and chained checksums. The calling thread replays each command,
+ * compares the result with the stored record, and compares the engine's state with each snapshot that it reaches.
+ * Verification modifies no files and takes no lock, so the exchange can keep running. Use an instance once, from one
+ * thread.
  */
 public final class JournalVerification implements AutoCloseable {
     private final RecordView record = new RecordView();
@@ -35,10 +37,10 @@ public final class JournalVerification implements AutoCloseable {
     private long records;
 
     /**
-     * Opens the journal.
+     * Opens a journal for verification.
      *
-     * @param journal directory of the journal.
-     * @param start   gives the engine.
+     * @param journal the journal directory.
+     * @param start creates the engine for the replay.
      */
     public JournalVerification(final Path journal, final EngineStart start) {
         this.start = start;
@@ -48,13 +50,13 @@ public final class JournalVerification implements AutoCloseable {
     }
 
     /**
-     * Verifies it.
+     * Runs the verification.
      *
-     * @param from      the sequence to verify from, at the latest; 0: from as early as can be.
-     * @param skipped   whether the command of a sequence is quarantined.
-     * @param snapshots directory of the engine's snapshots; one that isn't there has none.
-     * @param progress  told the sequence reached, now and then.
-     * @return the first thing that is wrong; null if nothing is.
+     * @param from the sequence at or before which to start, or 0 to start as early as possible.
+     * @param skipped tests whether the command at a sequence is quarantined.
+     * @param snapshots the snapshot directory, which need not exist.
+     * @param progress is called periodically with the sequence reached.
+     * @return the first fault, or null if there is none.
      */
     public JournalFault run(
         final long from, final LongPredicate skipped, final Path snapshots, final LongConsumer progress) {
@@ -128,7 +130,7 @@ public final class JournalVerification implements AutoCloseable {
         return reader;
     }
 
-    /** Whether the record at fault, as far as it can be read, is other than its command leads to. */
+    /** Returns whether the readable part of the damaged record differs from the replay of its command. */
     private boolean isOtherWhenComputed() {
         try {
             reader.seek(replay.engine().sequence() + 1);
@@ -159,70 +161,54 @@ public final class JournalVerification implements AutoCloseable {
         }
     }
 
-    /**
-     * The first sequence that the journal holds.
-     *
-     * @return 0 if there is none.
-     */
+    /** {@return the journal's first sequence, or 0 if the journal is empty} */
     public long firstSequence() {
         return reader.firstSequence();
     }
 
     /**
-     * The last sequence that is verified: the journal's newest when it was opened.
+     * Returns the sequence at which verification ends: the journal's last sequence when it was opened.
      *
-     * @return 0 if there was none; of a journal that cannot tell its end, what was reached.
+     * @return the sequence; 0 for an empty journal; the sequence reached if the journal's end cannot be found.
      */
     public long lastSequence() {
         return last == Long.MAX_VALUE ? verified.nextSequence() - 1 : last;
     }
 
-    /**
-     * How many records were computed anew and are as recorded.
-     *
-     * @return the count.
-     */
+    /** {@return the number of records that were replayed and matched} */
     public long records() {
         return records;
     }
 
-    /**
-     * How many snapshots the engine's state was compared with.
-     *
-     * @return the count.
-     */
+    /** {@return the number of snapshots that were compared with the engine's state} */
     public long hashesCompared() {
         return hashes == null ? 0 : hashes.compared();
     }
 
-    /**
-     * The engine that computed it.
-     *
-     * @return at the last sequence computed; null if nothing could be.
-     */
+    /** {@return the engine at the last replayed sequence, or null if the replay could not start} */
     public MatchingEngine engine() {
         return replay == null ? null : replay.engine();
     }
 
-    /**
-     * What was computed for the record at fault, where {@link #recorded()} differs from it.
-     *
-     * @return null if the fault is none of what an engine computes.
-     */
+    /** {@return the replay whose result differs from {@link #recorded()}, or null for any other kind of fault} */
     public JournalReplay computed() {
         return computed ? replay : null;
     }
 
     /**
-     * The last record computed anew: the one at fault, if it differs.
+     * Returns the last replayed record, which after a divergence is the record that differs.
      *
-     * @return valid until this is closed.
+     * @return a view that is valid until this verification is closed.
      */
     public RecordView recorded() {
         return record;
     }
 
-    /** {@return whether the record at fault is intact but was not reproduced, which wrong settings also cause} */
+    /**
+     * {@return whether the record at fault is intact but was not reproduced, which wrong settings also cause}
+     *
+     * @hidden
+     */
     @Internal
     public boolean isReplayFault() {
         return isReplayFault;

@@ -12,9 +12,10 @@ import io.everbook.protocol.TimeAdvancedEncoder;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Encodes the commands that no session sends: what whoever feeds an engine reports to it, such as connections that open
- * and close, and a logon. Each method overwrites the command before, from offset 0 on, and returns the length in bytes.
- * One thread; allocates nothing.
+ * Encodes the commands that the engine's host generates, such as opened and closed connections and logons. Each method
+ * overwrites the buffer from offset 0. This class is not thread-safe and does not allocate.
+ *
+ * @hidden
  */
 public final class LogCommands {
     private final UnsafeBuffer buffer;
@@ -27,39 +28,39 @@ public final class LogCommands {
     private final TimeAdvancedEncoder timeAdvanced = new TimeAdvancedEncoder();
 
     /**
-     * Creates it.
+     * Creates an encoder.
      *
-     * @param buffer    for the commands, of 256 bytes at least.
-     * @param partition they are for.
+     * @param buffer the buffer for the commands, of at least 256 bytes.
+     * @param partition the partition id.
      */
     public LogCommands(final UnsafeBuffer buffer, final int partition) {
         this.buffer = buffer;
         this.partition = partition;
     }
 
-    /** {@return what holds the last command} */
+    /** {@return the buffer that holds the last command} */
     public UnsafeBuffer buffer() {
         return buffer;
     }
 
     /**
-     * A connection is open.
+     * Encodes that a connection was opened.
      *
-     * @param connection  its id.
-     * @param participant whom it belongs to.
-     * @return the command's length.
+     * @param connection the connection id.
+     * @param participant the authenticated participant.
+     * @return the length in bytes.
      */
     public int opened(final long connection, final int participant) {
         return opened(connection, participant, 0);
     }
 
     /**
-     * A connection is open, by a key that the log has defined.
+     * Encodes that a connection was opened with a key.
      *
-     * @param connection  its id.
-     * @param participant as which it authenticated.
-     * @param key         the id of the key that it showed; 0: one of the configuration.
-     * @return the length.
+     * @param connection the connection id.
+     * @param participant the authenticated participant.
+     * @param key the id of a key defined in the log, or 0 for credentials from the configuration.
+     * @return the length in bytes.
      */
     public int opened(final long connection, final int participant, final int key) {
         clear(ConnectionOpenedEncoder.BLOCK_LENGTH);
@@ -68,11 +69,11 @@ public final class LogCommands {
     }
 
     /**
-     * A connection is gone.
+     * Encodes that a connection was closed.
      *
-     * @param connection its id.
-     * @param reason     why.
-     * @return the command's length.
+     * @param connection the connection id.
+     * @param reason why it was closed.
+     * @return the length in bytes.
      */
     public int closed(final long connection, final CloseReason reason) {
         clear(ConnectionClosedEncoder.BLOCK_LENGTH);
@@ -81,11 +82,11 @@ public final class LogCommands {
     }
 
     /**
-     * A site leads from now on.
+     * Encodes the start of a leadership term.
      *
-     * @param epoch  of its leadership.
-     * @param leader the site's member id.
-     * @return the command's length.
+     * @param epoch the new epoch.
+     * @param leader the leader's member id.
+     * @return the length in bytes.
      */
     public int termStarted(final long epoch, final int leader) {
         clear(TermStartedEncoder.BLOCK_LENGTH);
@@ -94,10 +95,10 @@ public final class LogCommands {
     }
 
     /**
-     * A session logs on, from the connection that the command comes by.
+     * Encodes a logon, which binds a session to the connection that delivers the command.
      *
-     * @param session its id.
-     * @return the command's length.
+     * @param session the session id.
+     * @return the length in bytes.
      */
     public int logon(final int session) {
         clear(LogonEncoder.BLOCK_LENGTH);
@@ -106,9 +107,9 @@ public final class LogCommands {
     }
 
     /**
-     * Time has passed, and something may be due.
+     * Encodes a command that only advances engine time, so that due work is performed.
      *
-     * @return the command's length.
+     * @return the length in bytes.
      */
     public int timeAdvanced() {
         clear(TimeAdvancedEncoder.BLOCK_LENGTH);
@@ -116,7 +117,7 @@ public final class LogCommands {
         return complete(timeAdvanced.header(), TimeAdvancedEncoder.BLOCK_LENGTH);
     }
 
-    /** What an exchange that is its only site reports of itself. */
+    /** Encodes the version report of an exchange that has a single site. */
     int onlySite(final int maxLogicVersion) {
         clear(SiteReportEncoder.BLOCK_LENGTH);
         final SiteReportEncoder report = new SiteReportEncoder().wrapAndApplyHeader(buffer, 0, messageHeader);

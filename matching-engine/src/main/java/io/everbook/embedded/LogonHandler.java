@@ -10,7 +10,7 @@ import io.everbook.protocol.LogonAcceptedDecoder;
 import io.everbook.protocol.MessageHeaderDecoder;
 
 /**
- * Logs sessions on, and tells them what they missed. One thread.
+ * Logs sessions on and replays the events that they missed. It is used on the exchange's thread.
  */
 final class LogonHandler {
     private final EmbeddedExchange exchange;

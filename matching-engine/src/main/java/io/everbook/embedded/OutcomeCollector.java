@@ -17,8 +17,8 @@ import java.math.BigInteger;
 import java.util.UUID;
 
 /**
- * Makes one outcome of the events that a command of its session caused. Between two calls of {@link #take} it hears the
- * events of one record.
+ * Builds a command's outcome from its session's events. It receives the events of one record between two calls of
+ * {@link #take}, on the exchange's thread.
  */
 final class OutcomeCollector implements EventListener {
     private static final UUID NO_ID = new UUID(0, 0);

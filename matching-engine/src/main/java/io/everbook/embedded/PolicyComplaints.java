@@ -5,26 +5,28 @@ import io.everbook.engine.MatchingEngine;
 import java.util.function.Consumer;
 
 /**
- * Says in words what an integrator's policy threw, since its author needs more than the event tells. The same thing
- * again and again is said once. One thread.
+ * Logs the exceptions of custom policies, because the PolicyFailed event has too little detail for debugging.
+ * Consecutive identical failures are logged once. It is used on the engine's thread.
+ *
+ * @hidden
  */
 public final class PolicyComplaints {
     private final Consumer<String> messages;
     private String last = "";
 
     /**
-     * Creates it.
+     * Creates a reporter.
      *
-     * @param messages take the words.
+     * @param messages receives the warnings.
      */
     public PolicyComplaints(final Consumer<String> messages) {
         this.messages = messages;
     }
 
     /**
-     * Looks at how the last command went.
+     * Reports the policy failure of the last command, if there was one.
      *
-     * @param engine that decided it.
+     * @param engine the engine that applied the command.
      */
     public void look(final MatchingEngine engine) {
         final Exception failure = engine.policyFailure();

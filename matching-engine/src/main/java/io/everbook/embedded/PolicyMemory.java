@@ -11,8 +11,8 @@ import java.util.Set;
 import java.util.function.LongConsumer;
 
 /**
- * Tells whether a risk policy keeps something in mind that snapshots don't hold, for want of
- * {@link RiskPolicy#write(LongConsumer)}: the compiler doesn't ask for that.
+ * Detects a risk policy that has mutable state but does not override {@link RiskPolicy#write(LongConsumer)}. Snapshots
+ * would lose that state, and the compiler does not catch the mistake.
  */
 final class PolicyMemory {
     private PolicyMemory() {

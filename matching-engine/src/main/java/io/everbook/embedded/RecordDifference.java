@@ -9,7 +9,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 import java.nio.ByteOrder;
 
 /**
- * Compares a recorded record with a computed one, and tells the first difference in the words of the schema.
+ * Compares a stored record with a computed one, and describes the first difference with the schema's field names.
  */
 final class RecordDifference {
     private static final String[] FIELDS = {

@@ -10,9 +10,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * Brings an engine back to where it was: the newest snapshot that verifies, is not above the journal's last sequence
- * and has the journal's own checksum at its sequence; else the next older one; else genesis. Every one passed over is
- * reported. What lies above it comes from the journal.
+ * Restores the engine when an exchange is opened. It uses the newest snapshot that is intact, is not ahead of the
+ * journal, and matches the journal's checksum at its sequence; without one it starts from genesis. Each skipped
+ * snapshot is reported. The later records are then replayed from the journal.
  */
 final class Recovery {
     private final EmbeddedConfig config;

@@ -1,7 +1,7 @@
 package io.everbook.embedded;
 
 /**
- * Something that a thread asks of the exchange's own.
+ * A request that another thread queues for the exchange's thread.
  */
 interface Request {
     /** Does it, on the exchange's thread, and keeps the answer for {@link #answer}. */

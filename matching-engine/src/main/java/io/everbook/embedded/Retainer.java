@@ -16,8 +16,10 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * Deletes what a {@link Retention} lets go. Reading snapshots and deleting files takes its time, so this is done beside
- * matching. Any thread, one at a time.
+ * Deletes the journal files and snapshots that a {@link Retention} rule no longer requires. Verifying snapshots and
+ * deleting files is slow, so it runs outside the matching thread. Calls from different threads are serialised.
+ *
+ * @hidden
  */
 public final class Retainer {
     private final Retention rule;
@@ -29,13 +31,13 @@ public final class Retainer {
     private final Map<String, Long> told = new HashMap<>();
 
     /**
-     * Creates it.
+     * Creates a retainer.
      *
-     * @param rule      null: nothing is deleted.
-     * @param journal   to delete from.
-     * @param snapshots directory of those that cover it.
-     * @param engine    whose policy may need the whole journal, if snapshots don't hold its state.
-     * @param messages  takes what keeps it from deleting, in words.
+     * @param rule the retention rule, or null to delete nothing.
+     * @param journal the journal to delete from.
+     * @param snapshots the snapshot directory.
+     * @param engine the engine; if snapshots do not hold its risk policy's state, nothing is deleted.
+     * @param messages receives warnings about anything that prevents deletion.
      */
     public Retainer(
         final Retention rule,
@@ -51,9 +53,9 @@ public final class Retainer {
     }
 
     /**
-     * Deletes files of the journal, then snapshots, as far as the rule lets; says so if it can't.
+     * Deletes journal files and then snapshots, as far as the rule allows. Failures are reported as warnings.
      *
-     * @param nowNs engine time.
+     * @param nowNs the engine time in nanoseconds since the epoch.
      */
     public synchronized void apply(final long nowNs) {
         try {
@@ -95,7 +97,7 @@ public final class Retainer {
         }
     }
 
-    /** A reader that is gone for good keeps everything, until the disk is full. */
+    /** Warns about stalled readers, because an abandoned reader prevents deletion until the disk is full. */
     private void tellWhoStandsStill(final long below) {
         for (final RegisteredReaders.Position reader : RegisteredReaders.positions(journal.directory())) {
             final Long position = reader.sequence();

@@ -3,33 +3,35 @@ package io.everbook.embedded;
 import io.everbook.api.EverbookException;
 
 /**
- * What of a journal's beginning may be deleted: a file all of whose records are older than a time, once snapshots on
- * the disk cover it and no registered reader needs it
+ * The rule for deleting old journal files. A file is deleted when all its records are old enough, enough verified
+ * snapshots cover it, and every registered reader has processed it
  * ({@link io.everbook.journal.JournalWriter#deleteBelow(long)}).
  *
- * @param keepNs        how long a record is kept at least, in nanoseconds of engine time from the newest record, and of
- *                      the machine's clock, so that no exchange's clock which jumps ahead makes everything old.
- * @param snapshots     how many verified snapshots must cover a record before it may go; as many are kept, older ones
- *                      are deleted. With two, the exchange still opens when the newest is damaged.
- * @param simulatedTime whether the exchange's clock has nothing to do with the machine's; then that isn't asked.
+ * @param keepNs the minimum age of a record in nanoseconds. It must hold both in engine time and by the system clock,
+ *     so that a forward jump of the exchange's clock cannot expire the whole journal.
+ * @param snapshots the number of verified snapshots that must cover a record. That many are kept, and older ones are
+ *     deleted. With two, the exchange still recovers if the newest is damaged.
+ * @param simulatedTime whether the exchange's clock is unrelated to the system clock, which is then ignored.
  */
 public record Retention(long keepNs, int snapshots, boolean simulatedTime) {
     /**
-     * Makes a rule for an exchange that goes by the time of day.
+     * Creates a rule for an exchange that runs in real time.
      *
-     * @param keepNs    0 or more.
-     * @param snapshots 1 or more.
+     * @param keepNs the minimum age of a record in nanoseconds, at least 0.
+     * @param snapshots the number of snapshots that must cover a record, at least 1.
+     * @throws EverbookException if a value is out of range.
      */
     public Retention(final long keepNs, final int snapshots) {
         this(keepNs, snapshots, false);
     }
 
     /**
-     * Checks the rule.
+     * Creates a rule.
      *
-     * @param keepNs        0 or more.
-     * @param snapshots     1 or more.
-     * @param simulatedTime as above.
+     * @param keepNs the minimum age of a record in nanoseconds, at least 0.
+     * @param snapshots the number of snapshots that must cover a record, at least 1.
+     * @param simulatedTime whether to ignore the system clock.
+     * @throws EverbookException if a value is out of range.
      */
     public Retention {
         if (keepNs < 0 || snapshots < 1) {

@@ -6,7 +6,7 @@ import io.everbook.journal.JournalReader;
 import java.nio.file.Path;
 
 /**
- * Holds snapshots against a journal. Stateless.
+ * Checks that a snapshot belongs to a journal. This class is stateless.
  */
 final class SnapshotCheck {
     private SnapshotCheck() {

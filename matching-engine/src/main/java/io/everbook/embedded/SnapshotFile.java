@@ -27,7 +27,7 @@ import static java.nio.file.StandardOpenOption.TRUNCATE_EXISTING;
 import static java.nio.file.StandardOpenOption.WRITE;
 
 /**
- * A file that holds the state of an engine at one sequence; all integers little endian:
+ * A file that holds an engine's state at one sequence. All integers are little-endian:
  * <pre>
  *   +--------------+---------------+-------------------------+--------+--------+-----------+
  *   | magic, 8     | length int32, | SBE record, 200 to 208, | length | zero   | hash      |
@@ -35,16 +35,16 @@ import static java.nio.file.StandardOpenOption.WRITE;
  *   +--------------+---------------+-------------------------+--------+--------+-----------+
  *                  |  once for each record                   |
  * </pre>
- * The hash is the {@link io.everbook.api.Xxh64} of each record in turn with its frame, the one before as the seed. The
- * last record holds the engine's full hash and the checksum of the journal's record at that sequence.
+ * The hash is the XXH64 of each record with its frame, seeded with the previous hash. The last record holds the
+ * engine's full hash and the journal's chained checksum at that sequence.
  *
- * <p>A file gets its name, {@code snapshot-<sequence in 20 digits>.everbook}, only when all of it is on the disk, so
- * that a kill leaves a whole snapshot or none. Not thread safe.
+ * <p>The file is renamed to {@code snapshot-<sequence in 20 digits>.everbook} only after it has been synced, so a crash
+ * leaves a complete snapshot or none. This class is not thread-safe.
  */
 public final class SnapshotFile {
     static final String PREFIX = "snapshot-";
     static final String SUFFIX = ".everbook";
-    /** What a file's name ends with that a kill may leave, and the next start deletes. */
+    /** The suffix of a snapshot that is being written. If a crash leaves such a file, the next start deletes it. */
     public static final String UNFINISHED = ".unfinished";
 
     private final Path path;
@@ -56,12 +56,12 @@ public final class SnapshotFile {
     }
 
     /**
-     * Writes the engine's state. The caller has forced the journal up to the engine's sequence before.
+     * Writes a snapshot. The caller must first sync the journal up to the engine's sequence.
      *
-     * @param engine     whose state, which is not changed.
-     * @param chain      checksum of the journal's record at the engine's sequence.
-     * @param directory  of the snapshots, made if it isn't there.
-     * @param stopPoints told of {@link StopPoint#MID_SNAPSHOT}.
+     * @param engine the engine, which is not modified.
+     * @param chain the checksum of the journal record at the engine's sequence.
+     * @param directory the snapshot directory, which is created if necessary.
+     * @param stopPoints a hook for crash tests; pass {@code StopPoints.NONE} otherwise.
      * @return the finished file.
      */
     public static Path write(
@@ -88,11 +88,11 @@ public final class SnapshotFile {
     }
 
     /**
-     * Gives a snapshot that came from elsewhere its name, once all of it is on the disk and verifies.
+     * Verifies and syncs a snapshot that was copied from elsewhere, and then gives it its final name.
      *
-     * @param copy in the directory of the snapshots.
+     * @param copy the copied file, in the snapshot directory.
      * @return the snapshot.
-     * @throws EverbookException naming what is wrong with it.
+     * @throws EverbookException if the file is damaged or cannot be renamed.
      */
     public static SnapshotFile adopt(final Path copy) {
         final SnapshotFile file = load(copy);
@@ -118,10 +118,10 @@ public final class SnapshotFile {
     }
 
     /**
-     * The finished snapshots of a directory, unread.
+     * Lists the finished snapshots in a directory without reading them.
      *
-     * @param directory of the snapshots; one that isn't there has none.
-     * @return their paths, the newest first.
+     * @param directory the snapshot directory, which need not exist.
+     * @return the paths, newest first.
      */
     public static List<Path> list(final Path directory) {
         final List<Path> files = new ArrayList<>();
@@ -137,21 +137,21 @@ public final class SnapshotFile {
     }
 
     /**
-     * The newest finished snapshot at or below a sequence, judged by its name, unread.
+     * Finds the newest finished snapshot at or before a sequence, by its file name alone.
      *
-     * @param directory   of the snapshots.
-     * @param maxSequence the highest sequence wanted.
-     * @return its path, or null if there is none.
+     * @param directory the snapshot directory.
+     * @param maxSequence the highest acceptable sequence.
+     * @return the path, or null if there is none.
      */
     public static Path newest(final Path directory, final long maxSequence) {
         return list(directory).stream().filter(file -> sequenceOf(file) <= maxSequence).findFirst().orElse(null);
     }
 
     /**
-     * The sequence that a snapshot's name tells.
+     * Parses the sequence from a snapshot's file name.
      *
      * @param file the snapshot.
-     * @return the sequence; {@link Long#MAX_VALUE} where the name is not one of a snapshot.
+     * @return the sequence, or {@link Long#MAX_VALUE} if the name is not a valid snapshot name.
      */
     public static long sequenceOf(final Path file) {
         final String name = file.getFileName().toString();
@@ -173,59 +173,43 @@ public final class SnapshotFile {
         return new SnapshotFile(file, SnapshotInput.verify(file));
     }
 
-    /**
-     * Where it was read from.
-     *
-     * @return the path.
-     */
+    /** {@return the path of the file} */
     public Path path() {
         return path;
     }
 
-    /**
-     * The sequence of the last command in the state.
-     *
-     * @return the sequence.
-     */
+    /** {@return the sequence of the last command that the snapshot includes} */
     public long sequence() {
         return summary.sequence();
     }
 
-    /**
-     * The checksum of the journal's record at that sequence.
-     *
-     * @return the checksum.
-     */
+    /** {@return the checksum of the journal record at the snapshot's sequence} */
     public long chain() {
         return summary.chain();
     }
 
-    /**
-     * The hash that the engine's whole state had.
-     *
-     * @return as {@link MatchingEngine#fullHash()} gave it.
-     */
+    /** {@return the value of {@link MatchingEngine#fullHash()} when the snapshot was taken} */
     public long fullHash() {
         return summary.fullHash();
     }
 
     /**
-     * Makes an engine of the state.
+     * Restores an engine from this snapshot.
      *
-     * @param config the bounds, as the engine had them.
+     * @param config the settings with which the original engine was created.
      * @return a new engine.
-     * @throws EverbookException naming what is wrong.
+     * @throws EverbookException if the snapshot is damaged or does not match the settings.
      */
     public MatchingEngine restore(final EngineConfig config) {
         return restore(source -> MatchingEngine.restore(config, source));
     }
 
     /**
-     * Makes an engine from the snapshot.
+     * Restores an engine from this snapshot with a custom factory.
      *
-     * @param engine makes it from the records.
+     * @param engine creates the engine from the snapshot's records.
      * @return the engine.
-     * @throws EverbookException naming the file and what is wrong with it.
+     * @throws EverbookException if the snapshot cannot be restored.
      */
     public MatchingEngine restore(final Function<SnapshotSource, MatchingEngine> engine) {
         try (SnapshotInput input = new SnapshotInput(path)) {

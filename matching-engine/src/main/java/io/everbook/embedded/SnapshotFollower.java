@@ -11,24 +11,25 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Writes the engine's snapshots beside the engine, so that matching doesn't pause (design rule 9): a second engine
- * follows the journal from the newest snapshot on, compares the events it computes with those recorded (rule 8), and is
- * written out where it stands at the sequence asked for, once the journal is forced to the disk up to it.
+ * Writes snapshots in the background, so that matching never pauses for one. A second engine replays the journal from
+ * the newest snapshot and compares its events with the stored ones. When it reaches a requested sequence, the journal
+ * is synced up to that sequence and the second engine's state is written.
  *
- * <p>It runs in the exchange's own process, on a thread of its own: it ends with the process, and can neither outlive a
- * journal that is repaired under it nor be started on one twice; it needs no configuration of its own; and what it
- * shares with matching is the journal's files alone, of which it is one more reader. It costs the engine's memory a
- * second time, and rests after each piece of work, so that catching up takes half a core at most. The thread begins
- * with the first call of {@link #take}.
+ * <p>It runs on its own thread, which starts with the first {@link #take}. Running inside the exchange's process
+ * ensures that it cannot read a journal that is being repaired, cannot be started twice, and needs no separate
+ * configuration. It shares only the journal files with the matching thread. It doubles the engine's memory use, and
+ * pauses after each batch so that catching up uses at most half a core.
  *
- * <p>With an integrator's risk policy the second engine goes on from each snapshot as if it had been restarted. So a
- * policy that forgets something, or goes by a clock, is found out at the first command that it decides differently, and
- * not by a restart months later.
+ * <p>With a custom risk policy, the second engine is restored from each snapshot that it writes. A policy that omits
+ * state from snapshots, or reads a clock, is therefore detected at the first command that it decides differently, and
+ * not at a restart months later.
  *
- * <p>A difference between the events, a damaged journal or a disk that fails ends it, with an error that names the
- * sequence; matching goes on, and no snapshot is finished any more. A snapshot that can't be written is told, and the
- * next one tried. Its methods are safe for any thread, but that what
- * {@link #take} is asked for must not lie below what the journal held before.
+ * <p>A divergence, a damaged journal or a disk failure stops the thread with an error that names the sequence. Matching
+ * continues, but no more snapshots are written. If only one snapshot cannot be written, that is reported and the next
+ * one is attempted. All methods are thread-safe, but {@link #take} must not be called with a sequence that the journal
+ * has already passed.
+ *
+ * @hidden
  */
 public final class SnapshotFollower implements AutoCloseable {
     private static final int PIECE = 256;
@@ -45,14 +46,14 @@ public final class SnapshotFollower implements AutoCloseable {
     private boolean isPolicyTried;
 
     /**
-     * A snapshot that is finished.
+     * A finished snapshot.
      *
-     * @param sequence of the state; 0: none is finished yet.
-     * @param fullHash of the state.
-     * @param file     that holds it; null: none.
+     * @param sequence the snapshot's sequence, or 0 if there is none yet.
+     * @param fullHash the hash of the engine's state.
+     * @param file the snapshot file, or null if there is none.
      */
     public record Finished(long sequence, long fullHash, Path file) {
-        /** Before the first. */
+        /** The value before the first snapshot. */
         public static final Finished NONE = new Finished(0, 0, null);
     }
 
@@ -60,9 +61,9 @@ public final class SnapshotFollower implements AutoCloseable {
     }
 
     /**
-     * Creates it; nothing runs yet.
+     * Creates the snapshot writer without starting its thread.
      *
-     * @param settings what it works with.
+     * @param settings the settings.
      */
     public SnapshotFollower(final FollowerSettings settings) {
         this(settings, (sequence, chain) -> { });
@@ -74,19 +75,19 @@ public final class SnapshotFollower implements AutoCloseable {
     }
 
     /**
-     * Notes the snapshot that the exchange was restored from, as the newest until another is finished.
+     * Records the snapshot from which the exchange was restored as the newest one.
      *
-     * @param snapshot that is finished.
+     * @param snapshot the restored snapshot.
      */
     public void restored(final Finished snapshot) {
         newest = snapshot;
     }
 
     /**
-     * Asks for a snapshot; doesn't wait for it.
+     * Requests a snapshot without waiting for it.
      *
-     * @param sequence of the last record in the journal, at or above what was asked for before.
-     * @return completed on the follower's thread.
+     * @param sequence the journal's last sequence, which must not be below that of an earlier request.
+     * @return a future that completes on the snapshot thread.
      */
     public CompletableFuture<Finished> take(final long sequence) {
         final CompletableFuture<Finished> answer = new CompletableFuture<>();
@@ -99,27 +100,17 @@ public final class SnapshotFollower implements AutoCloseable {
         return answer;
     }
 
-    /**
-     * The newest snapshot that is finished.
-     *
-     * @return {@link Finished#NONE} before the first.
-     */
+    /** {@return the newest finished snapshot, or {@link Finished#NONE}} */
     public Finished newest() {
         return newest;
     }
 
-    /**
-     * What ended it.
-     *
-     * @return null while nothing did.
-     */
+    /** {@return the failure that stopped the snapshot thread, or null} */
     public Throwable failure() {
         return failure;
     }
 
-    /**
-     * Ends it, after the snapshot that is being written, if one is; what else was asked for is not written.
-     */
+    /** Stops the thread after any snapshot that is being written. All other pending requests fail. */
     @Override
     public void close() {
         final Thread running;
@@ -148,8 +139,8 @@ public final class SnapshotFollower implements AutoCloseable {
     }
 
     /**
-     * Goes on, but never past a sequence that may yet be asked for: the journal's end is looked up before the
-     * questions.
+     * Replays records, but never past a sequence that may still be requested. To ensure this, it reads the journal's
+     * end before it reads the requests.
      */
     private boolean follow(final FollowedEngine followed) {
         final long last = followed.lastSequence();
@@ -227,7 +218,7 @@ public final class SnapshotFollower implements AutoCloseable {
         LockSupport.unpark(thread);
     }
 
-    /** An interrupt is no reason to take the journal from under its reader. */
+    /** Waits despite interrupts, because the journal must stay open while the thread reads it. */
     private static void join(final Thread running) {
         LockSupport.unpark(running);
         boolean isInterrupted = false;
@@ -243,7 +234,7 @@ public final class SnapshotFollower implements AutoCloseable {
         }
     }
 
-    /** Told of what is on the disk before a snapshot says so. */
+    /** Is notified of how far the journal is synced, before the snapshot that relies on it is written. */
     @FunctionalInterface
     interface Forced {
         void upTo(long sequence, long chain);

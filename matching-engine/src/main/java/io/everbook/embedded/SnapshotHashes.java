@@ -9,8 +9,7 @@ import java.util.Deque;
 import java.util.List;
 
 /**
- * Holds an engine that computes a journal anew against the snapshots that were taken on the way: the hash of its whole
- * state, and the checksum of the record then.
+ * Compares a replaying engine with each snapshot that it reaches, by state hash and chained checksum.
  */
 final class SnapshotHashes {
     private final Deque<Path> due = new ArrayDeque<>();

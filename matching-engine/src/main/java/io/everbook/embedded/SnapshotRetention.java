@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * Deletes snapshots that nobody needs. Stateless.
+ * Deletes snapshots that are no longer needed. This class is stateless.
  */
 final class SnapshotRetention {
     private SnapshotRetention() {

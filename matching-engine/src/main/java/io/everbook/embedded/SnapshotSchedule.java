@@ -5,7 +5,8 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Says when a snapshot is due by {@link EmbeddedConfig.Builder#snapshotEvery}, one at a time. One thread.
+ * Decides when an automatic snapshot is due ({@link EmbeddedConfig.Builder#snapshotEvery}), and allows only one at a
+ * time. It is used on the exchange's thread.
  */
 final class SnapshotSchedule {
     private final long commands;

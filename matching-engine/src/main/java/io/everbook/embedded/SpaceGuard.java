@@ -14,9 +14,9 @@ import java.nio.file.Path;
 import java.util.function.LongSupplier;
 
 /**
- * Watches the free space of the journal's disk, on a thread of its own, and says what may still be taken. Refusals are
- * made before a command is sequenced: they write nothing, so that they don't use up the space that is left for cancels,
- * and a replay doesn't know of them. All it says is of the last {@link #look}; the exchange's thread alone asks it.
+ * Measures the free space of the journal's disk on its own thread, and decides which commands are still accepted.
+ * Commands are refused before they are sequenced, so a refusal neither uses the reserve for cancels nor affects replay.
+ * Only the exchange's thread queries this class, and the results reflect the last {@link #look}.
  */
 final class SpaceGuard implements Agent, AutoCloseable {
     private static final long INTERVAL_MS = 50;

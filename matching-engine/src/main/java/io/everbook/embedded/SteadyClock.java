@@ -8,11 +8,11 @@ import org.agrona.concurrent.SystemNanoClock;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A clock that neither jumps nor goes back: nanoseconds since the epoch, read from the machine's clock once and moved
- * by its monotonic one from then on, slewed toward the first by at most 500 ppm.
+ * A clock that never jumps or runs backwards, in nanoseconds since the epoch. It starts from the wall clock, advances
+ * with the monotonic clock, and is slewed towards the wall clock by at most 500 ppm.
  *
- * <p>So a machine's clock that is set, by hand or from a wrong source, makes no order expire and no auction begin. One
- * thread moves it; any other may read it.
+ * <p>A step of the system clock, made by hand or by a faulty time source, therefore does not expire orders or start
+ * auctions. One thread advances the clock; any thread may call {@link #read()}.
  */
 public final class SteadyClock implements EpochNanoClock {
     private static final long SECOND_NS = TimeUnit.SECONDS.toNanos(1);
@@ -22,18 +22,16 @@ public final class SteadyClock implements EpochNanoClock {
     private final NanoClock monotonic;
     private volatile Segment segment;
 
-    /**
-     * Creates a clock on the system's clocks.
-     */
+    /** Creates a clock that is based on the system's wall clock and monotonic clock. */
     public SteadyClock() {
         this(SystemEpochNanoClock.INSTANCE, SystemNanoClock.INSTANCE);
     }
 
     /**
-     * Creates a clock on given clocks.
+     * Creates a clock that is based on the given clocks.
      *
-     * @param wall      to start from and to be slewed toward.
-     * @param monotonic to move by.
+     * @param wall the clock to start from and to slew towards.
+     * @param monotonic the clock that measures elapsed time.
      */
     public SteadyClock(final EpochNanoClock wall, final NanoClock monotonic) {
         this.wall = wall;
@@ -52,7 +50,7 @@ public final class SteadyClock implements EpochNanoClock {
     }
 
     /**
-     * Reads the clock without moving it; any thread.
+     * Reads the time without adjusting the clock. Any thread may call this method.
      *
      * @return nanoseconds since the epoch.
      */

@@ -1,20 +1,22 @@
 package io.everbook.embedded;
 
 /**
- * Told whenever a {@link StopPoint} is reached, on the thread that reaches it. An implementation may stop the thread,
- * end the process or throw; what it throws is treated as a failure at that place.
+ * A hook for crash tests, which is called on the thread that reaches a {@link StopPoint}. It may block the thread, halt
+ * the process or throw. An exception is treated as a failure at that point.
+ *
+ * @hidden
  */
 @FunctionalInterface
 public interface StopPoints {
-    /** Stops nowhere. */
+    /** A hook that does nothing. */
     StopPoints NONE = (point, sequence) -> {
     };
 
     /**
-     * A point was reached.
+     * Called when a stop point is reached.
      *
-     * @param point    which.
-     * @param sequence of the command, or of the snapshot.
+     * @param point the stop point.
+     * @param sequence the sequence of the command or the snapshot.
      */
     void reached(StopPoint point, long sequence);
 }

@@ -7,7 +7,7 @@ import io.everbook.api.TradingSession;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * A command that a thread handed over, until it is answered.
+ * A command from a {@link Submitter}, with the future of its outcome.
  */
 final class SubmittedCommand implements Request {
     private final CompletableFuture<CommandOutcome> answer = new CompletableFuture<>();

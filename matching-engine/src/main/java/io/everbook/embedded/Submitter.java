@@ -11,11 +11,11 @@ import java.util.Deque;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Submits a session's commands from any thread, and answers each one; made by {@link EmbeddedExchange#submitter(int)}.
+ * Submits a session's commands from any thread and returns a future for each outcome. Obtain one from
+ * {@link EmbeddedExchange#submitter(int)}.
  *
- * <p>What is chained to an answer without an executor of its own, by {@code thenAccept} and the like, runs on the
- * exchange's thread and holds everybody up: use {@code thenAcceptAsync} for what takes time, or wait on the thread that
- * submitted.
+ * <p>A dependent action without an executor, such as {@code thenAccept}, can run on the exchange's thread, where it
+ * delays all sessions. Use {@code thenAcceptAsync} for slow work, or wait for the future on the submitting thread.
  */
 public final class Submitter implements AutoCloseable {
     private final Deque<SubmittedCommand> waiting = new ArrayDeque<>();
@@ -38,25 +38,22 @@ public final class Submitter implements AutoCloseable {
         agent.add(this);
     }
 
-    /**
-     * The session's id.
-     *
-     * @return the id.
-     */
+    /** {@return the session id} */
     public int session() {
         return session.session();
     }
 
     /**
-     * Hands a command over to the exchange's thread. Commands of one thread are decided in their order. A new order
-     * without a client order id gets one, which no other order of the session ever has; the orders of a list need their
-     * own.
+     * Queues a command for the exchange's thread. The commands of one thread are decided in submission order. A new
+     * order without a client order id is assigned one that is unique within the session; the legs of an order list must
+     * have their own ids.
      *
-     * @param command as it is at this moment; the caller may reuse it at once.
-     * @return completed when listeners would be told, as the durability says, whether the command was accepted or
-     *         rejected; or else with a {@link NotTakenException}, at once if as many commands wait as may
-     *         ({@link EmbeddedConfig.Builder#maxWaiting}), or with what the exchange failed of, and then the journal
-     *         tells whether the command was decided.
+     * <p>The future fails with a {@link NotTakenException} if the command was not sequenced, and does so immediately if
+     * the queue is full ({@link EmbeddedConfig.Builder#maxWaiting}). If the exchange fails, the future fails with that
+     * error, and the journal shows whether the command was decided.
+     *
+     * @param command the command, which is copied and may be reused immediately.
+     * @return a future that completes with the outcome, accepted or rejected, once the command is durable.
      */
     public CompletableFuture<CommandOutcome> submit(final Command<?> command) {
         final SubmittedCommand submitted =
@@ -90,7 +87,7 @@ public final class Submitter implements AutoCloseable {
         return collector;
     }
 
-    /** The oldest command that waits was told of. */
+    /** Completes the oldest pending command, whose events have been delivered. */
     void told() {
         final SubmittedCommand oldest = waiting.removeFirst();
         oldest.outcome(collector.take());
@@ -108,9 +105,7 @@ public final class Submitter implements AutoCloseable {
             + " command's outcome in the journal: " + cause, cause);
     }
 
-    /**
-     * Answers all that was submitted before, and logs the session off. Its orders stay.
-     */
+    /** Completes all commands submitted so far and logs the session off. */
     @Override
     public void close() {
         try {

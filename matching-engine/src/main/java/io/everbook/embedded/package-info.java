@@ -1,4 +1,5 @@
 /**
- * The exchange of one process: engine and journal behind the api.
+ * An exchange inside the application's process, with journal, snapshots and recovery. Start with
+ * {@link io.everbook.embedded.EmbeddedExchange}.
  */
 package io.everbook.embedded;

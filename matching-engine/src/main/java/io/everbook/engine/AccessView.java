@@ -6,23 +6,24 @@ import io.everbook.api.Quota;
 import java.util.List;
 
 /**
- * Who may come in, as the log had it at one sequence. Immutable, so that any thread may keep it.
+ * The authentication and authorisation data that the log had defined at one sequence. It is immutable, so any thread
+ * may keep and read it.
  *
- * @param firms     every participant.
- * @param seats     every session.
- * @param keys      all that are not revoked, expired ones too.
- * @param approvals the templates of the commands that take two persons.
+ * @param firms all participants.
+ * @param seats all sessions.
+ * @param keys all keys that are not revoked, including expired keys.
+ * @param approvals the template ids of the commands that require dual control.
  */
 public record AccessView(List<Firm> firms, List<Seat> seats, List<ParticipantKey> keys, List<Integer> approvals) {
-    /** Before logic version 3, while the sites' configurations alone say who comes in. */
+    /** The view before logic version 3, when only the sites' configurations control access. */
     public static final AccessView NONE = new AccessView(List.of(), List.of(), List.of(), List.of());
 
     /**
      * A participant.
      *
-     * @param participant         its id.
-     * @param isConfiguredRevoked whether its line in the sites' configurations opens nothing any more.
-     * @param quota               what it may ask of the sites.
+     * @param participant the participant id.
+     * @param isConfiguredRevoked whether its credentials in the sites' configurations are revoked.
+     * @param quota the limits on its use of the sites.
      */
     public record Firm(int participant, boolean isConfiguredRevoked, Quota quota) {
     }
@@ -30,9 +31,9 @@ public record AccessView(List<Firm> firms, List<Seat> seats, List<ParticipantKey
     /**
      * A session.
      *
-     * @param session     its id.
-     * @param participant whose it is.
-     * @param roles       their bits.
+     * @param session the session id.
+     * @param participant the participant that owns the session.
+     * @param roles the session's roles as a bit set.
      */
     public record Seat(int session, int participant, int roles) {
     }

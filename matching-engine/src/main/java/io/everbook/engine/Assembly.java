@@ -23,7 +23,9 @@ import io.everbook.engine.phase.Phases;
 import io.everbook.engine.phase.ReopeningCommands;
 import io.everbook.engine.phase.ReopeningSteps;
 
-/** Creates all components of an engine, each from those above it. */
+/**
+ * Creates and connects the components of an engine, in dependency order.
+ */
 final class Assembly extends TradingAssembly {
     final CommandGate gate;
     final Authority authority;

@@ -5,7 +5,7 @@ import io.everbook.engine.book.BookSide;
 import io.everbook.protocol.Side;
 
 /**
- * A book, seen by level from the best.
+ * Implements {@link BookView} over the engine's order book.
  */
 final class BookDepth implements BookView {
     private final Cursor bids;

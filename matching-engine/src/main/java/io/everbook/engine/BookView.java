@@ -3,43 +3,43 @@ package io.everbook.engine;
 import io.everbook.protocol.Side;
 
 /**
- * One instrument's resting orders by price level, best first: level 0 is the best bid or offer. A live view, to be read
- * between commands on the engine's thread. A level at or beyond {@link #levels(Side)} gives an
- * IndexOutOfBoundsException.
+ * A live view of one instrument's resting orders, aggregated by price level. Level 0 is the best bid or offer. Read it
+ * on the engine's thread between commands. A level at or beyond {@link #levels(Side)} causes an
+ * {@link IndexOutOfBoundsException}.
  */
 public interface BookView {
     /**
-     * How many price levels hold orders.
+     * Returns the depth of one side.
      *
-     * @param side bids or asks.
-     * @return the count.
+     * @param side the side of the book.
+     * @return the number of price levels that hold orders.
      */
     int levels(Side side);
 
     /**
-     * The price of a level.
+     * Returns the price of a level.
      *
-     * @param side  bids or asks.
-     * @param level from 0, the best.
-     * @return in the instrument's price unit.
+     * @param side the side of the book.
+     * @param level the level, where 0 is the best.
+     * @return the price in price units.
      */
     long price(Side side, int level);
 
     /**
-     * The open quantity of all orders of a level; Long.MAX_VALUE where the sum is larger.
+     * Returns the total open quantity of a level.
      *
-     * @param side  bids or asks.
-     * @param level from 0, the best.
-     * @return in the instrument's quantity unit.
+     * @param side the side of the book.
+     * @param level the level, where 0 is the best.
+     * @return the quantity in quantity units, capped at {@link Long#MAX_VALUE}.
      */
     long quantity(Side side, int level);
 
     /**
-     * How many orders rest at a level.
+     * Counts the orders that rest at a level.
      *
-     * @param side  bids or asks.
-     * @param level from 0, the best.
-     * @return the count.
+     * @param side the side of the book.
+     * @param level the level, where 0 is the best.
+     * @return the number of orders.
      */
     int orders(Side side, int level);
 }

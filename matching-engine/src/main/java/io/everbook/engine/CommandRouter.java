@@ -75,7 +75,7 @@ import io.everbook.protocol.SetQuotaDecoder;
 import io.everbook.protocol.SteerReopeningDecoder;
 
 /**
- * Decides a session's next command: whether the session may send it and in time, then by what the command is.
+ * Checks the authorisation and the deadline of a session's next command, and routes it to the handler for its type.
  */
 final class CommandRouter {
     private final EngineState state;

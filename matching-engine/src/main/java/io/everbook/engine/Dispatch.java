@@ -23,7 +23,7 @@ import io.everbook.protocol.TestRequestDecoder;
 import io.everbook.protocol.TimeAdvancedDecoder;
 
 /**
- * Takes a command through the gate to whoever decides it.
+ * Passes each command through the admission checks and then to its handler.
  */
 final class Dispatch {
     private final EngineState state;

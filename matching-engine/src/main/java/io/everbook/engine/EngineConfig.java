@@ -19,16 +19,16 @@ import java.util.List;
 import java.util.function.Function;
 
 /**
- * The bounds that an engine begins with: immutable once concluded, and part of what sites must agree on, since a bound
- * decides which command is rejected TOO_MANY. They stay as they are when {@link io.everbook.api.RaiseLimits} has raised
- * those in force, since a replay from the first record needs them.
+ * The immutable initial limits and policies of an engine. All sites must use the same values, because a limit
+ * determines which command is rejected with TOO_MANY. Keep the values unchanged after
+ * {@link io.everbook.api.RaiseLimits}, because a replay from the first record needs them.
  */
 public final class EngineConfig {
-    /** Slots have 24 bits of an order id. */
+    /** The upper bound of {@link #maxOrders()}: an order id has 24 bits for the order's slot. */
     public static final int ORDERS_LIMIT = 1 << 24;
 
     private static final int DEFAULT_ACCOUNTS = 4096;
-    /** The version of the rules that an engine begins with, unless told otherwise. */
+    /** The default initial logic version. */
     private static final int FIRST_LOGIC = 1;
     static final String LOGIC_KEY = "logicVersion";
 
@@ -49,25 +49,17 @@ public final class EngineConfig {
             new PolicyRegister(builder.risk, builder.fees, builder.allocation));
     }
 
-    /**
-     * Begins a configuration with every setting at its default.
-     *
-     * @return the builder.
-     */
+    /** {@return a builder with default settings} */
     public static Builder builder() {
         return new Builder();
     }
 
-    /**
-     * The configuration with every setting at its default.
-     *
-     * @return the configuration.
-     */
+    /** {@return the configuration with default settings} */
     public static EngineConfig defaults() {
         return builder().conclude();
     }
 
-    /** {@return the partition whose commands the engine takes, 1 to 32,767} */
+    /** {@return the id of the partition that the engine serves, from 1 to 32,767} */
     public int partition() {
         return bounds.partition();
     }
@@ -87,7 +79,7 @@ public final class EngineConfig {
         return bounds.maxSessions();
     }
 
-    /** {@return how many connections may be open at once; a logon on one beyond is refused WRONG_CREDENTIALS} */
+    /** {@return the limit of open connections; a logon on any further one is refused with WRONG_CREDENTIALS} */
     public int maxConnections() {
         return bounds.maxConnections();
     }
@@ -102,28 +94,24 @@ public final class EngineConfig {
         return bounds.maxAccounts();
     }
 
-    /**
-     * The version of the rules that a new exchange begins with; where it goes from there is a matter of its log.
-     *
-     * @return from 1.
-     */
+    /** {@return the logic version with which a new exchange starts; commands in its log can raise it later} */
     public int logicVersion() {
         return bounds.logicVersion();
     }
 
     /**
-     * The same configuration for an exchange that begins, or began, with other rules.
+     * Returns a copy with another initial logic version.
      *
-     * @param version of the rules.
-     * @return the configuration.
+     * @param version the logic version.
+     * @return the new configuration.
      */
     public EngineConfig beginningWith(final int version) {
         return copy().logicVersion(version).conclude();
     }
 
     /**
-     * The same configuration for the engine of one of several sites, which can differ in the policies for later while
-     * they start anew one after another: so none of them goes by its own.
+     * Returns a copy for an engine in a cluster. During a rolling restart, sites may have different later policies, so
+     * such an engine decides a policy change from the sites' reports in the log and not from its own configuration.
      *
      * @return the configuration.
      */
@@ -133,14 +121,14 @@ public final class EngineConfig {
         return builder.conclude();
     }
 
-    /** {@return the same configuration without the rules of sites} */
+    /** {@return a copy for an engine that is not part of a cluster} */
     public EngineConfig standalone() {
         final Builder builder = copy();
         builder.amongSites = false;
         return builder.conclude();
     }
 
-    /** {@return whether it has the rules of sites, in which keys are set by commands} */
+    /** {@return whether this configuration is for an engine in a cluster, where commands define keys} */
     public boolean isAmongSites() {
         return bounds.amongSites();
     }
@@ -150,6 +138,7 @@ public final class EngineConfig {
      *
      * @param other the configuration in which a program has registered policies.
      * @return the same settings with that code.
+     * @hidden
      */
     @Internal
     public EngineConfig withCodeOf(final EngineConfig other) {
@@ -177,11 +166,11 @@ public final class EngineConfig {
     }
 
     /**
-     * Requires that a policy is registered, the first of its kind or a later one.
+     * Checks that a policy is registered, either as the initial policy of its kind or as a later one.
      *
-     * @param kind of it.
-     * @param name of it.
-     * @throws EverbookException naming those that are.
+     * @param kind the kind of policy.
+     * @param name the policy's name.
+     * @throws EverbookException if it is not registered; the message lists the registered policies.
      */
     public void requirePolicy(final PolicyKind kind, final String name) {
         bounds.policies().require(kind, name);
@@ -197,26 +186,26 @@ public final class EngineConfig {
     }
 
     /**
-     * {@return the names of the policies that are registered for later}
+     * {@return the names of the policies that are registered for later use}
      *
-     * @param kind of the policies.
+     * @param kind the kind of policy.
      */
     public List<String> laterPolicies(final PolicyKind kind) {
         return List.copyOf(bounds.policies().of(kind).names());
     }
 
     /**
-     * The policies that {@link io.everbook.api.ChangePolicy} can put in force, for sites to tell each other.
+     * Identifies the policies that {@link io.everbook.api.ChangePolicy} can activate. Sites report these to the log.
      *
-     * @return a hash of each one's kind and name; empty if none is registered for later.
+     * @return a hash of each policy's kind and name; empty if no policy is registered for later use.
      */
     public List<Integer> policyHashes() {
         return bounds.policies().hashes();
     }
 
     /**
-     * Every setting in a fixed order and form, for sites to compare. Those that came with schema version 2 are there
-     * only where they aren't at their default, so that what was written before them still compares.
+     * Formats all settings in a fixed order, so that sites can compare them. Settings that were added with schema
+     * version 2 are omitted while they have their defaults, so that text from older releases still matches.
      *
      * @return lines of {@code key=value}, each ended by a line feed.
      */
@@ -233,11 +222,11 @@ public final class EngineConfig {
     }
 
     /**
-     * Reads the settings that {@link #canonical()} wrote, and those of {@link Builder#namedPolicy}.
+     * Parses the output of {@link #canonical()}, and the keys of {@link Builder#namedPolicy}.
      *
-     * @param canonical lines of {@code key=value}; a key that is not there has its default.
+     * @param canonical lines of {@code key=value}; a missing key has its default.
      * @return the configuration.
-     * @throws EverbookException naming a setting that is unknown, or out of its range.
+     * @throws EverbookException if a setting is unknown or out of range.
      */
     public static EngineConfig ofCanonical(final String canonical) {
         final Builder builder = builder();
@@ -256,9 +245,7 @@ public final class EngineConfig {
         return value;
     }
 
-    /**
-     * Collects the settings. Not thread safe.
-     */
+    /** Builds an {@link EngineConfig}. A builder is not thread-safe. */
     public static final class Builder {
         boolean amongSites;
         private int partition = 1;
@@ -354,8 +341,8 @@ public final class EngineConfig {
         }
 
         /**
-         * Sets the version of the rules that a new exchange begins with; the default is 1. An embedded exchange in a
-         * new directory begins with the newest, whatever is set here.
+         * Sets the logic version with which a new exchange starts; the default is 1. An embedded exchange in a new
+         * directory ignores this setting and starts with the newest version.
          *
          * @param logicVersion 1 to {@link MatchingEngine#LOGIC_VERSION}.
          * @return this.
@@ -366,8 +353,8 @@ public final class EngineConfig {
         }
 
         /**
-         * Lets accounts trade what they own and no more (RSK-1); without a risk policy, which is the default, every
-         * order is taken.
+         * Selects the built-in spot risk policy, under which accounts can trade only what they own (RSK-1). By default
+         * there is no risk policy, and balances are not checked.
          *
          * @return this.
          */
@@ -376,7 +363,8 @@ public final class EngineConfig {
         }
 
         /**
-         * Lets accounts trade without owning, and keeps their positions, which reduce-only orders go by (RSK-5).
+         * Selects the built-in position risk policy. It does not check balances, and tracks the positions that
+         * reduce-only orders need (RSK-5).
          *
          * @return this.
          */
@@ -385,10 +373,10 @@ public final class EngineConfig {
         }
 
         /**
-         * Has orders judged by an integrator's own risk policy.
+         * Sets a custom risk policy.
          *
-         * @param name   that sites compare: the same for the same rules alone.
-         * @param policy makes the policy of an engine, given the balances it goes by.
+         * @param name the name that sites compare; use a new name whenever the behaviour changes.
+         * @param policy creates the policy for one engine from that engine's balances.
          * @return this.
          */
         public Builder risk(final String name, final Function<Balances, RiskPolicy> policy) {
@@ -397,10 +385,10 @@ public final class EngineConfig {
         }
 
         /**
-         * Has fees computed by an integrator's own policy; the default is in proportion to the notional (FEE-1).
+         * Sets a custom fee policy. By default, fees are proportional to the notional (FEE-1).
          *
-         * @param name   that sites compare: the same for the same rules alone.
-         * @param policy that all engines of the configuration use.
+         * @param name the name that sites compare; use a new name whenever the behaviour changes.
+         * @param policy the policy, which all engines of this configuration share.
          * @return this.
          */
         public Builder fees(final String name, final FeePolicy policy) {
@@ -409,11 +397,11 @@ public final class EngineConfig {
         }
 
         /**
-         * Has instruments whose allocation is PRO_RATA share by an integrator's own policy; the default is in
-         * proportion to what orders show (ALC-1).
+         * Sets a custom allocation policy for PRO_RATA instruments. By default, the allocation is proportional to the
+         * displayed quantities (ALC-1).
          *
-         * @param name   that sites compare: the same for the same rules alone.
-         * @param policy that all engines of the configuration use.
+         * @param name the name that sites compare; use a new name whenever the behaviour changes.
+         * @param policy the policy, which all engines of this configuration share.
          * @return this.
          */
         public Builder allocation(final String name, final AllocationPolicy policy) {
@@ -422,11 +410,11 @@ public final class EngineConfig {
         }
 
         /**
-         * Registers a risk policy that {@link io.everbook.api.ChangePolicy} can put in the place of the one before. It
-         * reads what that wrote. Policies stay registered as long as there are records that they decided.
+         * Registers a risk policy that {@link io.everbook.api.ChangePolicy} can activate later. The new policy reads
+         * the state that its predecessor writes. Keep a policy registered while records that it decided exist.
          *
-         * @param name   no other risk policy has.
-         * @param policy makes the policy of an engine, given the balances it goes by.
+         * @param name a name that is unique among the risk policies.
+         * @param policy creates the policy for one engine from that engine's balances.
          * @return this.
          */
         public Builder laterRisk(final String name, final Function<Balances, RiskPolicy> policy) {
@@ -435,10 +423,10 @@ public final class EngineConfig {
         }
 
         /**
-         * Registers a fee policy for later, as {@link #laterRisk} does a risk policy.
+         * Registers a fee policy for later use; see {@link #laterRisk}.
          *
-         * @param name   no other fee policy has.
-         * @param policy that all engines of the configuration use.
+         * @param name a name that is unique among the fee policies.
+         * @param policy the policy, which all engines of this configuration share.
          * @return this.
          */
         public Builder laterFees(final String name, final FeePolicy policy) {
@@ -447,10 +435,10 @@ public final class EngineConfig {
         }
 
         /**
-         * Registers an allocation policy for later, as {@link #laterRisk} does a risk policy.
+         * Registers an allocation policy for later use; see {@link #laterRisk}.
          *
-         * @param name   no other allocation policy has.
-         * @param policy that all engines of the configuration use.
+         * @param name a name that is unique among the allocation policies.
+         * @param policy the policy, which all engines of this configuration share.
          * @return this.
          */
         public Builder laterAllocation(final String name, final AllocationPolicy policy) {
@@ -475,10 +463,10 @@ public final class EngineConfig {
         }
 
         /**
-         * Checks every setting and makes the configuration.
+         * Validates the settings and creates the configuration.
          *
-         * @return the configuration.
-         * @throws EverbookException naming a setting out of its range.
+         * @return the immutable configuration.
+         * @throws EverbookException if a setting is invalid; the message names it.
          */
         public EngineConfig conclude() {
             return new EngineConfig(this);

@@ -1,15 +1,15 @@
 package io.everbook.engine;
 
 /**
- * How much an engine may hold now: what its {@link EngineConfig} began with, or what
- * {@link io.everbook.api.RaiseLimits} has made of that (rule CAP-1).
+ * The capacity limits in force: those of the {@link EngineConfig}, as increased by {@link io.everbook.api.RaiseLimits}
+ * (CAP-1).
  *
- * @param maxOrders       live at once.
- * @param maxParticipants the operator included.
- * @param maxSessions     the operator's included.
- * @param maxConnections  open at once.
- * @param maxInstruments  removed ones included.
- * @param maxAccounts     that commands may define.
+ * @param maxOrders the limit of live orders.
+ * @param maxParticipants the limit of participants, including the operator.
+ * @param maxSessions the limit of sessions, including the operator's.
+ * @param maxConnections the limit of open connections.
+ * @param maxInstruments the limit of instruments, including removed ones.
+ * @param maxAccounts the limit of accounts.
  */
 public record EngineLimits(
     int maxOrders, int maxParticipants, int maxSessions, int maxConnections, int maxInstruments, int maxAccounts) {

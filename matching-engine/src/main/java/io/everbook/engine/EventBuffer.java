@@ -4,18 +4,18 @@ import io.everbook.engine.event.EventMemory;
 import org.agrona.MutableDirectBuffer;
 
 /**
- * The events of one record, back to back, each a message header and its block, with room in front for the record's
- * header and command, so that a record is put together without copying its events:
+ * Holds the events of one record contiguously, each as a message header and its block. Headroom for the record header
+ * and the command precedes them, so that a record can be assembled without copying its events:
  * <pre>
  *   0                         HEADROOM                        + eventsLength()
  *   +-------------------------+-------------------------------+----------------+
  *   | free, for the caller    | events                        | 8 spare bytes  |
  *   +-------------------------+-------------------------------+----------------+
  * </pre>
- * Grows by doubling where a command's events need it, and never shrinks. Not thread safe.
+ * The buffer doubles when necessary and never shrinks. It is not thread-safe.
  */
 public final class EventBuffer {
-    /** Bytes before the first event: a record's header and the longest command, a multiple of 8. */
+    /** The number of bytes before the first event: a multiple of 8 that fits a record header and any command. */
     public static final int HEADROOM = EventMemory.HEADROOM;
 
     private final EventMemory memory = new EventMemory();
@@ -26,38 +26,22 @@ public final class EventBuffer {
     public EventBuffer() {
     }
 
-    /**
-     * The memory itself. Its address may change with the next command; the object stays the same.
-     *
-     * @return the buffer.
-     */
+    /** {@return the underlying buffer, which stays the same object although its address may change with any command} */
     public MutableDirectBuffer buffer() {
         return memory.buffer();
     }
 
-    /**
-     * Where the first event begins.
-     *
-     * @return always {@link #HEADROOM}.
-     */
+    /** {@return the offset of the first event, which is always {@link #HEADROOM}} */
     public int eventsOffset() {
         return HEADROOM;
     }
 
-    /**
-     * The length of all events together.
-     *
-     * @return in bytes, a multiple of 8.
-     */
+    /** {@return the total length of the events in bytes, a multiple of 8} */
     public int eventsLength() {
         return memory.length();
     }
 
-    /**
-     * How many events there are.
-     *
-     * @return the count.
-     */
+    /** {@return the number of events} */
     public int count() {
         return memory.count();
     }

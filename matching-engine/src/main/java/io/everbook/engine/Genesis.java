@@ -4,20 +4,20 @@ import io.everbook.engine.session.Connections;
 import io.everbook.engine.session.Operator;
 
 /**
- * What an engine holds before its first command: one participant and one session that can define all others. Every
- * other participant, session and instrument is defined by a command.
+ * Describes an engine's state before its first command: the operator's participant and session. All other participants,
+ * sessions and instruments are defined by commands.
  */
 public final class Genesis {
     /** The participant that operates the exchange. */
     public static final int OPERATOR_PARTICIPANT = Operator.PARTICIPANT;
 
-    /** Its session, with the roles RISK, MARKET_OPS and SYSTEM, and not TRADER. */
+    /** The operator's session, which has the roles RISK, MARKET_OPS and SYSTEM, but not TRADER. */
     public static final int OPERATOR_SESSION = Operator.SESSION;
 
-    /** As which the connections of the sites themselves are known to the log: no participant, and of no session. */
+    /** The pseudo participant id that marks the sites' own connections in the log. It has no sessions. */
     public static final int SITES = Connections.SITES;
 
-    /** The decided commands remembered for it, which is its in-flight limit. */
+    /** The number of decided commands remembered for the operator's session, which is also its in-flight limit. */
     public static final int OPERATOR_WINDOW = Operator.WINDOW;
 
     private Genesis() {

@@ -26,17 +26,21 @@ import io.everbook.engine.work.PendingWork;
 import org.agrona.DirectBuffer;
 
 /**
- * The deterministic core of one partition: a command in, its events out. Its state is a function of the commands, their
- * times and their connections alone, so that every site that applies the same log holds the same state.
+ * The deterministic state machine of one partition: it applies a command and produces its events. Its state depends
+ * only on the commands, their timestamps and their connections, so all sites that apply the same log have the same
+ * state.
  *
- * <p>No byte sequence makes it throw: what it can't take it refuses or rejects with a reason. One thread; allocates
- * nothing in steady state.
+ * <p>A malformed or invalid command never causes an exception; it is refused or rejected with a reason. The engine is
+ * not thread-safe and does not allocate in steady state.
  */
 public final class MatchingEngine {
-    /** The longest command taken, in bytes with its message header; a longer one is cut to 8 bytes more and refused. */
+    /**
+     * The maximum length of a command in bytes, including its message header. The caller truncates a longer command to
+     * this length plus 8, and the engine refuses it.
+     */
     public static final int MAX_COMMAND_LENGTH = IncomingCommand.MAX_LENGTH;
 
-    /** The newest version of the rules that this binary knows; which of them applies is a matter of the log. */
+    /** The newest logic version that this build supports. The log determines which version is in force. */
     public static final int LOGIC_VERSION = EngineState.LOGIC_VERSION;
 
     private final EngineState state;
@@ -60,7 +64,7 @@ public final class MatchingEngine {
     /**
      * Creates an engine in its genesis state ({@link Genesis}), at sequence 0.
      *
-     * @param config the bounds.
+     * @param config the initial limits and policies.
      */
     public MatchingEngine(final EngineConfig config) {
         this(config, OrderId.MAX_GENERATION);
@@ -91,13 +95,14 @@ public final class MatchingEngine {
     /**
      * Applies the next command of the log.
      *
-     * @param sequence   of the command: the last plus one, anything else is an error of the caller and throws.
-     * @param timeNs     of the log, nanoseconds since the epoch; engine time is the largest given so far.
-     * @param connection that delivered it; 0: the log itself.
-     * @param command    buffer holding the command, message header first.
-     * @param offset     of the message header.
-     * @param length     of the message in bytes, at most {@link #MAX_COMMAND_LENGTH} + 8.
-     * @param events     cleared first, then filled with the events that the command caused.
+     * @param sequence the command's sequence, which must be {@link #sequence()} + 1.
+     * @param timeNs the log's timestamp in nanoseconds since the epoch; engine time is the highest so far.
+     * @param connection the connection that sent the command, or 0 if the log itself generated it.
+     * @param command the buffer that holds the command.
+     * @param offset the offset of the message header.
+     * @param length the message length in bytes, at most {@link #MAX_COMMAND_LENGTH} + 8.
+     * @param events is cleared and then filled with the command's events.
+     * @throws IllegalStateException if the sequence is not the next one.
      */
     public void apply(
         final long sequence,
@@ -113,17 +118,17 @@ public final class MatchingEngine {
     }
 
     /**
-     * Skips the next command of the log, which broke an invariant: none of its content is looked at. A session whose
-     * next command it is gets CommandRejected QUARANTINED as its outcome, any other connection the same as a refusal;
-     * a command of the log itself has no effect at all.
+     * Skips the next command of the log without executing it, because it is known to break an invariant. If it is a
+     * session's next command, its outcome is CommandRejected with QUARANTINED. Any other connection receives a refusal
+     * with that reason. A command that the log itself generated has no effect.
      *
-     * @param sequence   of the command: the last plus one.
-     * @param timeNs     of the log, nanoseconds since the epoch.
-     * @param connection that delivered it; 0: the log itself.
-     * @param command    buffer holding the command, message header first.
-     * @param offset     of the message header.
-     * @param length     of the message in bytes.
-     * @param events     cleared first, then filled with the answer.
+     * @param sequence the command's sequence, which must be {@link #sequence()} + 1.
+     * @param timeNs the log's timestamp in nanoseconds since the epoch.
+     * @param connection the connection that sent the command, or 0 if the log itself generated it.
+     * @param command the buffer that holds the command.
+     * @param offset the offset of the message header.
+     * @param length the message length in bytes, including the header.
+     * @param events is cleared and then filled with the response.
      */
     public void quarantine(
         final long sequence,
@@ -173,30 +178,31 @@ public final class MatchingEngine {
     }
 
     /**
-     * What the last command was, if its form and its origin were right: those outside the count of a session, such as a
-     * site's report, have had their effect then.
+     * Returns the type of the last command, if its format and sender were valid. An unnumbered command, such as a
+     * site's report, has then taken effect.
      *
-     * @return its template; 0 if it was refused or skipped.
+     * @return the template id, or 0 if the command was refused or skipped.
      */
     public int templateTaken() {
         return taken;
     }
 
     /**
-     * When the engine has something to do by itself: whoever feeds it sees to it that a command comes then,
-     * TimeAdvanced if no other does (design rule 6).
+     * Returns when timed work is next due. The engine reads no clock, so the caller must apply a command at that time,
+     * and uses TimeAdvanced if there is no other.
      *
-     * @return engine time, nanoseconds since the epoch; Long.MAX_VALUE if nothing waits.
+     * @return the engine time in nanoseconds since the epoch, or {@link Long#MAX_VALUE} if nothing is scheduled.
      */
     public long nextDueNs() {
         return dueWork.nextNs();
     }
 
     /**
-     * Tells a caller that orders the commands itself how to avoid BUSY: apply TimeAdvanced while this is true (WRK-2).
+     * Checks whether a command could be rejected with BUSY (WRK-2). A caller that sequences the commands itself avoids
+     * that by applying TimeAdvanced while this method returns true.
      *
-     * @param timeNs     the time that the command will have.
-     * @param template   its template id.
+     * @param timeNs the time that the command will have.
+     * @param template its template id.
      * @param instrument the instrument in its header, or 0.
      * @return whether the command could meet unfinished work.
      */
@@ -205,53 +211,37 @@ public final class MatchingEngine {
         return dueWork.nextNs() <= engineTimeNs && busy.mayMeetWork(engineTimeNs, template, instrument);
     }
 
-    /**
-     * The sequence of the last command applied.
-     *
-     * @return 0 before the first.
-     */
+    /** {@return the sequence of the last applied command, or 0 if there is none} */
     public long sequence() {
         return state.sequence();
     }
 
-    /**
-     * Engine time: the largest time given so far.
-     *
-     * @return nanoseconds since the epoch.
-     */
+    /** {@return the engine time, which is the highest timestamp so far, in nanoseconds since the epoch} */
     public long timeNs() {
         return state.timeNs();
     }
 
     /**
-     * The newest epoch that the log has told.
+     * Returns the latest epoch in the log.
      *
-     * @return generation in the upper 16 bits, leadership term below; 0 before the first.
+     * @return the generation in the upper 16 bits and the leadership term in the rest, or 0 before the first term.
      */
     public long epoch() {
         return state.epoch();
     }
 
-    /**
-     * The version of the rules that the log has led to.
-     *
-     * @return from 1.
-     */
+    /** {@return the logic version in force, at least 1} */
     public int logicVersion() {
         return state.logicVersion();
     }
 
-    /**
-     * The newest version of the rules that this engine knows.
-     *
-     * @return {@link #LOGIC_VERSION}, outside tests.
-     */
+    /** {@return the newest logic version that this engine supports, which is {@link #LOGIC_VERSION} outside tests} */
     public int maxLogicVersion() {
         return state.maxLogicVersion();
     }
 
     /**
-     * How much the engine may hold now (CAP-1). Allocates only when first asked, and when first asked after a raise.
+     * Returns the capacity limits in force (CAP-1). Only the first call, and the first after an increase, allocates.
      *
      * @return the same instance until a limit is raised.
      */
@@ -265,17 +255,13 @@ public final class MatchingEngine {
         return limits;
     }
 
-    /**
-     * The execution id that the next numbered event gets.
-     *
-     * @return from 1.
-     */
+    /** {@return the execution id of the next numbered event, starting at 1} */
     public long nextExecutionId() {
         return state.nextExecutionId();
     }
 
     /**
-     * Hashes instruments, books and order slots: what a rejected command leaves as it was. A full pass over the state.
+     * Hashes instruments, books and orders, which a rejected command leaves unchanged. The cost grows with their size.
      *
      * @return the hash.
      */
@@ -284,7 +270,7 @@ public final class MatchingEngine {
     }
 
     /**
-     * Hashes the whole state, sessions, connections and time included. A full pass over the state.
+     * Hashes the whole state, including sessions, connections and time. The cost grows with the size of the state.
      *
      * @return the hash.
      */
@@ -293,7 +279,7 @@ public final class MatchingEngine {
     }
 
     /**
-     * The connection a session is logged on from, to which its events go.
+     * Returns the connection on which a session is logged on and receives its events.
      *
      * @param session the session's id.
      * @return the connection; 0 if there is none, or no such session.
@@ -304,7 +290,7 @@ public final class MatchingEngine {
     }
 
     /**
-     * The participant a session belongs to.
+     * Returns the participant that owns a session.
      *
      * @param session the session's id.
      * @return the participant; 0 if there is no such session.
@@ -315,118 +301,107 @@ public final class MatchingEngine {
     }
 
     /**
-     * What an account owns of an asset (RSK-1).
+     * Returns an account's balance of an asset, including the reserved part (RSK-1).
      *
-     * @param account its id; 0: the account of the fees.
-     * @param asset   its id.
-     * @return the part included that is reserved; 0 where there is no such account.
+     * @param account the account id, or 0 for the fee account.
+     * @param asset the asset id.
+     * @return the balance in the asset's units, or 0 if there is no such account.
      */
     public long balance(final int account, final int asset) {
         return state.ledger().balances().balance(account, asset);
     }
 
     /**
-     * What is reserved of that for open orders, and by an integrator's risk policy.
+     * Returns the part of a balance that is reserved for open orders or by a custom risk policy.
      *
-     * @param account its id.
-     * @param asset   its id.
-     * @return 0 or above.
+     * @param account the account id.
+     * @param asset the asset id.
+     * @return the amount in the asset's units, which is never negative.
      */
     public long reserved(final int account, final int asset) {
         return state.ledger().balances().reserved(account, asset);
     }
 
     /**
-     * What an account has bought of an instrument less what it has sold (RSK-5).
+     * Returns an account's net position: the quantity bought minus the quantity sold (RSK-5).
      *
-     * @param account    its id.
-     * @param instrument its id.
-     * @return in quantity units; 0 where the risk policy has no positions.
+     * @param account the account id.
+     * @param instrument the instrument id.
+     * @return the position in quantity units, or 0 if the risk policy keeps no positions.
      */
     public long position(final int account, final int instrument) {
         return state.ledger().positions() == null ? 0 : state.ledger().positions().quantity(account, instrument);
     }
 
     /**
-     * What a policy of the integrator threw first while the last command was decided, or what was wrong with its
-     * answer; the events say what came of it.
+     * Returns the first failure of a custom policy during the last command: an exception or an invalid result. The
+     * command's events show the consequences.
      *
-     * @return null: none failed.
+     * @return the failure, or null if there was none.
      */
     public Exception policyFailure() {
         return policyFaults.cause();
     }
 
-    /**
-     * The integrator's risk policy of this engine, whose state can be read on the engine's thread.
-     *
-     * @return null: there is none.
-     */
+    /** {@return the custom risk policy, whose state may be read on the engine's thread, or null if there is none} */
     public RiskPolicy riskPolicy() {
         final RiskPolicy policy = state.ledger().policy();
         return policy instanceof CheckedRisk checked ? checked.policy() : null;
     }
 
-    /**
-     * How many connections are open.
-     *
-     * @return the count.
-     */
+    /** {@return the number of open connections} */
     public int connections() {
         return state.connections().count();
     }
 
     /**
-     * One of the open connections, in an order that is part of the state.
+     * Returns an open connection by index. The order of the connections is deterministic.
      *
-     * @param place from 0 to the count of {@link #connections()}, exclusive.
-     * @return the connection.
+     * @param place the index, from 0 to {@link #connections()} - 1.
+     * @return the connection id.
      */
     public long connectionAt(final int place) {
         return state.connections().idAt(place);
     }
 
     /**
-     * Whether a connection counts: the log has opened it, and neither closed it nor ended its key.
+     * Checks whether a connection is open.
      *
-     * @param connection its id.
-     * @return true if so.
+     * @param connection the connection id.
+     * @return true if the log has opened it, has not closed it, and its key is still valid.
      */
     public boolean isOpen(final long connection) {
         return state.connections().isOpen(connection);
     }
 
     /**
-     * Tells cheaply whether {@link #access()} is worth a look.
+     * Returns a counter with which callers can cheaply detect changes of {@link #access()}.
      *
-     * @return a number that grows whenever that changes or the engine ends connections; 0 while keys are no state.
+     * @return a number that increases whenever that view changes or the engine closes connections; 0 before the log
+     *     manages keys.
      */
     public long accessChanges() {
         return state.areKeysState()
             ? state.access().changes() + state.participants().count() + state.sessions().count() : 0;
     }
 
-    /**
-     * Who may come in. Allocates.
-     *
-     * @return a copy.
-     */
+    /** {@return an immutable view of the participants, sessions and keys; this call allocates} */
     public AccessView access() {
         return state.areKeysState() ? accessViews.current() : AccessView.NONE;
     }
 
-    /** {@return a live view of instruments, sessions and orders, for those who serve customers} */
+    /** {@return a live view of instruments, sessions and orders, as gateways need it} */
     public VenueView venue() {
         return new VenueView(state);
     }
 
-    /** {@return a live view of what sites need to know around an outage} */
+    /** {@return a live view of the designated standby, planned migrations and reopenings} */
     public OutageView outage() {
         return new OutageView(state);
     }
 
     /**
-     * A live view of an instrument's book.
+     * Returns a live view of an instrument's order book.
      *
      * @param instrument the instrument's id.
      * @return the view, or null if there is no such instrument.
@@ -437,32 +412,32 @@ public final class MatchingEngine {
     }
 
     /**
-     * Writes the state as SBE records 200 to 216, in order, with 0 for the journal's chain.
+     * Writes the state as a series of SBE records, with 0 as the journal's chained checksum.
      *
-     * @param sink takes the records.
+     * @param sink receives the records in order.
      */
     public void writeSnapshot(final SnapshotSink sink) {
         writeSnapshot(0, sink);
     }
 
     /**
-     * Writes the state as SBE records 200 to 216, in order.
+     * Writes the state as a series of SBE records.
      *
-     * @param chain checksum of the journal's record at this sequence, kept in the last record for whoever reads it; the
-     *              engine itself makes no use of it.
-     * @param sink  takes the records.
+     * @param chain the checksum of the journal record at this sequence. It is stored in the last record so that readers
+     *     can match the snapshot to a journal; the engine does not use it.
+     * @param sink receives the records in order.
      */
     public void writeSnapshot(final long chain, final SnapshotSink sink) {
         new SnapshotWriter(state, sink::record).write(fullHash(), chain);
     }
 
     /**
-     * Makes an engine from a snapshot.
+     * Restores an engine from a snapshot.
      *
-     * @param config the same that the snapshot's engine began with, whatever limits were raised since.
-     * @param source gives the records.
-     * @return an engine with the same full hash, which continues as the other would have.
-     * @throws EverbookException naming what is wrong with the snapshot.
+     * @param config the settings with which the original engine was created, even if limits were raised later.
+     * @param source supplies the snapshot's records.
+     * @return an engine that has the same full hash and behaves exactly like the original.
+     * @throws EverbookException if the snapshot is invalid.
      */
     public static MatchingEngine restore(final EngineConfig config, final SnapshotSource source) {
         return restore(config, OrderId.MAX_GENERATION, source);
@@ -481,7 +456,7 @@ public final class MatchingEngine {
         }
     }
 
-    /** Has a source walked record by record, each held against what must come next. */
+    /** Wraps a source in a cursor that validates the type of each record. */
     static SnapshotCursor cursor(final SnapshotSource source) {
         return new SnapshotCursor(source::next, source::buffer, source::offset, source::length);
     }

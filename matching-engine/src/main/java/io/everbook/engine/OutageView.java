@@ -10,7 +10,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What the log says of standbys and of a re-opening, as it is now. For the engine's thread.
+ * A live view of the state that concerns disaster recovery: the designated standby, planned migrations and reopenings.
+ * Read it on the engine's thread between commands.
  */
 public final class OutageView {
     private final EngineState state;
@@ -20,49 +21,49 @@ public final class OutageView {
     }
 
     /**
-     * Where a session stands.
+     * The progress of a session.
      *
-     * @param session     its id.
-     * @param participant whose it is.
-     * @param lastCommand the number of its last command that is decided.
-     * @param lastEvent   the number of its last event.
-     * @param isLoggedOn  whether a connection has it.
+     * @param session the session id.
+     * @param participant the participant that owns the session.
+     * @param lastCommand the number of its last decided command.
+     * @param lastEvent the number of its last event.
+     * @param isLoggedOn whether the session is logged on.
      */
     public record SessionEnd(int session, int participant, long lastCommand, long lastEvent, boolean isLoggedOn) {
     }
 
     /**
-     * Where an instrument stands between an outage and trading.
+     * The progress of an instrument from an outage back to trading.
      *
-     * @param instrument its id.
-     * @param state      that it is in.
-     * @param step       of its plan, from 1; 0: in the outage.
-     * @param isHeld     whether it waits for an operator.
+     * @param instrument the instrument id.
+     * @param state the instrument's current state.
+     * @param step the step of the reopening plan, from 1, or 0 during the outage.
+     * @param isHeld whether the instrument waits for an operator.
      */
     public record Stage(int instrument, InstrumentState state, int step, boolean isHeld) {
     }
 
-    /** {@return whether the rules in force have heirs, planned moves and re-openings} */
+    /** {@return whether the logic version supports designated standbys, planned migrations and reopenings} */
     public boolean isInForce() {
         return state.hasVenueRules();
     }
 
-    /** {@return the id of the standby that has the right to be promoted; -1: none has} */
+    /** {@return the id of the designated standby, which holds the promotion right, or -1 if there is none} */
     public int heir() {
         return state.succession().heir();
     }
 
-    /** {@return the sequence at which it got the right} */
+    /** {@return the sequence at which that standby received the promotion right} */
     public long heirNamedAt() {
         return state.succession().namedAt();
     }
 
-    /** {@return the generation that the last record handed over to; 0: it didn't} */
+    /** {@return the generation to which the last record migrated the exchange, or 0 if it did not} */
     public int nextGeneration() {
         return state.succession().next();
     }
 
-    /** {@return a bit for each member of that generation, by its id} */
+    /** {@return the members of {@link #nextGeneration()}, as a bit set of site ids} */
     public int nextMembers() {
         return state.succession().nextMembers();
     }
@@ -83,9 +84,7 @@ public final class OutageView {
         return state.reopeningChanges();
     }
 
-    /**
-     * {@return the instruments that are in an outage or in a plan}
-     */
+    /** {@return the instruments that are in an outage or are following a reopening plan} */
     public List<Stage> reopening() {
         final List<Stage> stages = new ArrayList<>();
         for (int slot = 0; slot < state.instruments().count(); slot++) {

@@ -3,16 +3,16 @@ package io.everbook.engine;
 import org.agrona.DirectBuffer;
 
 /**
- * Takes the records of a snapshot, in order. Called on the engine's thread.
+ * Receives the records of a snapshot in order. It is called on the engine's thread.
  */
 @FunctionalInterface
 public interface SnapshotSink {
     /**
-     * Takes one SBE record.
+     * Receives one SBE record.
      *
-     * @param buffer holding the record, valid during the call.
-     * @param offset of its message header.
-     * @param length of message header and block together, in bytes.
+     * @param buffer the buffer that holds the message, which is valid only during the call.
+     * @param offset the offset of the message header.
+     * @param length the message length in bytes, including the header.
      */
     void record(DirectBuffer buffer, int offset, int length);
 }

@@ -3,34 +3,22 @@ package io.everbook.engine;
 import org.agrona.DirectBuffer;
 
 /**
- * Gives the records of a snapshot back, in the order in which they were written. Called on one thread.
+ * Supplies the records of a snapshot in the order in which they were written. It is called on one thread.
  */
 public interface SnapshotSource {
     /**
-     * Moves to the next record, the first at the first call.
+     * Advances to the next record. The first call moves to the first record.
      *
-     * @return whether there was one.
+     * @return false if there are no more records.
      */
     boolean next();
 
-    /**
-     * The buffer that holds the current record; valid until the next move.
-     *
-     * @return the buffer.
-     */
+    /** {@return the buffer that holds the current record, which is valid until {@link #next()} is called} */
     DirectBuffer buffer();
 
-    /**
-     * Where the current record's message header begins.
-     *
-     * @return the offset in bytes.
-     */
+    /** {@return the offset of the current record's message header} */
     int offset();
 
-    /**
-     * The length of the current record, message header and block together.
-     *
-     * @return the length in bytes.
-     */
+    /** {@return the length of the current record in bytes, including its message header} */
     int length();
 }

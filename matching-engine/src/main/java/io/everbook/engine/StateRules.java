@@ -4,18 +4,18 @@ import io.everbook.engine.command.InstrumentStates;
 import io.everbook.protocol.InstrumentState;
 
 /**
- * Which moves there are between the states of an instrument (STA-2).
+ * Defines the permitted transitions between instrument states (STA-2). This class is stateless.
  */
 public final class StateRules {
     private StateRules() {
     }
 
     /**
-     * Whether an instrument may go from one state to another.
+     * Checks whether a state transition is permitted. A transition to the current state is not.
      *
-     * @param from where it is.
-     * @param to   where it is to go.
-     * @return false where the command is rejected ILLEGAL_TRANSITION, also to the state it is in.
+     * @param from the current state.
+     * @param to the target state.
+     * @return false if the command would be rejected with ILLEGAL_TRANSITION.
      */
     public static boolean isMove(final InstrumentState from, final InstrumentState to) {
         return InstrumentStates.isMove(from, to);

@@ -27,11 +27,11 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * What a gateway needs to know of an engine. A live view, to be read between commands on the engine's thread; what it
- * returns are values.
+ * A live view of an engine's instruments, sessions and orders, as a gateway needs it. Call it on the engine's thread
+ * between commands. The returned objects are copies and may be kept.
  */
 public final class VenueView {
-    /** Stands where an order has no such price. */
+    /** The value of a price field that the order does not have. */
     public static final long NO_PRICE = Long.MIN_VALUE;
 
     private final EngineState state;
@@ -43,28 +43,28 @@ public final class VenueView {
     /**
      * One asset of an instrument, and its scale (SCL-1).
      *
-     * @param id         0: none is named.
-     * @param decimals   of its unit.
-     * @param multiplier with the divisor, what makes its units of the instrument's numbers; 0: there is no scale.
-     * @param divisor    see the multiplier.
+     * @param id the asset id, or 0 if the instrument names none.
+     * @param decimals the number of decimals of the asset's unit.
+     * @param multiplier the numerator of the factor from instrument units to asset units, or 0 without a scale.
+     * @param divisor the denominator of that factor.
      */
     public record Asset(int id, int decimals, long multiplier, long divisor) {
     }
 
     /**
-     * An instrument.
+     * The definition and state of an instrument. All limits are inclusive.
      *
-     * @param id          its id.
-     * @param state       what it takes now.
-     * @param tickSize    below the first row of its tick table.
-     * @param lotSize     of quantities.
-     * @param minPrice    inclusive.
-     * @param maxPrice    inclusive.
-     * @param minQuantity inclusive.
-     * @param maxQuantity inclusive.
-     * @param minNotional in units of the quote asset.
-     * @param base        what is traded.
-     * @param quote       what is paid.
+     * @param id the instrument id.
+     * @param state the current trading state.
+     * @param tickSize the price increment below the first row of the tick table, in price units.
+     * @param lotSize the quantity increment, in quantity units.
+     * @param minPrice the lowest price, in price units.
+     * @param maxPrice the highest price, in price units.
+     * @param minQuantity the smallest quantity, in quantity units.
+     * @param maxQuantity the largest quantity, in quantity units.
+     * @param minNotional the smallest notional, in units of the quote asset.
+     * @param base the asset that is traded.
+     * @param quote the asset that is paid.
      */
     public record Listing(
         int id, InstrumentState state, long tickSize, long lotSize, long minPrice, long maxPrice, long minQuantity,
@@ -72,35 +72,35 @@ public final class VenueView {
     }
 
     /**
-     * A session.
+     * The settings of a session.
      *
-     * @param participant    whose it is.
-     * @param roles          their bits.
-     * @param account        of orders that name none; 0: none.
-     * @param keepsClientIds whether it has a window of them (ID-3).
-     * @param graceNs        after which a disconnect cancels its orders (COD-1); -1: they stay.
-     * @param isSwitchSet    whether its dead man's switch runs (DMS-1).
+     * @param participant the participant that owns the session.
+     * @param roles the session's roles as a bit set.
+     * @param account the default account for orders, or 0 if there is none.
+     * @param keepsClientIds whether the client order ids of closed orders are remembered (ID-3).
+     * @param graceNs the delay from a disconnect until orders are cancelled (COD-1), or -1 if they remain.
+     * @param isSwitchSet whether the dead man's switch is armed (DMS-1).
      */
     public record SessionTerms(
         int participant, int roles, int account, boolean keepsClientIds, long graceNs, boolean isSwitchSet) {
     }
 
     /**
-     * An order that is live.
+     * A live order. Prices are in price units and quantities in quantity units.
      *
-     * @param orderId      the exchange's.
-     * @param clientIdHigh the first eight bytes of the client's.
-     * @param clientIdLow  the last eight.
-     * @param session      whose it is.
-     * @param instrument   its id.
-     * @param side         of the book.
-     * @param type         as it stands.
-     * @param timeInForce  as it stands.
-     * @param price        its limit, or {@link #NO_PRICE}.
-     * @param stopPrice    or {@link #NO_PRICE}.
-     * @param quantity     in all.
-     * @param leaves       what is open.
-     * @param shown        what market data shows of that.
+     * @param orderId the exchange order id.
+     * @param clientIdHigh the first eight bytes of the client order id.
+     * @param clientIdLow the last eight bytes of the client order id.
+     * @param session the session that owns the order.
+     * @param instrument the instrument id.
+     * @param side the order's side.
+     * @param type the current order type.
+     * @param timeInForce the current time in force.
+     * @param price the limit price, or {@link #NO_PRICE}.
+     * @param stopPrice the stop price, or {@link #NO_PRICE}.
+     * @param quantity the total quantity.
+     * @param leaves the open quantity.
+     * @param shown the part of the open quantity that market data displays.
      */
     public record LiveOrder(
         long orderId, long clientIdHigh, long clientIdLow, int session, int instrument, Side side, OrderType type,
@@ -127,6 +127,7 @@ public final class VenueView {
      * @param listId              the id of its list's working leg, or the lower id of a pair; 0 outside lists.
      * @param contingency         the kind of list that the remaining legs form; or NULL_VAL.
      * @param isPendingLeg        whether it waits for another leg to fill.
+     * @hidden
      */
     @Internal
     public record OrderDetails(
@@ -140,6 +141,7 @@ public final class VenueView {
      *
      * @param orderId the id of a live order.
      * @return null if there is no such order.
+     * @hidden
      */
     @Internal
     public OrderDetails details(final long orderId) {
@@ -192,10 +194,10 @@ public final class VenueView {
     }
 
     /**
-     * Looks an instrument up.
+     * Looks up an instrument.
      *
-     * @param id its id.
-     * @return null if there is none.
+     * @param id the instrument id.
+     * @return the instrument, or null if there is none.
      */
     public Listing instrument(final int id) {
         final Instrument found = state.instruments().find(id);
@@ -219,10 +221,10 @@ public final class VenueView {
     }
 
     /**
-     * Tells whether an instrument's minimum notional also applies to market orders (SIZ-2).
+     * Checks whether an instrument's minimum notional also applies to market orders (SIZ-2).
      *
-     * @param instrument its id.
-     * @return false if there is no such instrument.
+     * @param instrument the instrument id.
+     * @return true if it does; false otherwise, or if there is no such instrument.
      */
     public boolean hasMinimumsOnMarket(final int instrument) {
         final Instrument found = state.instruments().find(instrument);
@@ -239,7 +241,7 @@ public final class VenueView {
         return state.ledger().assets().outstanding(asset);
     }
 
-    /** {@return all that aren't removed, in the order in which they were defined} */
+    /** {@return all instruments that have not been removed, in the order in which they were defined} */
     public List<Listing> instruments() {
         final List<Listing> all = new ArrayList<>();
         for (int slot = 0; slot < state.instruments().count(); slot++) {
@@ -251,10 +253,10 @@ public final class VenueView {
     }
 
     /**
-     * Looks a session up.
+     * Looks up a session.
      *
-     * @param id its id.
-     * @return null if there is none.
+     * @param id the session id.
+     * @return the session's settings, or null if there is no such session.
      */
     public SessionTerms session(final int id) {
         final Session found = state.sessions().find(id);
@@ -269,6 +271,7 @@ public final class VenueView {
      *
      * @param session an existing session.
      * @return the due time that the switch was set to, without renewals of its lease; 0 if it is not set.
+     * @hidden
      */
     @Internal
     public long switchDueNs(final int session) {
@@ -276,22 +279,22 @@ public final class VenueView {
     }
 
     /**
-     * Looks a key up that the log has defined.
+     * Looks up a key that is defined in the log.
      *
-     * @param participant whose it is.
-     * @param name        of who holds it.
-     * @return null if there is none.
+     * @param participant the participant that owns the key.
+     * @param name the name of the key's holder.
+     * @return the key, or null if there is none.
      */
     public ParticipantKey key(final int participant, final String name) {
         return state.access().keys().find(participant, name);
     }
 
     /**
-     * Whether a connection came by a key of the log that has a right.
+     * Checks whether a connection authenticated with a key, defined in the log, that has a given right.
      *
-     * @param connection its id.
-     * @param right      any.
-     * @return false also if it isn't open.
+     * @param connection the connection id.
+     * @param right the right to check.
+     * @return true if the connection is open and its key has the right.
      */
     public boolean hasRight(final long connection, final KeyRight right) {
         final ParticipantKey key = state.access().keys().find(state.connections().keyOf(connection));
@@ -299,9 +302,9 @@ public final class VenueView {
     }
 
     /**
-     * Tells of every live order, in no particular order.
+     * Visits every live order, in no particular order.
      *
-     * @param consumer must not use the engine.
+     * @param consumer receives the orders and must not modify the engine.
      */
     public void forEachOrder(final Consumer<LiveOrder> consumer) {
         final OrderSlab slab = state.orders().slab();

@@ -1,13 +1,13 @@
 /**
- * The deterministic engine: a command in, events out, nothing else.
+ * The deterministic, single-threaded matching engine, which turns commands into events and performs no I/O. Its
+ * sub-packages are internal.
  *
- * <p>Who follows an order from its bytes to its trades begins at {@link io.everbook.engine.MatchingEngine#apply} and
- * enters each room once: {@code gate}, where a command is read and may be stopped; {@code order}, where the order is
- * checked and gets its slot; {@code trade}, where it runs against the book, which {@code match} goes through; and
- * {@code event}, where its trades are told. Beside that way lie {@code phase}, what the day and the clock bring,
- * {@code admin}, what operators change, and {@code snapshot}. {@code Assembly} is the plan of the house.
+ * <p>An order enters at {@link io.everbook.engine.MatchingEngine#apply}. {@code gate} admits the command, {@code order}
+ * validates and stores the order, {@code trade} executes it with the algorithms in {@code match}, and {@code event}
+ * encodes the results. {@code phase} handles trading phases and timers, {@code admin} handles operator commands, and
+ * {@code snapshot} serialises the state. {@code Assembly} connects the components.
  *
- * <p>Below them all is what they work on: {@code command}, {@code partition} with its {@code policy}, {@code risk},
- * {@code book} and {@code session}. No room knows one above it, and none this package.
+ * <p>The data is in the lower layers: {@code command}, {@code partition}, {@code policy}, {@code risk}, {@code book}
+ * and {@code session}. No sub-package depends on a higher layer or on this package.
  */
 package io.everbook.engine;

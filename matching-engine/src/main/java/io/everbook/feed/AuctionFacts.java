@@ -5,10 +5,11 @@ import io.everbook.protocol.FeedAuctionDecoder;
 import io.everbook.protocol.FeedAuctionEncoder;
 
 /**
- * What was last told of an instrument's call: what it would do, or did (AUC-1, AUC-3). A live view of whoever keeps it.
+ * A live view of an instrument's latest indicative or final auction result (AUC-1, AUC-3). Read it on the receiver's
+ * thread.
  */
 public final class AuctionFacts {
-    /** Stands where there is no price. */
+    /** The value that represents the absence of a price. */
     public static final long NO_PRICE = FeedAuctionDecoder.priceNullValue();
 
     private AuctionStage stage = AuctionStage.NULL_VAL;
@@ -34,38 +35,22 @@ public final class AuctionFacts {
         to.stage(stage).price(price).quantity(quantity).imbalance(imbalance);
     }
 
-    /**
-     * Whether it is what the call would do, or what it did.
-     *
-     * @return the stage; NULL_VAL before the instrument's first call told of itself.
-     */
+    /** {@return whether the result is indicative or final, or NULL_VAL if none has been published yet} */
     public AuctionStage stage() {
         return stage;
     }
 
-    /**
-     * The one price.
-     *
-     * @return in the instrument's price unit; {@link #NO_PRICE}: nothing trades.
-     */
+    /** {@return the auction price in price units, or {@link #NO_PRICE} if nothing can trade} */
     public long price() {
         return price;
     }
 
-    /**
-     * What trades at that price.
-     *
-     * @return in the instrument's quantity unit.
-     */
+    /** {@return the quantity that trades at the auction price, in quantity units} */
     public long quantity() {
         return quantity;
     }
 
-    /**
-     * What is bought less what is sold at that price.
-     *
-     * @return in the instrument's quantity unit; positive: buyers are left.
-     */
+    /** {@return the buy quantity minus the sell quantity at the auction price, in quantity units} */
     public long imbalance() {
         return imbalance;
     }

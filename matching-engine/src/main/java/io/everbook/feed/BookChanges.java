@@ -8,8 +8,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Changes instruments and books, and says so on the channels: at once what each event brings, at the record's end how
- * the levels and the best of every book stand that it changed.
+ * Updates the publisher's instruments and books and encodes the changes. The messages of an event are written
+ * immediately; changed levels and best prices are written at the end of the record.
  */
 final class BookChanges {
     private final List<InstrumentFeed> touched = new ArrayList<>();

@@ -30,11 +30,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Keeps what shows of the books by the events of records.
+ * Maintains the publisher's displayed books from the events of journal records.
  *
- * <p>A plain order that was accepted, or amended with loss of priority, doesn't show until its run is over: what it
- * trades on entry comes first, and what is left then joins its price level. A special one shows when OrderDisplayed
- * says so, and what isn't in the book doesn't show: a hidden order, a stop that waits, a market order in a call.
+ * <p>A plain order that was accepted, or amended with loss of priority, is displayed only after it has matched: its
+ * trades come first, and then the remainder joins its level. A special order is displayed by OrderDisplayed. Hidden
+ * orders, untriggered stops and market orders in an auction are not displayed.
  */
 final class BookKeeper implements EventListener {
     private final Int2ObjectHashMap<InstrumentFeed> byId = new Int2ObjectHashMap<>();

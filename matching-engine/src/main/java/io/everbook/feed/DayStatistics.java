@@ -5,11 +5,11 @@ import io.everbook.protocol.FeedStatisticsDecoder;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Open, high, low, close and volume of an instrument's trades of one day in UTC, by engine time. Prices are
- * {@link #NO_PRICE} before the day's first trade. A live view of whoever keeps it.
+ * A live view of an instrument's open, high, low, close and volume for one UTC day of engine time. Prices are
+ * {@link #NO_PRICE} before the day's first trade. Read it on the receiver's thread.
  */
 public final class DayStatistics {
-    /** Stands where there is no price. */
+    /** The value that represents the absence of a price. */
     public static final long NO_PRICE = FeedStatisticsDecoder.openPriceNullValue();
 
     private static final long DAY_NS = TimeUnit.DAYS.toNanos(1);
@@ -35,7 +35,7 @@ public final class DayStatistics {
         lastTradeId = tradeId;
     }
 
-    /** Its trade was, but counts for nothing. */
+    /** Records the id of a busted trade, which contributes no price or volume. */
     void onBustedTrade(final long tradeId) {
         lastTradeId = tradeId;
     }
@@ -73,65 +73,37 @@ public final class DayStatistics {
         this.lastTradeId = lastTradeId;
     }
 
-    /**
-     * The day that the figures are of.
-     *
-     * @return its first nanosecond since the epoch; 0 before the instrument's first trade.
-     */
+    /** {@return the start of the day in nanoseconds since the epoch, or 0 before the instrument's first trade} */
     public long dayStartNs() {
         return dayStartNs;
     }
 
-    /**
-     * The price of the day's first trade.
-     *
-     * @return in the instrument's price unit.
-     */
+    /** {@return the price of the day's first trade, in price units} */
     public long open() {
         return open;
     }
 
-    /**
-     * The highest price of the day.
-     *
-     * @return in the instrument's price unit.
-     */
+    /** {@return the highest price of the day, in price units} */
     public long high() {
         return high;
     }
 
-    /**
-     * The lowest price of the day.
-     *
-     * @return in the instrument's price unit.
-     */
+    /** {@return the lowest price of the day, in price units} */
     public long low() {
         return low;
     }
 
-    /**
-     * The price of the day's newest trade.
-     *
-     * @return in the instrument's price unit.
-     */
+    /** {@return the price of the day's latest trade, in price units} */
     public long close() {
         return close;
     }
 
-    /**
-     * What traded on the day.
-     *
-     * @return in the instrument's quantity unit; Long.MAX_VALUE where the sum is larger.
-     */
+    /** {@return the day's traded quantity in quantity units, capped at {@link Long#MAX_VALUE}} */
     public long volume() {
         return volume;
     }
 
-    /**
-     * The instrument's newest trade, of whatever day.
-     *
-     * @return 0: none.
-     */
+    /** {@return the id of the instrument's latest trade on any day, or 0 if there is none} */
     public long lastTradeId() {
         return lastTradeId;
     }

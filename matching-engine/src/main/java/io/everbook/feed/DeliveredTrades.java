@@ -1,7 +1,7 @@
 package io.everbook.feed;
 
 /**
- * Up to which record a receiver has told all trades, and how many of one that it has told in part.
+ * Tracks the last record whose trades a receiver has delivered completely, and its progress within the next record.
  */
 final class DeliveredTrades {
     private long whole;

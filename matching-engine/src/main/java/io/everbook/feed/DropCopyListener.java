@@ -5,53 +5,54 @@ import io.everbook.protocol.ExecutionReportDecoder;
 import io.everbook.protocol.ReportedOrderDecoder;
 
 /**
- * Told every execution report of a subscription, each once and in the order of execution ids, on the receiver's thread.
+ * Receives each execution report of a drop copy subscription exactly once, in execution id order. It is called on the
+ * receiver's thread.
  */
 @FunctionalInterface
 public interface DropCopyListener {
     /**
-     * One report.
+     * Called for each execution report.
      *
-     * @param report valid during the call.
+     * @param report the report, which is valid only during the call.
      */
     void onExecutionReport(ExecutionReportDecoder report);
 
     /**
-     * One report, with side, open and executed quantity of its order as the event left it. This is what the receiver
-     * calls; unless overridden, it passes the report alone on.
+     * Called for each execution report, with the order's side, open quantity and executed quantity after the event. The
+     * receiver calls this method, which by default delegates to the overload without the order.
      *
-     * @param report valid during the call.
-     * @param order  valid during the call; null from a publisher of a release that doesn't tell it.
+     * @param report the report, which is valid only during the call.
+     * @param order the order's state, valid only during the call; null if an older publisher does not send it.
      */
     default void onExecutionReport(final ExecutionReportDecoder report, final ReportedOrderDecoder order) {
         onExecutionReport(report);
     }
 
     /**
-     * The receiver does something else from now on.
+     * Called when the receiver changes its state.
      *
-     * @param before what it did.
-     * @param now    what it does.
-     * @param why    in words.
+     * @param before the previous state.
+     * @param now the new state.
+     * @param why a description of the cause, for logging.
      */
     default void onReceiverState(final ReceiverState before, final ReceiverState now, final String why) {
     }
 
     /**
-     * The subscription is refused, or ended: the receiver asks no more.
+     * Called when the publisher refuses or ends the subscription. The receiver sends no more requests.
      *
-     * @param refusal why; valid during the call.
+     * @param refusal the reason, which is valid only during the call.
      */
     default void onRefused(final DropCopyRefusedDecoder refusal) {
     }
 
     /**
-     * The subscription is refused, or ended. This is what the receiver calls; unless overridden, it passes the refusal
-     * alone on.
+     * Called when the publisher refuses or ends the subscription. The receiver calls this method, which by default
+     * delegates to the overload without the execution id.
      *
-     * @param refusal          why; valid during the call.
-     * @param firstExecutionId where it is FORGOTTEN, the oldest one that another subscription can begin from; else 0,
-     *                         and from a publisher of a release that doesn't tell it.
+     * @param refusal the reason, which is valid only during the call.
+     * @param firstExecutionId for the reason FORGOTTEN, the oldest execution id at which a new subscription can start;
+     *     0 for other reasons, or if an older publisher does not send it.
      */
     default void onRefused(final DropCopyRefusedDecoder refusal, final long firstExecutionId) {
         onRefused(refusal);

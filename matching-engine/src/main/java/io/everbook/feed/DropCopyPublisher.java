@@ -25,13 +25,13 @@ import org.agrona.concurrent.UnsafeBuffer;
 import java.nio.file.Path;
 
 /**
- * One subscription to execution reports (DRP-1): follows a journal with a reader of its own, from any execution id on,
- * and reports every order event and reject of a firm, of a session, of an account, or of all. Asked again, it goes back
- * to wherever it is asked to begin. Only what the journal holds is told, so it is committed.
+ * Serves one drop copy subscription (DRP-1). It reads the journal from a requested execution id and reports every order
+ * event and reject of a participant, a session, an account or the whole exchange. A new request repositions it. Reports
+ * come only from the journal, so they are always committed.
  *
- * <p>A firm is told of its own sessions alone. What it can't be told is refused in so many words. Where the journal's
- * beginning was deleted, the exchange's snapshots tell whose the sessions are and how orders stood. One thread;
- * allocates nothing in steady state.
+ * <p>A participant receives only the reports of its own sessions. A request that cannot be served is refused with a
+ * reason. If the start of the journal was deleted, session owners and order states are read from the exchange's
+ * snapshots. The publisher is not thread-safe and does not allocate in steady state.
  */
 public final class DropCopyPublisher {
     private static final int HEARTBEAT_LENGTH =
@@ -75,21 +75,21 @@ public final class DropCopyPublisher {
     private long epoch;
 
     /**
-     * Creates it before a subscription begins, with the snapshots that lie beside the journal.
+     * Creates an idle publisher that uses the snapshot directory next to the journal directory.
      *
-     * @param reader of the journal, still the caller's to close.
-     * @param sink   takes the reports.
+     * @param reader the journal reader, which the caller must close.
+     * @param sink receives the reports.
      */
     public DropCopyPublisher(final JournalReader reader, final MessageSink sink) {
         this(reader, reader.directory() == null ? null : reader.directory().resolveSibling("snapshots"), sink);
     }
 
     /**
-     * Creates it before a subscription begins.
+     * Creates an idle publisher.
      *
-     * @param reader    of the journal, still the caller's to close.
-     * @param snapshots directory of the exchange's snapshots, which is beside its journal's; null: none.
-     * @param sink      takes the reports.
+     * @param reader the journal reader, which the caller must close.
+     * @param snapshots the exchange's snapshot directory, or null if there is none.
+     * @param sink receives the reports.
      */
     public DropCopyPublisher(final JournalReader reader, final Path snapshots, final MessageSink sink) {
         this.reader = reader;
@@ -98,15 +98,14 @@ public final class DropCopyPublisher {
     }
 
     /**
-     * Begins the subscription that a request asks for, or begins it again elsewhere; or refuses it, by a message to the
-     * sink, and ends what there was.
+     * Handles a request by starting or repositioning the subscription. If the request is refused, the sink receives a
+     * refusal and the current subscription ends.
      *
-     * @param buffer holding it.
-     * @param offset of its message header.
-     * @param length in bytes.
-     * @param asker  participant that asks, as its connection authenticated; 0 for one who may ask for everything, -1
-     *               for one who may ask for nothing.
-     * @return false: it is no such request, or refused.
+     * @param buffer the buffer that holds the message.
+     * @param offset the offset of the message header.
+     * @param length the message length in bytes, including the header.
+     * @param asker the authenticated participant; 0 grants access to all reports, and -1 to none.
+     * @return false if the message is not a drop copy request, or was refused.
      */
     public boolean onRequest(final DirectBuffer buffer, final int offset, final int length, final int asker) {
         if (!FeedInput.isMessage(header, buffer, offset, length)
@@ -127,9 +126,7 @@ public final class DropCopyPublisher {
         }
     }
 
-    /**
-     * Ends the subscription, since the journal holds no more what it takes to tell what comes next.
-     */
+    /** Ends the subscription because the journal no longer holds the records that the next report needs. */
     public void end() {
         refuse(QueryResult.FORGOTTEN);
     }
@@ -151,7 +148,7 @@ public final class DropCopyPublisher {
         return false;
     }
 
-    /** What it could begin from instead. */
+    /** Returns the oldest execution id at which a subscription can start. */
     private long firstExecutionId() {
         try {
             reader.seek(Math.max(1, reader.firstSequence()));
@@ -163,13 +160,13 @@ public final class DropCopyPublisher {
     }
 
     /**
-     * Begins the subscription, or begins it again elsewhere.
+     * Starts or repositions the subscription.
      *
-     * @param newFromExecutionId the first wanted, from 1.
-     * @param newParticipant     the firm; 0: every firm.
-     * @param newSession         0: every session of the firm.
-     * @param newAccount         0: every account, and what is of none.
-     * @throws EverbookException if the journal doesn't hold that event any more.
+     * @param newFromExecutionId the first execution id to report, at least 1.
+     * @param newParticipant the participant, or 0 for all.
+     * @param newSession the session, or 0 for all sessions of the participant.
+     * @param newAccount the account, or 0 for all reports, including those without an account.
+     * @throws EverbookException if the journal no longer holds that event.
      */
     public void begin(
         final long newFromExecutionId, final int newParticipant, final int newSession, final int newAccount) {
@@ -182,7 +179,7 @@ public final class DropCopyPublisher {
         begun = true;
     }
 
-    /** Orders as they stood before a record, or before an earlier one, from which it then learns on its way. */
+    /** Restores the order states before a record, or before an earlier record from which reading then catches up. */
     private void learnBefore(final long first) {
         final long next = Math.min(first, learntSequence + 1);
         if (hasLearnt && next >= reader.firstSequence() && owners.goBackBefore(next)) {
@@ -211,10 +208,10 @@ public final class DropCopyPublisher {
     }
 
     /**
-     * Takes records that are there, and reports.
+     * Reads the available records and sends their reports.
      *
-     * @param limit how many records at most.
-     * @return how many there were; 0 while there is no subscription.
+     * @param limit the maximum number of records to read.
+     * @return the number of records read, which is 0 without a subscription.
      */
     public int poll(final int limit) {
         int taken = 0;
@@ -280,7 +277,7 @@ public final class DropCopyPublisher {
         }
     }
 
-    /** Of a new order, as its command has it, which may be anything. */
+    /** Returns the side in a new order's command, which has not been validated. */
     private Side side(final JournalRecord record) {
         final int field = MessageHeaderDecoder.ENCODED_LENGTH + switch (header.templateId()) {
             case NewOrderDecoder.TEMPLATE_ID -> NewOrderDecoder.sideEncodingOffset();
@@ -292,10 +289,7 @@ public final class DropCopyPublisher {
             ? OwnerDirectory.side(record.buffer().getByte(record.commandOffset() + field)) : Side.NULL_VAL;
     }
 
-    /**
-     * Sends a heartbeat. To be called at an interval, whatever was sent meanwhile; sends none while there is no
-     * subscription.
-     */
+    /** Sends a heartbeat if there is a subscription. Call it at a fixed interval, regardless of other traffic. */
     public void heartbeat() {
         if (begun) {
             heartbeat.wrapAndApplyHeader(heartbeatBuffer, 0, heartbeatHeader)

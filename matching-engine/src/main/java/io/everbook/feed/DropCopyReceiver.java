@@ -13,13 +13,15 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Subscribes to execution reports over a transport that may lose, repeat and reorder: sees by their links what is
- * missing, and has the publisher begin again there; it keeps nothing that comes before its turn, so that a transport
- * which reorders much makes it slow. Who keeps the last execution id together with what it made of the
- * reports, and begins behind it, processes each exactly once over restarts too. Once refused, it asks no more.
+ * Receives execution reports over a transport that may lose, duplicate or reorder messages. Each report links to the
+ * previous one, so the receiver detects a gap and asks the publisher to resume there. It does not buffer reports that
+ * arrive early, so heavy reordering makes it slow. After a refusal it sends no more requests.
  *
- * <p>One thread, which hands in what arrives and calls {@link #poll} in its duty cycle; no clock is read but the one
- * handed in, and nothing blocks. Allocates nothing after construction.
+ * <p>To process each report exactly once across restarts, store the last execution id atomically with your own results,
+ * and subscribe from the next id.
+ *
+ * <p>One thread passes in the received messages and calls {@link #poll} in its duty cycle. The receiver reads no clock,
+ * never blocks, and does not allocate in steady state.
  */
 public final class DropCopyReceiver {
     private static final int REQUEST_LENGTH =
@@ -54,17 +56,17 @@ public final class DropCopyReceiver {
     private long requestCount;
 
     /**
-     * Creates it; {@link #poll} subscribes.
+     * Creates a receiver, which subscribes on the first {@link #poll}.
      *
-     * @param fromExecutionId the first wanted, from 1.
-     * @param participant     the firm; 0: every firm.
-     * @param session         0: every session of the firm.
-     * @param account         0: every account, and what is of none.
-     * @param retryNs         how long an answer may be late before it is asked for again.
-     * @param silenceNs       how long nothing may come before the source is taken for silent, and the subscription for
-     *                        forgotten; several of the publisher's heartbeats.
-     * @param listener        told the reports.
-     * @param requests        takes the requests, to be sent to the publisher.
+     * @param fromExecutionId the first execution id to receive, at least 1.
+     * @param participant the participant, or 0 for all.
+     * @param session the session, or 0 for all sessions of the participant.
+     * @param account the account, or 0 for all reports, including those without an account.
+     * @param retryNs the time to wait for a response before repeating a request, in nanoseconds.
+     * @param silenceNs the time without messages after which the receiver is STALE and subscribes again, in
+     *     nanoseconds; use several heartbeat intervals.
+     * @param listener receives the reports.
+     * @param requests sends requests to the publisher.
      */
     public DropCopyReceiver(
         final long fromExecutionId,
@@ -87,13 +89,13 @@ public final class DropCopyReceiver {
     }
 
     /**
-     * Takes what arrived.
+     * Handles a received message.
      *
-     * @param buffer holding it.
-     * @param offset of its message header.
-     * @param length in bytes.
-     * @param nowNs  of any clock that doesn't go back.
-     * @return false: it was passed over, as no message of a drop copy.
+     * @param buffer the buffer that holds the message.
+     * @param offset the offset of the message header.
+     * @param length the message length in bytes, including the header.
+     * @param nowNs the time of a monotonic clock, in nanoseconds.
+     * @return false if the message was ignored because it is not a drop copy message.
      */
     public boolean onMessage(final DirectBuffer buffer, final int offset, final int length, final long nowNs) {
         if (!FeedInput.isMessage(header, buffer, offset, length)) {
@@ -175,10 +177,10 @@ public final class DropCopyReceiver {
     }
 
     /**
-     * Asks for what is missing, where it is time to.
+     * Sends a subscription or recovery request if one is due.
      *
-     * @param nowNs of the clock that {@link #onMessage} is given.
-     * @return how many requests were sent.
+     * @param nowNs the time of the clock used for {@link #onMessage}.
+     * @return the number of requests sent.
      */
     public int poll(final long nowNs) {
         if (!refused && source.isFoundSilent(nowNs)) {
@@ -200,56 +202,36 @@ public final class DropCopyReceiver {
         return 1;
     }
 
-    /**
-     * What it is doing; once refused, what it did before.
-     *
-     * @return the state.
-     */
+    /** {@return the receiver's state; after a refusal, its last state before that} */
     public ReceiverState state() {
         return source.isSilent() ? ReceiverState.STALE : state;
     }
 
     /**
-     * When a report or a heartbeat last came.
+     * Returns when the last report or heartbeat arrived.
      *
-     * @return of the clock that {@link #onMessage} is given; {@link Long#MIN_VALUE} if none has come yet.
+     * @return the time passed to {@link #onMessage}, or {@link Long#MIN_VALUE} if none has arrived.
      */
     public long lastHeardNs() {
         return source.heardNs();
     }
 
-    /**
-     * The newest report told.
-     *
-     * @return its execution id; before the first, the one asked to begin from, minus one.
-     */
+    /** {@return the execution id of the last delivered report; initially the requested first id minus 1} */
     public long lastExecutionId() {
         return lastExecutionId;
     }
 
-    /**
-     * Up to which execution id everything wanted was told.
-     *
-     * @return the execution id.
-     */
+    /** {@return the execution id up to which all matching reports have been delivered} */
     public long throughExecutionId() {
         return throughExecutionId;
     }
 
-    /**
-     * Whether the publisher refused the subscription.
-     *
-     * @return true from then on; create another receiver to ask for something else.
-     */
+    /** {@return whether the publisher refused the subscription, in which case a new receiver is needed} */
     public boolean isRefused() {
         return refused;
     }
 
-    /**
-     * How often it asked.
-     *
-     * @return the count.
-     */
+    /** {@return the number of requests sent} */
     public long requestCount() {
         return requestCount;
     }

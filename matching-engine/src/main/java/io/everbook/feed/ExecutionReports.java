@@ -36,8 +36,8 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Encodes an event of an order, or a reject, as an execution report. An event that is neither leaves no report, nor
- * does what only tells more of an order: OrderInstructions and OrderDisplayed.
+ * Encodes order events and rejects as execution reports. Other events produce no report, and neither do
+ * OrderInstructions and OrderDisplayed, which only add details.
  */
 final class ExecutionReports implements EventListener {
     private static final int REPORT_LENGTH =

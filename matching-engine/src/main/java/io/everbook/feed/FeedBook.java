@@ -3,43 +3,42 @@ package io.everbook.feed;
 import io.everbook.protocol.Side;
 
 /**
- * One instrument's book as market data shows it, by price level, best first: level 0 is the best bid or offer. A live
- * view, to be read on the thread of whoever keeps it. A level at or beyond {@link #levels(Side)} gives an
- * IndexOutOfBoundsException.
+ * A live view of one instrument's displayed orders, aggregated by price level. Level 0 is the best bid or offer. Read
+ * it on the receiver's thread. A level at or beyond {@link #levels(Side)} causes an {@link IndexOutOfBoundsException}.
  */
 public interface FeedBook {
     /**
-     * How many price levels hold orders; on the channel TOP the best one counts alone.
+     * Returns the depth of one side.
      *
-     * @param side bids or asks.
-     * @return the count.
+     * @param side the side of the book.
+     * @return the number of price levels, which is at most 1 on the TOP channel.
      */
     int levels(Side side);
 
     /**
-     * The price of a level.
+     * Returns the price of a level.
      *
-     * @param side  bids or asks.
-     * @param level from 0, the best.
-     * @return in the instrument's price unit.
+     * @param side the side of the book.
+     * @param level the level, where 0 is the best.
+     * @return the price in price units.
      */
     long price(Side side, int level);
 
     /**
-     * The displayed quantity of all orders of a level; Long.MAX_VALUE where the sum is larger.
+     * Returns the total displayed quantity of a level.
      *
-     * @param side  bids or asks.
-     * @param level from 0, the best.
-     * @return in the instrument's quantity unit.
+     * @param side the side of the book.
+     * @param level the level, where 0 is the best.
+     * @return the quantity in quantity units, capped at {@link Long#MAX_VALUE}.
      */
     long quantity(Side side, int level);
 
     /**
-     * How many orders are displayed at a level.
+     * Counts the orders that are displayed at a level.
      *
-     * @param side  bids or asks.
-     * @param level from 0, the best.
-     * @return the count.
+     * @param side the side of the book.
+     * @param level the level, where 0 is the best.
+     * @return the number of orders.
      */
     int orders(Side side, int level);
 }

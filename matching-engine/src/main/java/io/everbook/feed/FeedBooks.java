@@ -21,8 +21,8 @@ import org.agrona.DirectBuffer;
 import org.agrona.collections.Int2ObjectHashMap;
 
 /**
- * The books of one channel as its messages tell them. Messages of templates it doesn't know are passed over, so that an
- * older receiver stays usable; what doesn't fit the books is refused, and they are to be taken anew.
+ * Maintains a receiver's books from the messages of one channel. It skips unknown templates, so that older receivers
+ * keep working. It refuses a message that is inconsistent with the books, which must then be reloaded from a snapshot.
  */
 final class FeedBooks {
     private final Int2ObjectHashMap<FollowedInstrument> instruments = new Int2ObjectHashMap<>();

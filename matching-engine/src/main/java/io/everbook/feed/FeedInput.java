@@ -8,7 +8,7 @@ import io.everbook.protocol.StateReason;
 import org.agrona.DirectBuffer;
 
 /**
- * Reads what comes from a network, where a wrong byte, or a value that this version doesn't know, gives no exception.
+ * Decodes untrusted network input without throwing on corrupt bytes or unknown values.
  */
 final class FeedInput {
     private static final InstrumentState[] STATES = InstrumentState.values();

@@ -13,7 +13,7 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Answers requests for packets, snapshots and missed trades, with at most {@link #MAX_PACKETS} packets each.
+ * Serves requests for retransmissions, snapshots and missed trades, with at most {@link #MAX_PACKETS} packets each.
  */
 final class FeedResponder {
     /** The most packets that one request is answered with; whoever wants more asks again. */

@@ -4,7 +4,7 @@ import io.everbook.protocol.FeedChannel;
 import io.everbook.protocol.Side;
 
 /**
- * An instrument as a {@link MarketDataReceiver} follows it. A live view, to be read on the receiver's thread.
+ * A live view of one instrument in a {@link MarketDataReceiver}. Read it on the receiver's thread.
  */
 public final class FollowedInstrument {
     private final InstrumentFacts facts;
@@ -17,54 +17,39 @@ public final class FollowedInstrument {
         levels = channel == FeedChannel.ORDERS ? orders.levels() : new Levels();
     }
 
-    /**
-     * Takes displayed orders.
-     */
+    /** Receives displayed orders. */
     @FunctionalInterface
     public interface OrderConsumer {
         /**
-         * Takes one order.
+         * Receives one order.
          *
-         * @param displayId as the schema defines it.
-         * @param price     in the instrument's price unit.
-         * @param quantity  displayed, in the instrument's quantity unit.
+         * @param displayId the order's public id in market data.
+         * @param price the price in price units.
+         * @param quantity the displayed quantity in quantity units.
          */
         void order(long displayId, long price, long quantity);
     }
 
-    /**
-     * What is public about it apart from its book.
-     *
-     * @return a live view.
-     */
+    /** {@return a live view of the instrument's definition, state, auction and statistics} */
     public InstrumentFacts facts() {
         return facts;
     }
 
-    /**
-     * Its book; of the channel TOP one level a side.
-     *
-     * @return a live view.
-     */
+    /** {@return a live view of the book, which has one level per side on the TOP channel} */
     public FeedBook book() {
         return levels;
     }
 
-    /**
-     * The number of the last message about it on the channel.
-     *
-     * @return from 1.
-     */
+    /** {@return the number of the channel's last message about this instrument, counted from 1} */
     public long sequence() {
         return sequence;
     }
 
     /**
-     * Tells every displayed order of a side, best price first and oldest first within a price; none but on the channel
-     * ORDERS.
+     * Visits the displayed orders of one side in price-time priority. Only the ORDERS channel has individual orders.
      *
-     * @param side     bids or asks.
-     * @param consumer takes them.
+     * @param side the side of the book.
+     * @param consumer receives the orders.
      */
     public void forEachOrder(final Side side, final OrderConsumer consumer) {
         final PriceLevels prices = orders.levels().side(side);

@@ -9,8 +9,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 import java.util.Arrays;
 
 /**
- * A snapshot of a channel, kept part by part while receivers take it. Its room grows to that of the largest and is used
- * again.
+ * An encoded snapshot of one channel, which is kept while receivers fetch its parts. The buffer is reused.
  */
 final class FrozenSnapshot {
     private static final int NONE = -1;

@@ -1,7 +1,7 @@
 package io.everbook.feed;
 
 /**
- * The part of an epoch that a promotion raises.
+ * Extracts the generation from an epoch.
  */
 final class Generation {
     private static final int SHIFT = 48;

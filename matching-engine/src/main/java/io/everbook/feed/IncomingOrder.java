@@ -4,7 +4,7 @@ import io.everbook.protocol.OrderAcceptedDecoder;
 import io.everbook.protocol.Side;
 
 /**
- * The plain order that a record is telling of, before it joins the book.
+ * The plain order that is matching in the current record and has not joined the book yet.
  */
 final class IncomingOrder {
     private static final long NO_PRICE = OrderAcceptedDecoder.priceNullValue();

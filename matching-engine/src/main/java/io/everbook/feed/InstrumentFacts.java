@@ -9,8 +9,8 @@ import io.everbook.protocol.StateReason;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * What is public about an instrument apart from its book: definition, state, call, statistics. A live view of whoever
- * keeps it.
+ * A live view of an instrument's public data other than its book: definition, state, auction and statistics. Read it on
+ * the receiver's thread.
  */
 public final class InstrumentFacts {
     private final int id;
@@ -68,29 +68,21 @@ public final class InstrumentFacts {
         stateReason = reason;
     }
 
-    /**
-     * The instrument's id.
-     *
-     * @return as commands name it.
-     */
+    /** {@return the instrument id} */
     public int id() {
         return id;
     }
 
-    /**
-     * The tick, of which every price is a whole number.
-     *
-     * @return in the instrument's price unit.
-     */
+    /** {@return the price increment in price units; see {@link #tickSizeAt} if the instrument has a tick table} */
     public long tickSize() {
         return tickSize;
     }
 
     /**
-     * The tick at a price, by the instrument's tick table (TCK-1).
+     * Returns the price increment that applies at a price (TCK-1).
      *
-     * @param price in price units.
-     * @return in price units; {@link #tickSize()} below the table, and without one.
+     * @param price the price in price units.
+     * @return the increment in price units, which is {@link #tickSize()} below the tick table or without one.
      */
     public long tickSizeAt(final long price) {
         long tick = tickSize;
@@ -100,92 +92,52 @@ public final class InstrumentFacts {
         return tick;
     }
 
-    /**
-     * Its scale, its tick table and the prices of its calls.
-     *
-     * @return null where it was never given any.
-     */
+    /** {@return the instrument's scale, tick table and auction price rules, or null if they were never set} */
     public InstrumentTermsDecoder terms() {
         return terms;
     }
 
-    /**
-     * The lot, of which every quantity is a whole number.
-     *
-     * @return in the instrument's quantity unit.
-     */
+    /** {@return the lot size in quantity units; every quantity is a multiple of it} */
     public long lotSize() {
         return lotSize;
     }
 
-    /**
-     * The lowest price taken.
-     *
-     * @return in the instrument's price unit, inclusive.
-     */
+    /** {@return the lowest accepted price, in price units} */
     public long minPrice() {
         return minPrice;
     }
 
-    /**
-     * The highest price taken.
-     *
-     * @return in the instrument's price unit, inclusive.
-     */
+    /** {@return the highest accepted price, in price units} */
     public long maxPrice() {
         return maxPrice;
     }
 
-    /**
-     * The smallest quantity taken.
-     *
-     * @return in the instrument's quantity unit, inclusive.
-     */
+    /** {@return the smallest accepted quantity, in quantity units} */
     public long minQuantity() {
         return minQuantity;
     }
 
-    /**
-     * The largest quantity taken.
-     *
-     * @return in the instrument's quantity unit, inclusive.
-     */
+    /** {@return the largest accepted quantity, in quantity units} */
     public long maxQuantity() {
         return maxQuantity;
     }
 
-    /**
-     * The state it is in.
-     *
-     * @return the state; NULL_VAL where it is one that this version doesn't know.
-     */
+    /** {@return the trading state, or NULL_VAL if this release does not know the value} */
     public InstrumentState state() {
         return state;
     }
 
-    /**
-     * Why it is in that state.
-     *
-     * @return the reason; NULL_VAL where it is one that this version doesn't know.
-     */
+    /** {@return the reason for the trading state, or NULL_VAL if this release does not know the value} */
     public StateReason stateReason() {
         return stateReason;
     }
 
-    /**
-     * What was last told of its call.
-     *
-     * @return a live view.
-     */
+    /** {@return a live view of the latest auction result} */
     public AuctionFacts auction() {
         return auction;
     }
 
-    /**
-     * Figures of the day.
-     *
-     * @return a live view.
-     */
+    /** {@return a live view of the day's statistics} */
     public DayStatistics statistics() {
         return statistics;
     }

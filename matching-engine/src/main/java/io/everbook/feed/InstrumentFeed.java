@@ -6,7 +6,7 @@ import io.everbook.protocol.Side;
 import java.util.Arrays;
 
 /**
- * An instrument as its market data is made: the book as it is, and what the channels have told of it.
+ * The publisher's state of one instrument: its current book, and what each channel has published about it.
  */
 final class InstrumentFeed {
     private static final int CHANNELS = 4;

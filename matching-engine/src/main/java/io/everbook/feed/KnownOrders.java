@@ -8,10 +8,9 @@ import org.agrona.collections.Long2LongHashMap;
 import java.util.Arrays;
 
 /**
- * Orders as the events so far left them, a row of words each. The last changes are noted with what they replaced, so
- * that it can go back a little, as subscribers do who miss something. An order that ended is kept until so many have
- * ended after it that hardly any trade of it can still be busted. Not thread safe; allocates only as more orders are
- * known.
+ * The order states that drop copy has derived from events, one row per order. An undo log of recent changes allows a
+ * short rewind when a subscriber requests missed reports. A closed order is kept until so many others have closed that
+ * its trades are unlikely to be in the bust window. It is not thread-safe. It allocates only when it grows.
  */
 final class KnownOrders {
     /** Stands for an order that isn't known, or not any more. */

@@ -11,11 +11,11 @@ import io.everbook.protocol.Side;
 import java.util.List;
 
 /**
- * Makes market data of records (MDT-1): one packet after another on each channel, as the schema draws them. What comes
- * out, bytes and numbers, is a function of the records alone, so that every site makes the same. Only what the journal
- * holds is told, so it is committed.
+ * Converts journal records into numbered market data packets for each channel (MDT-1). The packets depend only on the
+ * records, so all sites produce identical packets, and all published data is committed.
  *
- * <p>It takes every record from the first on, or from a saved state on. One thread; allocates nothing in steady state.
+ * <p>The builder needs every record, from the first one or from a saved state. It is not thread-safe and does not
+ * allocate in steady state.
  */
 public final class MarketDataBuilder {
     private static final FeedChannel[] CHANNELS = {FeedChannel.TOP, FeedChannel.LEVELS, FeedChannel.ORDERS};
@@ -30,10 +30,10 @@ public final class MarketDataBuilder {
     private boolean hasAllTrades = true;
 
     /**
-     * Creates it before the first record.
+     * Creates a builder that expects the journal's first record.
      *
-     * @param partition of the journal.
-     * @param sink      takes the packets, on the thread that hands in records.
+     * @param partition the journal's partition id.
+     * @param sink receives the packets on the thread that calls {@link #onRecord}.
      */
     public MarketDataBuilder(final int partition, final PacketSink sink) {
         this.partition = partition;
@@ -44,10 +44,10 @@ public final class MarketDataBuilder {
     }
 
     /**
-     * Takes a record, and gives the sink the packets that it brings.
+     * Applies a record and passes the resulting packets to the sink.
      *
-     * @param record of the next sequence.
-     * @throws EverbookException if it is another one, or doesn't fit those before it.
+     * @param record the record with the next sequence.
+     * @throws EverbookException if the record is out of sequence or inconsistent with earlier records.
      */
     public void onRecord(final JournalRecord record) {
         if (record.sequence() != sequence + 1) {
@@ -71,40 +71,37 @@ public final class MarketDataBuilder {
         }
     }
 
-    /**
-     * The newest record taken.
-     *
-     * @return 0 before the first.
-     */
+    /** {@return the sequence of the last applied record, or 0 if there is none} */
     public long sequence() {
         return sequence;
     }
 
     /**
-     * The newest packet of a channel.
+     * Returns the number of a channel's latest packet.
      *
-     * @param channel which.
-     * @return 0 before the first.
+     * @param channel the channel.
+     * @return the packet number, or 0 if there is none.
      */
     public long packetNumber(final FeedChannel channel) {
         return channel(channel).packetNumber();
     }
 
     /**
-     * Encodes how far a channel has got, for its receivers to see what they miss.
+     * Encodes a heartbeat with a channel's position, from which receivers detect lost packets.
      *
-     * @param channel which.
-     * @param sink    takes one FeedHeartbeat.
+     * @param channel the channel.
+     * @param sink receives one FeedHeartbeat.
      */
     public void heartbeat(final FeedChannel channel, final PacketSink sink) {
         channel(channel).heartbeat(sink);
     }
 
     /**
-     * Begins behind a record whose books are known otherwise, from an engine's snapshot say: {@link #begunWith} tells
-     * each instrument and order. Packets have the right contents from then on, and other numbers than the feed's.
+     * Starts after a given record, with books from another source such as an engine snapshot. Call {@link #begunWith}
+     * for each instrument and order. Later packets have the correct content, but their numbers differ from those of the
+     * public feed.
      *
-     * @param lastSequence of that record.
+     * @param lastSequence the sequence of the last record that the books include.
      */
     public void beginBehind(final long lastSequence) {
         sequence = lastSequence;
@@ -112,22 +109,22 @@ public final class MarketDataBuilder {
     }
 
     /**
-     * Tells of an instrument that is there at the beginning.
+     * Adds an instrument to the initial state after {@link #beginBehind}.
      *
-     * @param instrument its id.
+     * @param instrument the instrument id.
      */
     public void begunWith(final int instrument) {
         books.add(new InstrumentFeed(instrument));
     }
 
     /**
-     * Tells of an order that shows at the beginning.
+     * Adds a displayed order to the initial state after {@link #beginBehind}.
      *
-     * @param instrument its id, told before.
-     * @param orderId    the exchange's.
-     * @param side       of the book.
-     * @param price      its limit.
-     * @param quantity   that shows.
+     * @param instrument the id of an instrument that has been added.
+     * @param orderId the exchange order id.
+     * @param side the order's side.
+     * @param price the limit price in price units.
+     * @param quantity the displayed quantity in quantity units.
      */
     public void begunWith(
         final int instrument, final long orderId, final Side side, final long price, final long quantity) {
@@ -141,9 +138,7 @@ public final class MarketDataBuilder {
         return partition;
     }
 
-    /**
-     * The checksum of the newest record taken.
-     */
+    /** Returns the checksum of the last applied record. */
     long chain() {
         return chain;
     }

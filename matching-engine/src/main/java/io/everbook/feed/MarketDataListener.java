@@ -16,182 +16,178 @@ import io.everbook.protocol.FeedTradeDecoder;
 import io.everbook.protocol.MissedTradeDecoder;
 
 /**
- * Told what a {@link MarketDataReceiver} receives, one method a template, after the book has it; each does nothing
- * unless overridden. Between the messages of a record a book may be crossed: it is to be read when
- * {@link #onEndOfEvent} says so.
+ * Receives the messages of a {@link MarketDataReceiver}, each after it has been applied to the book. All methods do
+ * nothing by default. A book may be crossed between the messages of one record, so read it in {@link #onEndOfEvent}.
  *
- * <p>Called on the receiver's thread. Decoders and instruments are valid during the call.
+ * <p>Methods are called on the receiver's thread. Decoders and instruments are valid only during the call.
  */
 public interface MarketDataListener {
     /**
-     * The receiver does something else from now on.
+     * Called when the receiver changes its state.
      *
-     * @param before what it did.
-     * @param now    what it does.
-     * @param why    in words.
+     * @param before the previous state.
+     * @param now the new state.
+     * @param why a description of the cause, for logging.
      */
     default void onReceiverState(final ReceiverState before, final ReceiverState now, final String why) {
     }
 
-    /**
-     * A snapshot is about to be applied: every book is empty now.
-     */
+    /** Called before a snapshot is applied, when all books have been cleared. */
     default void onBooksReset() {
     }
 
     /**
-     * The books are as they were after a record: it is told whole, or a snapshot ends with it.
+     * Called when the books are consistent: after the last message of a record or of a snapshot.
      *
-     * @param sequence of the record.
-     * @param timeNs   its engine time.
+     * @param sequence the record's sequence.
+     * @param timeNs the record's engine time in nanoseconds since the epoch.
      */
     default void onEndOfEvent(final long sequence, final long timeNs) {
     }
 
     /**
-     * The receiver was away for so long that a snapshot took the place of packets: the books are right, but the trades
-     * of these records are not told, unless {@link MarketDataReceiver#fetchTrades} is called for them. After a
-     * promotion that lost records it isn't known which are missing, and {@link #onReceiverState} alone tells.
+     * Called when the receiver has recovered from a snapshot instead of retransmitted packets. The books are correct,
+     * but the trades in the gap are delivered only if you call {@link MarketDataReceiver#fetchTrades}. After a
+     * promotion that lost records the range is unknown, and only {@link #onReceiverState} is called.
      *
-     * @param fromSequence the first record concerned.
-     * @param toSequence   the last one.
+     * @param fromSequence the first sequence of the gap.
+     * @param toSequence the last sequence of the gap.
      */
     default void onTradesMissed(final long fromSequence, final long toSequence) {
     }
 
     /**
-     * A trade that was fetched, or that one was busted; in the order in which they happened.
+     * Called for each fetched trade or trade bust, in their original order.
      *
-     * @param trade as received.
+     * @param trade the received message.
      */
     default void onMissedTrade(final MissedTradeDecoder trade) {
     }
 
     /**
-     * A fetch is over.
+     * Called when a fetch of trades has ended.
      *
-     * @param fromSequence the first record whose trades were told; later than asked where the journal's beginning is
-     *                     gone.
-     * @param toSequence   the last one; earlier than asked where they were asked for in vain.
-     * @param missing      in words what could not be had; null: every trade was told.
+     * @param fromSequence the first sequence covered; later than requested if the start of the journal was deleted.
+     * @param toSequence the last sequence covered; earlier than requested if the requests failed.
+     * @param missing a description of what is missing, or null if all trades were delivered.
      */
     default void onMissedTradesEnd(final long fromSequence, final long toSequence, final String missing) {
     }
 
     /**
-     * An instrument is defined, or has new filters, or a snapshot begins to tell of it.
+     * Called when an instrument is defined, when its filters change, or when a snapshot introduces it.
      *
-     * @param instrument concerned.
-     * @param message    as received.
+     * @param instrument the affected instrument.
+     * @param message the received message.
      */
     default void onInstrument(final FollowedInstrument instrument, final FeedInstrumentDecoder message) {
     }
 
     /**
-     * The scale, the tick table and the prices of calls of an instrument that has any, after its definition.
+     * Called after an instrument's definition if it has a scale, a tick table or auction price rules.
      *
-     * @param instrument concerned.
-     * @param message    as received.
+     * @param instrument the affected instrument.
+     * @param message the received message.
      */
     default void onInstrumentTerms(final FollowedInstrument instrument, final FeedInstrumentTermsDecoder message) {
     }
 
     /**
-     * The state of an instrument.
+     * Called with an instrument's trading state.
      *
-     * @param instrument concerned.
-     * @param message    as received.
+     * @param instrument the affected instrument.
+     * @param message the received message.
      */
     default void onState(final FollowedInstrument instrument, final FeedStateDecoder message) {
     }
 
     /**
-     * An instrument is no more, nor is its book.
+     * Called when an instrument and its book are removed.
      *
-     * @param instrument concerned.
-     * @param message    as received.
+     * @param instrument the affected instrument.
+     * @param message the received message.
      */
     default void onInstrumentRemoved(
         final FollowedInstrument instrument, final FeedInstrumentRemovedDecoder message) {
     }
 
     /**
-     * What a call would do if it ended now, or did when it ended.
+     * Called with an indicative or final auction result.
      *
-     * @param instrument concerned.
-     * @param message    as received.
+     * @param instrument the affected instrument.
+     * @param message the received message.
      */
     default void onAuction(final FollowedInstrument instrument, final FeedAuctionDecoder message) {
     }
 
     /**
-     * A trade was busted or corrected; the statistics follow.
+     * Called when a trade is busted or corrected. Updated statistics follow.
      *
-     * @param instrument concerned.
-     * @param message    as received.
+     * @param instrument the affected instrument.
+     * @param message the received message.
      */
     default void onTradeBusted(final FollowedInstrument instrument, final FeedTradeBustedDecoder message) {
     }
 
     /**
-     * A trade.
+     * Called for each trade.
      *
-     * @param instrument concerned.
-     * @param message    as received.
+     * @param instrument the affected instrument.
+     * @param message the received message.
      */
     default void onTrade(final FollowedInstrument instrument, final FeedTradeDecoder message) {
     }
 
     /**
-     * Statistics of the day.
+     * Called with the day's statistics.
      *
-     * @param instrument concerned.
-     * @param message    as received.
+     * @param instrument the affected instrument.
+     * @param message the received message.
      */
     default void onStatistics(final FollowedInstrument instrument, final FeedStatisticsDecoder message) {
     }
 
     /**
-     * The best bid and offer.
+     * Called with the best bid and offer.
      *
-     * @param instrument concerned.
-     * @param message    as received.
+     * @param instrument the affected instrument.
+     * @param message the received message.
      */
     default void onTop(final FollowedInstrument instrument, final FeedTopDecoder message) {
     }
 
     /**
-     * A price level.
+     * Called with the new state of a price level.
      *
-     * @param instrument concerned.
-     * @param message    as received.
+     * @param instrument the affected instrument.
+     * @param message the received message.
      */
     default void onLevel(final FollowedInstrument instrument, final FeedLevelDecoder message) {
     }
 
     /**
-     * An order joins the end of its price level.
+     * Called when an order is added at the back of its price level.
      *
-     * @param instrument concerned.
-     * @param message    as received.
+     * @param instrument the affected instrument.
+     * @param message the received message.
      */
     default void onOrderAdded(final FollowedInstrument instrument, final FeedOrderAddedDecoder message) {
     }
 
     /**
-     * An order displays less.
+     * Called when an order's displayed quantity decreases.
      *
-     * @param instrument concerned.
-     * @param message    as received.
+     * @param instrument the affected instrument.
+     * @param message the received message.
      */
     default void onOrderReduced(final FollowedInstrument instrument, final FeedOrderReducedDecoder message) {
     }
 
     /**
-     * An order is displayed no more.
+     * Called when an order is no longer displayed.
      *
-     * @param instrument concerned.
-     * @param message    as received.
+     * @param instrument the affected instrument.
+     * @param message the received message.
      */
     default void onOrderRemoved(final FollowedInstrument instrument, final FeedOrderRemovedDecoder message) {
     }

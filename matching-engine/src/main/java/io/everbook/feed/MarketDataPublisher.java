@@ -9,16 +9,16 @@ import org.agrona.DirectBuffer;
 import java.nio.file.Path;
 
 /**
- * Follows a journal and publishes its market data: packets as records come, heartbeats, and the answers to those who
- * ask for packets again, for a snapshot or for trades of a while ago. Runs on any site, in any process of it, with the
- * same packets.
+ * Tails a journal and publishes its market data. It sends live packets and heartbeats, and serves requests for
+ * retransmissions, snapshots and past trades. It can run in any process on any site, and always produces the same
+ * packets.
  *
- * <p>A snapshot is taken whole when it is first asked for, between two records, which takes about as long as its bytes
- * take to write; who has books so large that this hurts runs a second publisher for the answers. One thread; allocates
- * nothing in steady state but where a snapshot is larger than any before.
+ * <p>A snapshot is encoded completely, between two records, when it is first requested. If the books are so large that
+ * this delays live data, run a second publisher to serve requests. The publisher is not thread-safe. In steady state it
+ * allocates only for a snapshot that is larger than all earlier ones.
  */
 public final class MarketDataPublisher {
-    /** Bytes of packets held for retransmission on each channel, unless told otherwise. */
+    /** The default size of each channel's retransmission buffer, in bytes. */
     public static final int RETRANSMISSION_BYTES_DEFAULT = 16 << 20;
 
     private final JournalReader reader;
@@ -28,23 +28,23 @@ public final class MarketDataPublisher {
     private boolean silent;
 
     /**
-     * Creates it before the journal's first record, with which {@link #poll} begins unless a saved state is restored.
+     * Creates a publisher that starts at the journal's first record unless {@link #restore} is called.
      *
-     * @param reader    of the journal, still the caller's to close; at its first record.
-     * @param partition of the journal.
-     * @param live      takes packets for everyone.
+     * @param reader a reader at the journal's first record, which the caller must close.
+     * @param partition the journal's partition id.
+     * @param live receives the packets for all subscribers.
      */
     public MarketDataPublisher(final JournalReader reader, final int partition, final PacketSink live) {
         this(reader, partition, RETRANSMISSION_BYTES_DEFAULT, live);
     }
 
     /**
-     * Creates it before the journal's first record.
+     * Creates a publisher with a given size of retransmission buffer.
      *
-     * @param reader              of the journal, still the caller's to close; at its first record.
-     * @param partition           of the journal.
-     * @param retransmissionBytes of packets held for retransmission on each channel, a power of two.
-     * @param live                takes packets for everyone.
+     * @param reader a reader at the journal's first record, which the caller must close.
+     * @param partition the journal's partition id.
+     * @param retransmissionBytes the buffer size for each channel in bytes, a power of two.
+     * @param live receives the packets for all subscribers.
      */
     public MarketDataPublisher(
         final JournalReader reader, final int partition, final int retransmissionBytes, final PacketSink live) {
@@ -55,21 +55,21 @@ public final class MarketDataPublisher {
     }
 
     /**
-     * Writes what it needs to go on from here to a file, whole or not at all, and forces it to the disk. A position
-     * that is kept by name is the caller's to commit behind it.
+     * Saves the publisher's state atomically and syncs the file. With a registered reader, the caller commits the
+     * reader's position afterwards.
      *
-     * @param file to write or to replace.
+     * @param file the file to create or replace.
+     * @throws EverbookException if the file cannot be written.
      */
     public void save(final Path file) {
         SavedFeed.write(builder, file);
     }
 
     /**
-     * Goes on from a file that was saved, instead of beginning with the journal's first record; to be called before any
-     * record is taken. Packets from before are not held for retransmission.
+     * Resumes from a saved state. Call it before any record is read. Earlier packets cannot be retransmitted.
      *
-     * @param file that was saved.
-     * @throws EverbookException if the file is damaged, or not of this journal.
+     * @param file a file that {@link #save} wrote.
+     * @throws EverbookException if the file is damaged or belongs to another journal.
      */
     public void restore(final Path file) {
         SavedFeed.read(file, builder);
@@ -83,11 +83,11 @@ public final class MarketDataPublisher {
     }
 
     /**
-     * Takes records that are there, without publishing what they bring: to be called first by who joins a market that
-     * is under way. Their packets are held for retransmission.
+     * Applies the available records without publishing them, but keeps their packets for retransmission. Call it before
+     * {@link #poll} when the publisher starts on an exchange that is already running.
      *
-     * @param limit how many records at most.
-     * @return how many there were; less than the limit when the journal's end is reached.
+     * @param limit the maximum number of records to read.
+     * @return the number of records read, which is below the limit at the end of the journal.
      */
     public int catchUp(final int limit) {
         silent = true;
@@ -99,10 +99,10 @@ public final class MarketDataPublisher {
     }
 
     /**
-     * Takes records that are there, and publishes what they bring.
+     * Applies the available records and publishes their packets.
      *
-     * @param limit how many records at most.
-     * @return how many there were.
+     * @param limit the maximum number of records to read.
+     * @return the number of records read.
      */
     public int poll(final int limit) {
         int taken = 0;
@@ -117,9 +117,7 @@ public final class MarketDataPublisher {
         return taken;
     }
 
-    /**
-     * Publishes a heartbeat on every channel. To be called at an interval, whatever was sent meanwhile.
-     */
+    /** Publishes a heartbeat on every channel. Call it at a fixed interval, regardless of other traffic. */
     public void heartbeat() {
         builder.heartbeat(FeedChannel.TOP, live);
         builder.heartbeat(FeedChannel.LEVELS, live);
@@ -127,23 +125,19 @@ public final class MarketDataPublisher {
     }
 
     /**
-     * Answers a request, if it is one that can be read and is of this partition.
+     * Serves a request for a retransmission, a snapshot or past trades.
      *
-     * @param buffer holding it.
-     * @param offset of its message header.
-     * @param length in bytes.
-     * @param answer takes the packets for the one who asked.
-     * @return whether it was answered.
+     * @param buffer the buffer that holds the message.
+     * @param offset the offset of the message header.
+     * @param length the message length in bytes, including the header.
+     * @param answer receives the packets for the requester.
+     * @return false if the message is not a valid request for this partition.
      */
     public boolean onRequest(final DirectBuffer buffer, final int offset, final int length, final PacketSink answer) {
         return answers.onRequest(buffer, offset, length, answer);
     }
 
-    /**
-     * The newest record taken.
-     *
-     * @return 0 before the first.
-     */
+    /** {@return the sequence of the last applied record, or 0 if there is none} */
     public long sequence() {
         return builder.sequence();
     }

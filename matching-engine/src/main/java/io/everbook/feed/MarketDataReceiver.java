@@ -10,14 +10,13 @@ import io.everbook.protocol.RetransmissionRefusedDecoder;
 import org.agrona.DirectBuffer;
 
 /**
- * Follows one channel of market data over a transport that may lose, repeat and reorder: joins at any time by a
- * snapshot, asks for what is missing, applies every packet once and in order, and so holds the engine's book as it was
- * after {@link #sequence()}. Takes packets from whoever has them: they are the same on every site. Says so when its
- * source falls silent, and fetches the trades that were told while it was away for long.
+ * Rebuilds order books from one market data channel, over a transport that may lose, duplicate or reorder packets. It
+ * joins from a snapshot, requests missing packets, and applies each packet once and in order, so its books match the
+ * engine's displayed books at {@link #sequence()}. Packets are identical on all sites and may come from any of them.
+ * The receiver reports when its source stops sending, and can fetch the trades of a long gap.
  *
- * <p>One thread, which hands in what arrives and calls {@link #poll} in its duty cycle; no clock is read but the one
- * handed in, and nothing blocks. Bytes that are no message of this channel are passed over. Allocates nothing in steady
- * state.
+ * <p>One thread passes in the received packets and calls {@link #poll} in its duty cycle. The receiver reads no clock,
+ * never blocks, and does not allocate in steady state. It ignores data that does not belong to its channel.
  */
 public final class MarketDataReceiver {
     private static final int WINDOW = 1024;
@@ -47,13 +46,13 @@ public final class MarketDataReceiver {
     private long highest;
 
     /**
-     * Creates it without books: {@link #poll} begins to join.
+     * Creates a receiver without books, which starts to join on the first {@link #poll}.
      *
-     * @param partition to follow.
-     * @param channel   to follow.
-     * @param times     how patient it is.
-     * @param listener  told what is received.
-     * @param requests  takes the requests, to be sent to a publisher of the channel.
+     * @param partition the partition id.
+     * @param channel the channel to receive.
+     * @param times the timeouts and the retry limit.
+     * @param listener receives the messages.
+     * @param requests sends requests to a publisher of the channel.
      */
     public MarketDataReceiver(
         final int partition,
@@ -73,13 +72,13 @@ public final class MarketDataReceiver {
     }
 
     /**
-     * Takes what arrived: a packet, first sent or again, a part of a snapshot, a heartbeat, trades fetched, a refusal.
+     * Handles a live or retransmitted packet, a snapshot part, a heartbeat, fetched trades or a refusal.
      *
-     * @param buffer holding it.
-     * @param offset of its message header.
-     * @param length in bytes.
-     * @param nowNs  of any clock that doesn't go back.
-     * @return false: it was passed over, as no message of this channel.
+     * @param buffer the buffer that holds the message.
+     * @param offset the offset of the message header.
+     * @param length the message length in bytes, including the header.
+     * @param nowNs the time of a monotonic clock, in nanoseconds.
+     * @return false if the message was ignored because it does not belong to this channel.
      */
     public boolean onPacket(final DirectBuffer buffer, final int offset, final int length, final long nowNs) {
         if (!FeedInput.isMessage(header, buffer, offset, length)) {
@@ -263,10 +262,10 @@ public final class MarketDataReceiver {
     }
 
     /**
-     * Asks for what is missing, where it is time to.
+     * Sends any requests for missing data that are due, and checks for missed heartbeats.
      *
-     * @param nowNs of the clock that {@link #onPacket} is given.
-     * @return 0 if there was nothing to ask for.
+     * @param nowNs the time of the clock used for {@link #onPacket}.
+     * @return the amount of work done, which is 0 if no request was due.
      */
     public int poll(final long nowNs) {
         if (source.isFoundSilent(nowNs)) {
@@ -297,7 +296,7 @@ public final class MarketDataReceiver {
         }
     }
 
-    /** While its source is silent it stays STALE to everybody else. */
+    /** Changes the internal state. The visible state stays STALE until the source sends again. */
     private void state(final ReceiverState newState, final String why) {
         final ReceiverState before = state;
         state = newState;
@@ -307,13 +306,14 @@ public final class MarketDataReceiver {
     }
 
     /**
-     * Fetches the trades of records, out of the journal of whoever answers: of those that
-     * {@link MarketDataListener#onTradesMissed} names, or, in a process that starts again, of those since the last one
-     * that it kept. They are told by {@link MarketDataListener#onMissedTrade}, beside what comes live; one fetch
-     * follows the other.
+     * Requests past trades from a publisher's journal. Use it for the range that
+     * {@link MarketDataListener#onTradesMissed} reports, or after a restart for the records since the last one that you
+     * stored. The trades arrive at {@link MarketDataListener#onMissedTrade}, interleaved with live data. Several
+     * fetches run one after another.
      *
-     * @param fromSequence the first record, from 1.
-     * @param toSequence   the last one, up to {@link #sequence()}: later ones are told anyway.
+     * @param fromSequence the first sequence, at least 1.
+     * @param toSequence the last sequence, at most {@link #sequence()}; later trades arrive live.
+     * @throws IllegalArgumentException if the range is invalid.
      */
     public void fetchTrades(final long fromSequence, final long toSequence) {
         if (fromSequence < 1 || toSequence < fromSequence || toSequence > sequence) {
@@ -323,57 +323,41 @@ public final class MarketDataReceiver {
         trades.add(fromSequence, told.toldOf(fromSequence), toSequence);
     }
 
-    /**
-     * What it is doing.
-     *
-     * @return the state.
-     */
+    /** {@return the receiver's state} */
     public ReceiverState state() {
         return source.isSilent() ? ReceiverState.STALE : state;
     }
 
     /**
-     * When anything last came from its source.
+     * Returns when the last message arrived from the source.
      *
-     * @return of the clock that {@link #onPacket} is given; {@link Long#MIN_VALUE} if nothing has come yet.
+     * @return the time passed to {@link #onPacket}, or {@link Long#MIN_VALUE} if none has arrived.
      */
     public long lastHeardNs() {
         return source.heardNs();
     }
 
-    /**
-     * The record after which the books are as they are held here.
-     *
-     * @return 0 before the first snapshot.
-     */
+    /** {@return the sequence of the last record that the books reflect, or 0 before the first snapshot} */
     public long sequence() {
         return sequence;
     }
 
-    /**
-     * The last packet applied.
-     *
-     * @return 0 before the first.
-     */
+    /** {@return the number of the last applied packet, or 0 if there is none} */
     public long packetNumber() {
         return next - 1;
     }
 
     /**
-     * An instrument.
+     * Looks up an instrument.
      *
-     * @param id of it.
-     * @return a live view, good until the books are reset; null if it isn't known.
+     * @param id the instrument id.
+     * @return a live view that is valid until the books are reset, or null if the instrument is unknown.
      */
     public FollowedInstrument instrument(final int id) {
         return books.instrument(id);
     }
 
-    /**
-     * What happened on the way.
-     *
-     * @return a live view.
-     */
+    /** {@return a live view of the receiver's counters} */
     public ReceiverCounts counts() {
         return counts;
     }

@@ -3,17 +3,17 @@ package io.everbook.feed;
 import org.agrona.DirectBuffer;
 
 /**
- * Takes encoded messages on their way to a transport. What it can't pass on at once it drops: whoever misses a message
- * asks for it again.
+ * Passes encoded messages to a transport, on the thread of the publisher or receiver. An implementation should drop a
+ * message that it cannot send immediately, because the protocol recovers from loss.
  */
 @FunctionalInterface
 public interface MessageSink {
     /**
-     * Takes one message.
+     * Sends one message.
      *
-     * @param buffer holding it, valid during the call.
-     * @param offset of its message header.
-     * @param length in bytes.
+     * @param buffer the buffer that holds the message, which is valid only during the call.
+     * @param offset the offset of the message header.
+     * @param length the message length in bytes, including the header.
      */
     void message(DirectBuffer buffer, int offset, int length);
 }

@@ -1,7 +1,8 @@
 package io.everbook.feed;
 
 /**
- * Asks for the packets that a receiver misses: all that it knows of at once, then again what has not come in time.
+ * Requests all packets that a receiver knows to be missing, and repeats the request for those that do not arrive in
+ * time.
  */
 final class MissingPackets {
     private static final int PACKETS_AT_ONCE = 4 * FeedResponder.MAX_PACKETS;

@@ -22,8 +22,8 @@ import static io.everbook.feed.KnownOrders.SIDE;
 import static io.everbook.feed.KnownOrders.SINCE;
 
 /**
- * Which firm a session is of, and how orders stand, learnt event by event, and from a snapshot what was before the
- * first one. Not thread safe.
+ * Tracks session owners and order states for drop copy, from events and, for earlier history, from a snapshot. It is
+ * not thread-safe.
  */
 final class OwnerDirectory implements EventListener {
     /** Stands for a session that nothing so far told of. */

@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * What a snapshot of the exchange tells of sessions, accounts and orders, for a journal whose beginning was deleted.
+ * Reads sessions, accounts and orders from an engine snapshot, for drop copy on a journal whose start was deleted.
  */
 final class OwnerSnapshot {
     private static final int ACCOUNTS = 2;

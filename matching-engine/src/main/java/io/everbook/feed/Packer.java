@@ -7,8 +7,7 @@ import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Puts messages one behind another into packets of at most {@link #MAX_LENGTH} bytes, behind the header of whatever
- * sort of packet it is.
+ * Packs messages into packets of at most {@link #MAX_LENGTH} bytes. Subclasses write the packet header.
  */
 abstract class Packer {
     /**

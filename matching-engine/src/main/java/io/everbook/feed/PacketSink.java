@@ -4,18 +4,18 @@ import io.everbook.protocol.FeedChannel;
 import org.agrona.DirectBuffer;
 
 /**
- * Takes encoded messages on their way to a transport. What it can't pass on at once it drops: whoever misses a message
- * asks for it again.
+ * Passes encoded market data messages to a transport, on the thread of the publisher or receiver. An implementation
+ * should drop a message that it cannot send immediately, because the protocol recovers from loss.
  */
 @FunctionalInterface
 public interface PacketSink {
     /**
-     * Takes one message.
+     * Sends one message.
      *
-     * @param channel it is of.
-     * @param buffer  holding it, valid during the call.
-     * @param offset  of its message header.
-     * @param length  in bytes.
+     * @param channel the message's channel.
+     * @param buffer the buffer that holds the message, which is valid only during the call.
+     * @param offset the offset of the message header.
+     * @param length the message length in bytes, including the header.
      */
     void packet(FeedChannel channel, DirectBuffer buffer, int offset, int length);
 }

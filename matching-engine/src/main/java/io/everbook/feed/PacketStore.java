@@ -6,7 +6,7 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * The newest packets of a channel as they were sent, as many as its bytes hold; the oldest give way.
+ * A channel's retransmission buffer, in which new packets overwrite the oldest.
  */
 final class PacketStore {
     private static final int BYTES_A_PACKET = 128;

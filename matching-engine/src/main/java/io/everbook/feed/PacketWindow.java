@@ -8,7 +8,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 import java.util.Arrays;
 
 /**
- * Packets that came before their turn.
+ * A receiver's reorder buffer for packets that arrive early.
  */
 final class PacketWindow {
     private final int capacity;

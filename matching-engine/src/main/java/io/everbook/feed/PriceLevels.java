@@ -5,12 +5,12 @@ import io.everbook.protocol.Side;
 import java.util.Arrays;
 
 /**
- * The price levels of one side in sorted arrays, the best last, so that what happens near the touch moves little.
- * Levels are told by their place from the worst, which is good until a level is added or removed.
+ * The price levels of one side in sorted arrays. The best level is last, so changes near it move few entries. A level's
+ * index counts from the worst, and is valid until a level is added or removed.
  *
- * <p>Prices stand in it as keys of which the larger is the better: a bid's price itself, the complement of an offer's.
- * The sum of a level's quantities may pass 63 bits, so that it is kept with a carry. Grows by doubling; allocates
- * nothing else.
+ * <p>Prices are stored as keys for which larger is better: the price of a bid, or the bitwise complement of the price
+ * of an offer. A level's total quantity can exceed 63 bits, so it has a carry field. The arrays allocate only when they
+ * double.
  */
 final class PriceLevels {
     static final int NONE = -1;

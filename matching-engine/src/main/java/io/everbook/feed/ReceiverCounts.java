@@ -1,7 +1,7 @@
 package io.everbook.feed;
 
 /**
- * What happened to a {@link MarketDataReceiver}. A live view, to be read on the receiver's thread.
+ * A live view of the counters of a {@link MarketDataReceiver}. Read it on the receiver's thread.
  */
 public final class ReceiverCounts {
     long applied;
@@ -15,65 +15,37 @@ public final class ReceiverCounts {
     ReceiverCounts() {
     }
 
-    /**
-     * Packets applied, those of snapshots not counted.
-     *
-     * @return the count.
-     */
+    /** {@return the number of packets applied, excluding snapshot parts} */
     public long applied() {
         return applied;
     }
 
-    /**
-     * Packets that came again after they had been applied.
-     *
-     * @return the count.
-     */
+    /** {@return the number of duplicates of packets that had already been applied} */
     public long repeated() {
         return repeated;
     }
 
-    /**
-     * Messages of a lower generation than one seen before, which were passed over.
-     *
-     * @return the count.
-     */
+    /** {@return the number of messages ignored because they belong to an earlier generation} */
     public long outdated() {
         return outdated;
     }
 
-    /**
-     * Times that a packet was found missing while nothing else was.
-     *
-     * @return the count.
-     */
+    /** {@return the number of sequence gaps that began while no other packet was missing} */
     public long gaps() {
         return gaps;
     }
 
-    /**
-     * Snapshots applied; all but the first are gaps that could not be filled otherwise.
-     *
-     * @return the count.
-     */
+    /** {@return the number of snapshots applied; each after the first closed a gap that retransmission could not} */
     public long snapshots() {
         return snapshots;
     }
 
-    /**
-     * Requests for packets.
-     *
-     * @return the count.
-     */
+    /** {@return the number of retransmission requests sent} */
     public long retransmissionRequests() {
         return retransmissionRequests;
     }
 
-    /**
-     * Requests for parts of a snapshot.
-     *
-     * @return the count.
-     */
+    /** {@return the number of requests sent for snapshot parts} */
     public long snapshotRequests() {
         return snapshotRequests;
     }

@@ -1,18 +1,18 @@
 package io.everbook.feed;
 
 /**
- * What a {@link MarketDataReceiver} or a {@link DropCopyReceiver} is doing.
+ * The state of a {@link MarketDataReceiver} or a {@link DropCopyReceiver}.
  */
 public enum ReceiverState {
     /**
-     * Of market data: waits for a snapshot, or takes one part by part, and the books are not to be relied on. Of a drop
-     * copy: has asked, and nothing has come yet.
+     * A market data receiver is waiting for a snapshot or applying one, and its books are incomplete. A drop copy
+     * receiver has subscribed and has not received a response yet.
      */
     JOINING,
-    /** Has told everything that it knows to be there. */
+    /** The receiver has delivered everything that it knows to exist. */
     FOLLOWING,
-    /** Misses something, and asks for it: what it has told is right, but of a while ago. */
+    /** The receiver has detected a gap and is requesting the missing data. Its data is correct but delayed. */
     RECOVERING,
-    /** Has heard nothing from its source for too long: what it has told may be long outdated. It goes on by itself. */
+    /** The source has sent nothing for too long, so the data may be outdated. Recovery is automatic. */
     STALE
 }

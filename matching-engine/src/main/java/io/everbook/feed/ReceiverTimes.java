@@ -3,28 +3,29 @@ package io.everbook.feed;
 import java.util.concurrent.TimeUnit;
 
 /**
- * How patient a {@link MarketDataReceiver} is.
+ * The timeouts of a {@link MarketDataReceiver}. All times are in nanoseconds.
  *
- * @param reorderNs how long a packet may be late before it is asked for.
- * @param retryNs   how long an answer may be late before it is asked for again.
- * @param retries   how often a packet is asked for in vain before a snapshot is.
- * @param silenceNs how long nothing may come before the source is taken for silent; several of its heartbeats.
+ * @param reorderNs the time to wait for a missing packet before requesting it.
+ * @param retryNs the time to wait for a response before repeating a request.
+ * @param retries the number of failed retransmission requests after which a snapshot is requested.
+ * @param silenceNs the time without messages after which the receiver is STALE; use several heartbeat intervals.
  */
 public record ReceiverTimes(long reorderNs, long retryNs, int retries, long silenceNs) {
-    /** Five heartbeats of {@code io.everbook.publish}: 500 ms. */
+    /** The default of {@code silenceNs}: 500 ms, which is five heartbeat intervals of {@code io.everbook.publish}. */
     public static final long SILENCE_DEFAULT_NS = TimeUnit.MILLISECONDS.toNanos(500);
 
-    /** For a local network: 200 µs, 20 ms, 10 times, 500 ms. */
+    /** Settings for a local network: 200 µs for reordering, 10 attempts 20 ms apart, and STALE after 500 ms. */
     public static final ReceiverTimes DEFAULT =
         new ReceiverTimes(TimeUnit.MICROSECONDS.toNanos(200), TimeUnit.MILLISECONDS.toNanos(20), 10);
 
     /**
-     * Checks the times.
+     * Creates the settings. All times are in nanoseconds.
      *
-     * @param reorderNs how long a packet may be late before it is asked for.
-     * @param retryNs   how long an answer may be late before it is asked for again.
-     * @param retries   how often a packet is asked for in vain before a snapshot is.
-     * @param silenceNs how long nothing may come before the source is taken for silent.
+     * @param reorderNs the time to wait for a missing packet before requesting it.
+     * @param retryNs the time to wait for a response before repeating a request.
+     * @param retries the number of failed retransmission requests after which a snapshot is requested.
+     * @param silenceNs the time without messages after which the receiver is STALE.
+     * @throws IllegalArgumentException if {@code reorderNs} is negative or another value is below 1.
      */
     public ReceiverTimes {
         if (reorderNs < 0 || retryNs < 1 || retries < 1 || silenceNs < 1) {
@@ -34,11 +35,11 @@ public record ReceiverTimes(long reorderNs, long retryNs, int retries, long sile
     }
 
     /**
-     * Sets the times, with {@link #SILENCE_DEFAULT_NS}.
+     * Creates the settings with {@link #SILENCE_DEFAULT_NS}. All times are in nanoseconds.
      *
-     * @param reorderNs how long a packet may be late before it is asked for.
-     * @param retryNs   how long an answer may be late before it is asked for again.
-     * @param retries   how often a packet is asked for in vain before a snapshot is.
+     * @param reorderNs the time to wait for a missing packet before requesting it.
+     * @param retryNs the time to wait for a response before repeating a request.
+     * @param retries the number of failed retransmission requests after which a snapshot is requested.
      */
     public ReceiverTimes(final long reorderNs, final long retryNs, final int retries) {
         this(reorderNs, retryNs, retries, SILENCE_DEFAULT_NS);

@@ -10,7 +10,7 @@ import org.agrona.BufferUtil;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Packets of one channel, numbered, each of one record.
+ * Builds the numbered packets of one channel. Each packet holds messages from a single record.
  */
 final class RecordPacker extends Packer {
     private static final int HEARTBEAT_LENGTH =

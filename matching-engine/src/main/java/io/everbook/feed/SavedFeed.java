@@ -34,7 +34,7 @@ import static java.nio.file.StandardOpenOption.TRUNCATE_EXISTING;
 import static java.nio.file.StandardOpenOption.WRITE;
 
 /**
- * The file that keeps what a builder of market data needs to go on, as the schema draws it.
+ * Writes and reads the file from which a market data builder resumes. The schema defines its format.
  */
 final class SavedFeed {
     private static final int HASH_LENGTH = Long.BYTES;

@@ -3,8 +3,8 @@ package io.everbook.feed;
 import org.agrona.DirectBuffer;
 
 /**
- * Asks for a snapshot part by part, tells which part is next, and keeps those that came before their turn: dropped,
- * they would make each request bring little more than the one part that is next.
+ * Requests the parts of a snapshot and returns them in order. It buffers parts that arrive early, because otherwise
+ * each request would gain little more than one part on a transport that reorders.
  */
 final class SnapshotParts {
     private static final int PARTS_AT_ONCE = FeedResponder.MAX_PACKETS;

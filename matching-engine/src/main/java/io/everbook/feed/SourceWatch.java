@@ -1,7 +1,7 @@
 package io.everbook.feed;
 
 /**
- * Notices when a source that sends heartbeats has fallen silent. Not thread safe.
+ * Detects that a source has stopped sending heartbeats. It is used on the receiver's thread.
  */
 final class SourceWatch {
     private static final long NEVER = Long.MIN_VALUE;

@@ -9,7 +9,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 
 /**
- * Fetches the trades of records that were not told, one row of records after the other, and hands them on in order.
+ * Fetches missed trades for a receiver, one range of records at a time, and delivers them in order.
  */
 final class TradeFetch {
     private final Deque<Records> wanted = new ArrayDeque<>();

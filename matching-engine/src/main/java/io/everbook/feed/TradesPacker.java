@@ -15,8 +15,8 @@ import io.everbook.protocol.Side;
 import io.everbook.protocol.TradeBustedDecoder;
 
 /**
- * Tells the trades of records again, out of the journal: of at most {@link #RECORDS_MAX} records, and
- * {@link #TRADES_MAX} trades, an answer, so that nobody else waits for long.
+ * Reads past trades from the journal and packs them. A response covers at most {@link #RECORDS_MAX} records and
+ * {@link #TRADES_MAX} trades, so that it does not delay other subscribers.
  */
 final class TradesPacker extends Packer implements EventListener {
     static final int RECORDS_MAX = 4096;

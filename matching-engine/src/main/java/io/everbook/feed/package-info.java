@@ -1,4 +1,5 @@
 /**
- * What is made of the journal for others: market data and drop copy, from records to bytes and from bytes to books.
+ * Market data and drop copy, independent of any transport. Publishers turn journal records into messages, and receivers
+ * turn those into books and execution reports. Each publisher or receiver is used by one thread.
  */
 package io.everbook.feed;

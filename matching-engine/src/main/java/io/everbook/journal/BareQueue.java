@@ -8,8 +8,10 @@ import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 
 /**
- * A queue of the same settings as a journal's with nothing of a journal around it: what a journal's speed is measured
- * against. It looks at no record and forces nothing. One thread; allocates nothing from message to message.
+ * A plain Chronicle Queue with the journal's settings, which is the baseline of the journal benchmark. It neither
+ * validates nor syncs messages. It is not thread-safe and does not allocate per message.
+ *
+ * @hidden
  */
 public final class BareQueue implements AutoCloseable {
     private final PointerBytesStore bytes = BytesStore.nativePointer();
@@ -23,21 +25,21 @@ public final class BareQueue implements AutoCloseable {
     }
 
     /**
-     * Begins a queue.
+     * Creates a queue.
      *
-     * @param config as a journal's; its directory is there.
-     * @return the queue, to be closed.
+     * @param config the journal settings, whose directory must exist.
+     * @return the queue, which the caller must close.
      */
     public static BareQueue open(final JournalConfig config) {
         return new BareQueue(QueueFiles.writable(config, System::currentTimeMillis));
     }
 
     /**
-     * Appends a message by Chronicle's shortest way for bytes that lie off the heap.
+     * Appends a message with Chronicle's fastest method for off-heap data.
      *
-     * @param buffer holding it, off the heap.
-     * @param offset of its first byte.
-     * @param length in bytes.
+     * @param buffer the off-heap buffer that holds the message.
+     * @param offset the offset of the first byte.
+     * @param length the length in bytes.
      */
     public void append(final DirectBuffer buffer, final int offset, final int length) {
         bytes.set(buffer.addressOffset() + offset, length);

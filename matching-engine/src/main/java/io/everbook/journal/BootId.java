@@ -6,8 +6,10 @@ import java.nio.file.Path;
 import java.util.UUID;
 
 /**
- * Tells one run of the machine from another, since memory that was mapped but not forced survives the end of a process
- * but not that of the machine. Stateless.
+ * Identifies the current boot of the machine. Recovery needs this because unsynced writes to a mapped file survive a
+ * process crash, but not a power loss. This class is stateless.
+ *
+ * @hidden
  */
 public final class BootId {
     private static final Path FILE = Path.of("/proc/sys/kernel/random/boot_id");
@@ -15,11 +17,7 @@ public final class BootId {
     private BootId() {
     }
 
-    /**
-     * Which run of the machine this is.
-     *
-     * @return a number of its own; 0 where the system doesn't tell.
-     */
+    /** {@return a number that identifies this boot, or 0 if the operating system provides none} */
     public static long read() {
         try {
             final UUID id = UUID.fromString(Files.readString(FILE).trim());

@@ -7,7 +7,7 @@ import org.agrona.DirectBuffer;
 import java.nio.ByteOrder;
 
 /**
- * Tells whether bytes are the record that follows on the one before: by lengths, sequence and chained checksum.
+ * Checks that bytes are a valid successor of the previous record, by lengths, sequence and chained checksum.
  */
 final class ChainCheck {
     private final RecordHeaderDecoder header = new RecordHeaderDecoder();

@@ -6,8 +6,8 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * Deletes the files of a journal's beginning, as far as no registered reader needs them. A kill in the middle leaves a
- * journal that begins somewhere below where it was to begin.
+ * Deletes the oldest journal files unless a registered reader needs them. After a crash during deletion, the journal is
+ * still valid and only starts earlier than intended.
  */
 final class CoveredFiles {
     private CoveredFiles() {

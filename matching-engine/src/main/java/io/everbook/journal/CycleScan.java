@@ -14,8 +14,8 @@ import java.nio.file.Path;
 import static java.nio.file.StandardOpenOption.READ;
 
 /**
- * Reads the documents of one file of a queue from its bytes alone, one after the other, so that nothing but them is
- * believed: not the file's index, nor the place of its last record that its header tells.
+ * Scans the documents of one queue file sequentially from its raw bytes. It trusts neither the file's index nor the
+ * write position in its header.
  */
 final class CycleScan implements AutoCloseable {
     private static final int CHUNK = 4 << 20;

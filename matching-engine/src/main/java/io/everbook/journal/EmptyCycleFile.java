@@ -14,8 +14,8 @@ import java.nio.file.Path;
 import static java.nio.file.StandardOpenOption.READ;
 
 /**
- * Tells a file that a kill left before its first record from one whose records can't be read any more: no place in an
- * empty one holds the length word, the sequence and the lengths of the record that it would begin with.
+ * Distinguishes a file that a crash left without records from one whose records are unreadable. An empty file contains
+ * nothing that resembles the length word, sequence and lengths of its expected first record.
  */
 final class EmptyCycleFile {
     private static final int CHUNK = 1 << 20;

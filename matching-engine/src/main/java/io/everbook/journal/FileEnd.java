@@ -5,9 +5,9 @@ import org.agrona.BitUtil;
 import java.io.File;
 
 /**
- * Tells whether a place of a mapped file is there to be read: the touch of a page behind a file's end is an error that
- * may come at any time later, wherever the thread is by then. Asks the file system only about places behind those that
- * it told of. One thread; allocates nothing.
+ * Checks that a position in a mapped file is within the file. Touching a page beyond the end raises an error that the
+ * JVM may deliver at any later point. The file system is queried only for positions beyond the last known length. This
+ * class is not thread-safe and does not allocate.
  */
 final class FileEnd {
     private File file;

@@ -14,11 +14,11 @@ import org.agrona.CloseHelper;
 import org.agrona.collections.LongArrayList;
 
 /**
- * What a file of a queue tells of its records beside them, read and written by its bytes: its header says where the
- * last record lies, and where an array is, whose entries lead to arrays of the places of every so many-th record.
+ * Reads and writes the raw header and index of a queue file. The header holds the position of the last record and of a
+ * top-level array, whose entries point to arrays with the position of every n-th record.
  *
- * <p>As Chronicle Queue 5 writes it: a name, padding to eight bytes, a code, and the value. A file that looks otherwise
- * isn't touched.
+ * <p>Fields have the format of Chronicle Queue 5: a name, padding to eight bytes, a type code and the value. A file in
+ * another format is not modified.
  */
 final class FileIndex implements AutoCloseable {
     private static final int HEADER_LENGTH = 1024;

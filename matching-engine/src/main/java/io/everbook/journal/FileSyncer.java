@@ -15,8 +15,8 @@ import static java.nio.file.StandardOpenOption.READ;
 import static java.nio.file.StandardOpenOption.WRITE;
 
 /**
- * Forces files to the disk through handles of its own, which covers what was written through anybody's mapping of them,
- * and throws where the disk fails. After a roll: the old file, the new file, the queue's table, and the directory.
+ * Syncs (fsync) journal files through its own handles, which covers writes through any mapping, and throws if the disk
+ * fails. After a roll it syncs the old file, the new file, the queue's metadata table and the directory.
  */
 class FileSyncer implements AutoCloseable {
     private static final int FORMER_MAX = 8;

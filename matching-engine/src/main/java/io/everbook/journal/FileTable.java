@@ -7,8 +7,8 @@ import java.util.function.IntToLongFunction;
 import java.util.function.ToIntFunction;
 
 /**
- * The files of a journal, and the sequence of the first record in each: what turns a sequence into a place. A file's
- * first record is looked at when it is first asked for, so that a thousand files open as quickly as a few.
+ * Maps sequences to journal files by the first sequence of each file. That sequence is read on first use, so a journal
+ * with many files opens quickly.
  */
 final class FileTable {
     /** The sequence of a first record that was not read yet, or can't be. */

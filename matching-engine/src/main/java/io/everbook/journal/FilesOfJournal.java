@@ -4,8 +4,8 @@ import java.nio.file.Path;
 import java.util.function.Consumer;
 
 /**
- * Counts the files of a journal, and warns before they are more than a writer opens in a few seconds: it looks at each.
- * Nothing else depends on how many there are.
+ * Warns before a journal has so many files that opening a writer, which inspects each one, takes several seconds.
+ * Nothing else depends on the number of files.
  */
 final class FilesOfJournal {
     static final int MANY = 10_000;

@@ -5,8 +5,8 @@ import io.everbook.api.EverbookException;
 import java.io.File;
 
 /**
- * The free space of a journal's disk, and the floor below which nothing is appended: a full disk under a mapped file
- * shows too late, after records that were acknowledged.
+ * Enforces the free space floor of the journal's disk. A write to a mapped file would report a full disk too late,
+ * after records have been acknowledged.
  */
 final class FreeSpace {
     private final File directory;

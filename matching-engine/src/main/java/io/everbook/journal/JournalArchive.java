@@ -23,11 +23,11 @@ import static java.nio.file.StandardCopyOption.ATOMIC_MOVE;
 import static java.nio.file.StandardCopyOption.REPLACE_EXISTING;
 
 /**
- * Keeps a journal's records elsewhere, on a mounted directory: for each file of the journal that is full, one of its
- * records, back to back as {@link RecordLayout} draws them, compressed by gzip; and a manifest of sequences and
- * checksums. The records are read as a registered reader does, so that retention waits for them.
+ * Backs up a journal to another directory, such as a network mount. For each completed journal file, the archive holds
+ * a gzip file of its records in the {@link RecordLayout} format. A manifest lists their sequences and checksums. The
+ * archive reads as a registered reader, so retention keeps records until they are archived.
  *
- * <p>One thread; one archive a name.
+ * <p>This class is not thread-safe. Use a different reader name for each archive.
  */
 public final class JournalArchive {
     private static final int BUFFER = 1 << 16;
@@ -35,40 +35,36 @@ public final class JournalArchive {
     private final Path directory;
 
     /**
-     * Names an archive.
+     * Creates a handle for an archive.
      *
-     * @param directory that holds it, made when something is archived.
+     * @param directory the archive directory, which is created when something is archived.
      */
     public JournalArchive(final Path directory) {
         this.directory = directory;
     }
 
     /**
-     * Whether a directory holds an archive.
+     * Checks whether a directory holds an archive.
      *
-     * @param directory any.
-     * @return false for a journal.
+     * @param directory the directory to check.
+     * @return true for an archive; false for a journal or anything else.
      */
     public static boolean isIn(final Path directory) {
         return ArchiveManifest.isIn(directory);
     }
 
-    /**
-     * The last record that is archived.
-     *
-     * @return its sequence; 0: none is.
-     */
+    /** {@return the sequence of the last archived record, or 0 if there is none} */
     public long lastSequence() {
         return ArchiveManifest.read(directory).lastSequence();
     }
 
     /**
-     * Archives what isn't yet of the journal's files, but for the last, which still grows.
+     * Archives all journal files that are not archived yet, except the last one, which is still being written.
      *
-     * @param journal directory of the journal.
-     * @param name    that the reader's position is kept by.
-     * @return how many files were added.
-     * @throws EverbookException if records are missing between the archive's last and the reader's next.
+     * @param journal the journal directory.
+     * @param name the name of the registered reader that tracks the progress.
+     * @return the number of files added.
+     * @throws EverbookException if there is a gap between the archive's last record and the reader's position.
      */
     public int add(final Path journal, final String name) {
         try (JournalReader files = JournalReader.open(journal);
@@ -128,12 +124,12 @@ public final class JournalArchive {
     }
 
     /**
-     * Makes a journal of the archive's records, each held to the checksum of the one before.
+     * Restores a journal from the archive and verifies its checksum chain.
      *
-     * @param out      directory of the new journal, absent or empty.
-     * @param progress told the sequence reached, now and then.
-     * @return the last sequence.
-     * @throws EverbookException if a file is missing or damaged, naming it.
+     * @param out the directory of the new journal, which must be absent or empty.
+     * @param progress is called periodically with the sequence reached.
+     * @return the last sequence restored.
+     * @throws EverbookException if a file is missing or damaged; the message names it.
      */
     public long restore(final Path out, final LongConsumer progress) {
         WholeCopy.requireEmpty(out);
@@ -173,7 +169,7 @@ public final class JournalArchive {
         }
     }
 
-    /** Quick rather than small: a journal that grows by megabytes a second is not to be waited for. */
+    /** Uses the fastest compression level, to keep up with a journal that grows by megabytes per second. */
     private static final class Compressed extends GZIPOutputStream {
         private Compressed(final OutputStream out) throws IOException {
             super(new BufferedOutputStream(out, BUFFER), BUFFER);

@@ -7,13 +7,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * Where a journal begins if not with the first record of all, since its beginning was deleted or it follows on others'
- * records, and the checksum of the record before. So that a file which was deleted on purpose is told from one that was
- * lost, and the first record there is can be verified.
+ * Records where a journal starts if that is not sequence 1, because of retention or a start from a snapshot. It
+ * distinguishes deleted files from lost ones, and allows the first available record to be verified.
  *
- * @param sequence below which records may be gone; 1 if none was deleted.
- * @param chain    checksum of the record before that sequence.
- * @param isEmpty  whether there was none from it on either when this was written.
+ * @param sequence the sequence before which records may be absent; 1 if none was deleted.
+ * @param chain the checksum of the record before that sequence.
+ * @param isEmpty whether the journal had no records when this was written.
  */
 record JournalBegin(long sequence, long chain, boolean isEmpty) {
     static final String FILE_NAME = "begin.position";

@@ -3,20 +3,20 @@ package io.everbook.journal;
 import io.everbook.api.EverbookException;
 
 /**
- * Compares journals by their chained checksums alone. Stateless.
+ * Compares journals by their chained checksums. This class is stateless.
  */
 public final class JournalChains {
     private JournalChains() {
     }
 
     /**
-     * Finds, by halves, the first record that two journals hold differently, of those that both hold: a checksum stands
-     * for all records up to its own, so that from the first difference on all differ. What it reads is not verified.
+     * Finds the first record that differs in the common range of two journals. A checksum covers all earlier records,
+     * so a binary search is sufficient. The records themselves are not verified.
      *
-     * @param one   journal's reader, which is moved.
-     * @param other journal's reader, which is moved.
-     * @return its sequence; 0 if there is none.
-     * @throws EverbookException if they hold no sequence in common.
+     * @param one the first journal's reader, which is repositioned.
+     * @param other the second journal's reader, which is repositioned.
+     * @return the sequence of the first difference, or 0 if there is none.
+     * @throws EverbookException if the journals have no sequence in common.
      */
     public static long firstDifference(final JournalReader one, final JournalReader other) {
         final long first = Math.max(one.firstSequence(), other.firstSequence());

@@ -10,10 +10,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Compares journals by their raw records, byte for byte, checksums included, and verifies each journal's chain on the
- * way. As a program, {@code JournalCompare DIR DIR…}, it knows no engine: it refuses to run where one is on the class
- * path, so that what it says cannot come from recomputing. It prints one JSON object and ends with 0 if the journals
- * are equal, 1 if they are not or one is damaged, 2 if it was used wrongly.
+ * Compares journals byte for byte, including their checksums, and verifies each journal's checksum chain.
+ *
+ * <p>As a program, {@code JournalCompare DIR DIR…} refuses to run with the engine on the class path, which proves that
+ * its result does not come from a replay. It prints one JSON object. The exit code is 0 if the journals are equal, 1 if
+ * they differ or one is damaged, and 2 for a usage error.
  */
 public final class JournalCompare {
     private static final String ENGINE = "io.everbook.engine.MatchingEngine";
@@ -28,21 +29,17 @@ public final class JournalCompare {
     }
 
     /**
-     * What a comparison found.
+     * The result of a comparison.
      *
-     * @param equal           whether every journal holds the same records, from the same first to the same last.
-     * @param prefixEqual     whether they are equal as far as the shortest goes.
-     * @param records         compared and equal in all journals.
-     * @param lastSequences   of each journal, in the order given.
-     * @param firstDifference in words, null if there is none.
+     * @param equal whether all journals hold exactly the same records.
+     * @param prefixEqual whether the journals are equal up to the end of the shortest.
+     * @param records the number of records that were compared and are equal in all journals.
+     * @param lastSequences the last sequence of each journal, in the order of the arguments.
+     * @param firstDifference a description of the first difference, or null if there is none.
      */
     public record Result(
         boolean equal, boolean prefixEqual, long records, List<Long> lastSequences, String firstDifference) {
-        /**
-         * The newest sequence that all journals hold.
-         *
-         * @return 0 if there is none.
-         */
+        /** {@return the highest sequence that all journals hold, or 0 if there is none} */
         public long lastSequence() {
             return lastSequences.stream().mapToLong(Long::longValue).min().orElse(0);
         }
@@ -56,9 +53,9 @@ public final class JournalCompare {
     }
 
     /**
-     * Compares the journals the arguments name and ends the process.
+     * Compares journals, prints the result and exits the JVM.
      *
-     * @param args two directories or more.
+     * @param args at least two journal directories.
      */
     public static void main(final String[] args) {
         System.exit(run(args));
@@ -67,8 +64,8 @@ public final class JournalCompare {
     /**
      * Compares journals.
      *
-     * @param directories of two journals or more.
-     * @return what was found; damage that a reader finds is a difference.
+     * @param directories at least two journal directories.
+     * @return the result, in which a damaged record counts as a difference.
      * @throws EverbookException if a directory holds no journal.
      */
     public static Result compare(final List<Path> directories) {

@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.Objects;
 
 /**
- * The settings of a {@link JournalWriter}: set fluently on a builder, concluded once, unchangeable from then on.
+ * The immutable settings of a {@link JournalWriter}. Create them with {@link #builder()}.
  */
 public final class JournalConfig {
     /** Default of {@link Builder#blockSize(long)}: 1 GiB of address space, not of disk. */
@@ -36,47 +36,27 @@ public final class JournalConfig {
         bootId = builder.bootId;
     }
 
-    /**
-     * Starts with every setting at its default; the directory has none.
-     *
-     * @return a new builder.
-     */
+    /** {@return a builder with default settings, on which the directory must still be set} */
     public static Builder builder() {
         return new Builder();
     }
 
-    /**
-     * The directory that holds the journal and nothing else.
-     *
-     * @return the path.
-     */
+    /** {@return the journal directory} */
     public Path directory() {
         return directory;
     }
 
-    /**
-     * How much record time a file spans.
-     *
-     * @return the cycle.
-     */
+    /** {@return the period of record time that one file covers} */
     public JournalCycle cycle() {
         return cycle;
     }
 
-    /**
-     * How much of a file is mapped at a time.
-     *
-     * @return in bytes.
-     */
+    /** {@return the number of bytes of a file that are memory-mapped at a time} */
     public long blockSize() {
         return blockSize;
     }
 
-    /**
-     * The free space of the disk below which nothing is appended.
-     *
-     * @return in bytes.
-     */
+    /** {@return the free disk space, in bytes, below which nothing is appended} */
     public long freeSpaceFloor() {
         return freeSpaceFloor;
     }
@@ -93,9 +73,7 @@ public final class JournalConfig {
         return bootId;
     }
 
-    /**
-     * Sets what a {@link JournalConfig} holds. Not thread safe.
-     */
+    /** Builds a {@link JournalConfig}. A builder is not thread-safe. */
     public static final class Builder {
         private Path directory;
         private JournalCycle cycle = JournalCycle.DAILY;
@@ -112,9 +90,9 @@ public final class JournalConfig {
         }
 
         /**
-         * Sets the directory, which is made if it isn't there.
+         * Sets the journal directory. This setting is required.
          *
-         * @param directory for the journal and nothing else.
+         * @param directory a directory that is used for nothing else; it is created if necessary.
          * @return this.
          */
         public Builder directory(final Path directory) {
@@ -123,9 +101,9 @@ public final class JournalConfig {
         }
 
         /**
-         * Sets how much record time a file spans; a day unless set. An existing journal keeps its own.
+         * Sets the period of record time that one file covers. An existing journal keeps its cycle.
          *
-         * @param cycle the cycle.
+         * @param cycle the roll cycle; the default is {@link JournalCycle#DAILY}.
          * @return this.
          */
         public Builder cycle(final JournalCycle cycle) {
@@ -134,10 +112,11 @@ public final class JournalConfig {
         }
 
         /**
-         * Sets how much of a file is mapped at a time; files are sparse and grow by it. A record takes at most a
-         * quarter of it, so a value below 20 MiB is raised to that: the engine writes records of up to 4 MiB.
+         * Sets how much of a file is memory-mapped at a time. Files are sparse and grow in steps of this size. A record
+         * is limited to a quarter of a block, and the engine writes records of up to 4 MiB, so a value below 20 MiB is
+         * raised to 20 MiB.
          *
-         * @param blockSize in bytes, 1 MiB or more.
+         * @param blockSize the size in bytes, at least 1 MiB; the default is 1 GiB.
          * @return this.
          */
         public Builder blockSize(final long blockSize) {
@@ -152,10 +131,10 @@ public final class JournalConfig {
         }
 
         /**
-         * Sets the free space of the disk below which nothing is appended: a full disk under a mapped file shows too
-         * late, after records that were acknowledged.
+         * Sets the free disk space below which nothing is appended. The floor is needed because a write to a mapped
+         * file reports a full disk too late, after records have been acknowledged.
          *
-         * @param freeSpaceFloor in bytes.
+         * @param freeSpaceFloor the space in bytes; the default is 64 MiB.
          * @return this.
          */
         public Builder freeSpaceFloor(final long freeSpaceFloor) {
@@ -164,10 +143,10 @@ public final class JournalConfig {
         }
 
         /**
-         * Sets who is told that the journal could be appended to, but for what a killed writer left being forced to the
-         * disk first, which takes as long as the disk takes; nobody unless set. For tests and rehearsals.
+         * Sets a test hook that runs when the journal has been opened, just before the records of a crashed writer are
+         * synced. By default there is none.
          *
-         * @param onOpen run on the thread that opens; what it throws fails the opening.
+         * @param onOpen runs on the opening thread; if it throws, opening fails.
          * @return this.
          */
         public Builder onOpen(final Runnable onOpen) {
@@ -176,9 +155,9 @@ public final class JournalConfig {
         }
 
         /**
-         * Sets who is told that a file was made and holds no record yet; nobody unless set. For tests and rehearsals.
+         * Sets a test hook that runs when a new file has been created and is still empty. By default there is none.
          *
-         * @param onRoll run on the writer's thread; what it throws fails the append.
+         * @param onRoll runs on the writer's thread; if it throws, the append fails.
          * @return this.
          */
         public Builder onRoll(final Runnable onRoll) {
@@ -187,11 +166,10 @@ public final class JournalConfig {
         }
 
         /**
-         * Sets which run of the machine this is, {@link BootId#read()} unless set: a journal whose writer ended without
-         * closing it in another run may have lost what was not forced, and its end is repaired. For tests of power
-         * cuts, which can't cut the machine's own.
+         * Overrides the operating system's boot id, so that a test can simulate a power loss. If a journal was left
+         * open during another boot, it may have lost unsynced data, and its end is repaired.
          *
-         * @param bootId a number of the run's own; 0 if it is not known, then nothing is repaired.
+         * @param bootId a number that identifies this boot, or 0 if it is unknown, which disables the repair.
          * @return this.
          */
         public Builder bootId(final long bootId) {
@@ -200,10 +178,10 @@ public final class JournalConfig {
         }
 
         /**
-         * Checks the settings and ends the building.
+         * Validates the settings and creates the configuration.
          *
-         * @return the settings.
-         * @throws EverbookException naming the setting that is wrong.
+         * @return the immutable configuration.
+         * @throws EverbookException if a setting is invalid; the message names it.
          */
         public JournalConfig conclude() {
             Objects.requireNonNull(directory, "directory");

@@ -6,21 +6,21 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * Copies the beginning of a journal. Stateless.
+ * Creates a truncated copy of a journal. This class is stateless.
  */
 public final class JournalCut {
     private JournalCut() {
     }
 
     /**
-     * Copies records, verified, into a new journal, and forces it to the disk.
+     * Verifies the records up to a sequence, copies them into a new journal, and syncs it.
      *
-     * @param from       directory of the journal, which is not changed.
-     * @param toSequence of the last record to copy; 0: none.
-     * @param out        directory of the new journal, absent or empty.
-     * @return the checksum of the last record copied, the same in both journals.
-     * @throws EverbookException if the journal doesn't hold all of sequences 1 to {@code toSequence}, or the directory
-     *                           isn't empty.
+     * @param from the directory of the source journal, which is not modified.
+     * @param toSequence the last sequence to copy, or 0 for none.
+     * @param out the directory of the new journal, which must be absent or empty.
+     * @return the checksum of the last record copied, which is the same in both journals.
+     * @throws EverbookException if the source lacks any sequence from 1 to {@code toSequence}, or the target directory
+     *     is not empty.
      */
     public static long copy(final Path from, final long toSequence, final Path out) {
         WholeCopy.requireEmpty(out);

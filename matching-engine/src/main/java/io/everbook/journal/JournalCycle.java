@@ -16,15 +16,14 @@ import java.util.stream.Stream;
 import static java.nio.file.StandardOpenOption.READ;
 
 /**
- * How much record time one file of a journal spans. The file that holds a record is a function of the record's time,
- * never of a clock.
+ * The period that one journal file covers. A record's own timestamp, and never the system clock, selects its file.
  */
 public enum JournalCycle {
-    /** One file an hour: for a sustained million records a second. */
+    /** One file per hour, which supports a sustained rate of a million records per second. */
     HOURLY(RollCycles.FAST_HOURLY, "-([01]\\d|2[0-3])F"),
-    /** One file a day, of at most 4.29 thousand million records. */
+    /** One file per day, with at most 4.29 billion records. */
     DAILY(RollCycles.FAST_DAILY, "F"),
-    /** One file a minute, of at most 67 million records: where little is kept beside an archive. */
+    /** One file per minute, with at most 67 million records. It suits a short local retention with an archive. */
     MINUTELY(LegacyRollCycles.MINUTELY, "-([01]\\d|2[0-3])[0-5]\\d");
 
     private static final int TABLE_HEADER = 1024;
@@ -37,21 +36,17 @@ public enum JournalCycle {
         names = Pattern.compile("\\d{4}(0[1-9]|1[0-2])(0[1-9]|[12]\\d|3[01])" + behindDate + "\\.cq4");
     }
 
-    /** The cycle whose journals have files of such a name; null: none has. */
+    /** Returns the cycle that uses this form of file name, or null. */
     static JournalCycle ofFile(final String name) {
         return Stream.of(values()).filter(cycle -> cycle.names(name)).findFirst().orElse(null);
     }
 
-    /** Whether a journal of this cycle has files of such a name. */
+    /** Returns whether this cycle uses this form of file name. */
     boolean names(final String file) {
         return names.matcher(file).matches();
     }
 
-    /**
-     * The cycle that a queue's table was made with, as its header says in words.
-     *
-     * @return null if it says nothing known.
-     */
+    /** {@return the cycle named in the header of a queue's metadata table, or null if it is unknown} */
     static JournalCycle ofTable(final Path table) {
         final ByteBuffer header = ByteBuffer.allocate(TABLE_HEADER);
         try (FileChannel channel = FileChannel.open(table, READ)) {

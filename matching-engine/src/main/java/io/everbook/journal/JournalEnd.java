@@ -3,10 +3,10 @@ package io.everbook.journal;
 import io.everbook.journal.JournalException.Finding;
 
 /**
- * How far a journal went when it was opened, so that one that can be read less far is not taken for a shorter one.
+ * The end of a journal when it was opened, so that unreadable records are not mistaken for a shorter journal.
  *
- * @param lastSequence that its index then told.
- * @param damage       why it cannot be told; null if it can.
+ * @param lastSequence the last sequence according to the index.
+ * @param damage the reason why the end could not be found, or null.
  */
 record JournalEnd(long lastSequence, JournalException damage) {
     /**

@@ -5,7 +5,7 @@ import io.everbook.api.EverbookException;
 import java.io.File;
 
 /**
- * A journal is not what its writer left: names the file, the offset in it, the sequence, and what is wrong there.
+ * Thrown when a journal is damaged. It identifies the file, the offset, the sequence and the fault.
  */
 public final class JournalException extends EverbookException {
     private static final long serialVersionUID = 1L;
@@ -34,62 +34,36 @@ public final class JournalException extends EverbookException {
         found = finding.found;
     }
 
-    /**
-     * What is wrong, and both what should be there and what is; the latter two null where words must do.
-     */
+    /** A fault's description with the expected and found values, which are null if there are none to compare. */
     record Finding(String what, String expected, String found) {
     }
 
-    /**
-     * The file that holds it.
-     *
-     * @return its path.
-     */
+    /** {@return the path of the damaged file} */
     public String file() {
         return file;
     }
 
-    /**
-     * Where in the file.
-     *
-     * @return offset of the record's first byte; -1 where it could not be told.
-     */
+    /** {@return the offset of the record's first byte in the file, or -1 if it is unknown} */
     public long offset() {
         return offset;
     }
 
-    /**
-     * The record concerned.
-     *
-     * @return the sequence that was expected there.
-     */
+    /** {@return the sequence that was expected at that position} */
     public long sequence() {
         return sequence;
     }
 
-    /**
-     * What is wrong, in words.
-     *
-     * @return without file, offset and sequence.
-     */
+    /** {@return a description of the fault, without file, offset and sequence} */
     public String what() {
         return what;
     }
 
-    /**
-     * What should be there.
-     *
-     * @return in words or digits; null where {@link #what()} says all.
-     */
+    /** {@return the expected value, or null if {@link #what()} is sufficient} */
     public String expected() {
         return expected;
     }
 
-    /**
-     * What is there instead.
-     *
-     * @return in words or digits; null where {@link #what()} says all.
-     */
+    /** {@return the value found, or null if {@link #what()} is sufficient} */
     public String found() {
         return found;
     }

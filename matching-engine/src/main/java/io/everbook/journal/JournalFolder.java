@@ -8,9 +8,8 @@ import java.nio.file.Path;
 import java.util.stream.Stream;
 
 /**
- * A journal's directory as its queue is to see it: without the files that only look like its own, such as a copy that
- * somebody made beside them. Chronicle Queue takes whatever ends in {@code .cq4} for its own, at every roll, and fails
- * at a name that it can't read as a time.
+ * A view of the journal directory that hides foreign files, such as a manual copy of a journal file. At every roll,
+ * Chronicle Queue lists all {@code .cq4} files and fails on a name that it cannot parse as a time.
  */
 final class JournalFolder extends File {
     private static final long serialVersionUID = 1L;

@@ -11,19 +11,22 @@ import java.util.List;
 import static java.nio.file.StandardOpenOption.READ;
 
 /**
- * Forces a journal's files to the disk beside its writer, through handles of its own, which covers whatever was
- * appended before the call. Acknowledges nothing: after a failure it is the writer's own force that counts. Stateless.
+ * Syncs (fsync) a journal's files through separate file handles, so any thread can do so while the writer runs. The
+ * sync covers everything appended before the call. It acknowledges no command: after a failure, only the writer's own
+ * sync is authoritative. This class is stateless.
+ *
+ * @hidden
  */
 public final class JournalForce {
     private JournalForce() {
     }
 
     /**
-     * Forces every file, and the directory. One that is on the disk already costs next to nothing.
+     * Syncs every file and the directory. A file without unsynced data costs almost nothing.
      *
-     * @param directory of the journal.
-     * @throws EverbookException    if one can't be opened.
-     * @throws UncheckedIOException if the disk failed, after which nothing is known of what was appended before.
+     * @param directory the journal directory.
+     * @throws EverbookException if a file cannot be opened.
+     * @throws UncheckedIOException if the disk failed; the durability of earlier records is then unknown.
      */
     public static void all(final Path directory) {
         final List<Path> files = QueueFiles.cycleFiles(directory);

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * Where each record of a journal lies: the first sequence of every file, and the last sequence of all.
+ * Locates records from the first sequence of each file and the journal's last sequence.
  */
 final class JournalIndex implements AutoCloseable {
     private static final int NONE = -1;

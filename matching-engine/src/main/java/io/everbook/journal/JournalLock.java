@@ -6,7 +6,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 
 /**
- * One writer a journal: a second is refused at once, and a killed one leaves nothing in the way.
+ * The lock that allows one writer per journal. A second writer fails immediately, and a crash leaves no stale lock.
  */
 final class JournalLock implements AutoCloseable {
     static final String FILE_NAME = "writer.lock";

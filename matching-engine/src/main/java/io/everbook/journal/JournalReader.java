@@ -16,12 +16,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * Reads a journal, record by record in the order of sequences, and verifies every record it returns: its lengths, its
- * sequence, and its checksum chained to the record before. What does not verify is never returned: a
- * {@link JournalException} names file, offset and sequence.
+ * Reads a journal in sequence order and verifies each record's lengths, sequence and chained checksum. A damaged record
+ * is never returned; a {@link JournalException} reports its file, offset and sequence instead.
  *
- * <p>Opens the files read-only and takes no lock, so that it may run beside the writer, in its process or another; it
- * sees what was appended up to each call. One thread at a time; allocates nothing from record to record of a file.
+ * <p>The reader opens the files read-only and takes no lock, so it can run while the journal is written, in any
+ * process. Each call sees all records appended so far. It is not thread-safe and does not allocate within a file.
  */
 public final class JournalReader implements io.everbook.api.JournalReader {
     private final Path directory;
@@ -54,9 +53,9 @@ public final class JournalReader implements io.everbook.api.JournalReader {
     /**
      * Opens a journal at its first record.
      *
-     * @param directory of the journal.
-     * @return the reader, to be closed.
-     * @throws JournalException  if the journal is damaged in a way that shows at once.
+     * @param directory the journal directory.
+     * @return the reader, which the caller must close.
+     * @throws JournalException if opening detects damage.
      * @throws EverbookException if there is no journal.
      */
     public static JournalReader open(final Path directory) {
@@ -83,19 +82,19 @@ public final class JournalReader implements io.everbook.api.JournalReader {
     }
 
     /**
-     * Opens a journal at its first record, even if it is damaged: what {@link #open(Path)} would refuse it for shows at
-     * the first record that is not there, or does not verify, and in {@link #requireBeginning}.
+     * Opens a possibly damaged journal at its first record. Damage that {@link #open(Path)} would report immediately is
+     * reported at the first missing or invalid record, or by {@link #requireBeginning}.
      *
-     * @param directory of the journal.
-     * @return the reader, to be closed.
-     * @throws EverbookException if there is no journal, or no record of it can be read.
+     * @param directory the journal directory.
+     * @return the reader, which the caller must close.
+     * @throws EverbookException if there is no journal, or none of its records can be read.
      */
     public static JournalReader openDamaged(final Path directory) {
         return open(directory, JournalCycle.DAILY, true);
     }
 
     /**
-     * Leaves out the checksums from now on, for a caller to whom another reader vouches for them.
+     * Disables checksum verification. Use it only if another reader verifies the same records.
      *
      * @return this.
      */
@@ -121,9 +120,9 @@ public final class JournalReader implements io.everbook.api.JournalReader {
     }
 
     /**
-     * Sees to it that the journal begins where its writer had it begin.
+     * Checks that the journal starts at the sequence that its writer recorded.
      *
-     * @throws JournalException if a file before its first was lost.
+     * @throws JournalException if a file is missing at the start.
      */
     public void requireBeginning() {
         JournalBegin.read(directory).requireNothingLost(directory, index.firstSequence());
@@ -134,9 +133,9 @@ public final class JournalReader implements io.everbook.api.JournalReader {
     }
 
     /**
-     * Whether the journal's end could not be found when it was opened, so that {@link #next} will throw there.
+     * Checks whether the journal's end could not be found on opening, in which case {@link #next} throws there.
      *
-     * @return false but after {@link #openDamaged}.
+     * @return whether the end is damaged, which is possible only after {@link #openDamaged}.
      */
     public boolean isEndDamaged() {
         return end.damage() != null;
@@ -162,21 +161,18 @@ public final class JournalReader implements io.everbook.api.JournalReader {
         return nextSequence;
     }
 
-    /**
-     * The checksum of the record before the one that {@link #next} returns next.
-     *
-     * @return 0 before the first record of all.
-     */
+    /** {@return the checksum of the record before the reader's position, or 0 before sequence 1} */
     public long chain() {
         return chain;
     }
 
     /**
-     * Moves so that {@link #next} returns a given record. The record is verified against the checksum that stands in
-     * the record before it, which is itself not verified then.
+     * Positions the reader so that {@link #next} returns a given record. That record is verified against the checksum
+     * stored in its predecessor, but the predecessor is not verified.
      *
-     * @param sequence from the first sequence to the last plus one.
-     * @throws RecordsRemovedException if it is below the first, since the journal's beginning was deleted.
+     * @param sequence a sequence from the journal's first to its last plus 1.
+     * @throws RecordsRemovedException if retention has deleted the record.
+     * @throws EverbookException if the sequence is otherwise out of range.
      */
     @Override
     public void seek(final long sequence) {
@@ -244,11 +240,11 @@ public final class JournalReader implements io.everbook.api.JournalReader {
     }
 
     /**
-     * Reads the next record.
+     * Reads and verifies the next record.
      *
-     * @param view to hold it, valid until the next call of this reader.
-     * @return false if there is none yet.
-     * @throws JournalException        if what is there does not verify; every later call throws it again, until a seek.
+     * @param view is wrapped around the record, and is valid until the next call of this reader.
+     * @return false if no further record exists yet.
+     * @throws JournalException if the record is damaged; every later call throws again, until a seek.
      * @throws RecordsRemovedException if the record was deleted before it was read.
      */
     public boolean next(final RecordView view) {
@@ -270,6 +266,7 @@ public final class JournalReader implements io.everbook.api.JournalReader {
      *
      * @param view is wrapped around the record.
      * @return whether there was a record.
+     * @hidden
      */
     @Internal
     public boolean nextWithoutChecksum(final RecordView view) {
@@ -326,30 +323,26 @@ public final class JournalReader implements io.everbook.api.JournalReader {
         return BitUtil.align(position + length, Integer.BYTES) + Integer.BYTES;
     }
 
-    /**
-     * Where the record last returned lies.
-     *
-     * @return file and offset, in words.
-     */
+    /** {@return the file and offset of the last returned record, as text for messages} */
     public String place() {
         return "journal file " + index.currentFile(tailer) + ", offset " + position;
     }
 
     /**
-     * Names the record last returned, for a caller who finds fault with what it says.
+     * Creates an exception for a fault that the caller found in the last returned record.
      *
-     * @param what is wrong, in words.
-     * @return the exception, to be thrown.
+     * @param what a description of the fault.
+     * @return the exception, for the caller to throw.
      */
     public JournalException fault(final String what) {
         return new JournalException(index.currentFile(tailer), position, nextSequence - 1, what);
     }
 
     /**
-     * Names the record behind the one last returned, for a caller who finds that it cannot be had.
+     * Creates an exception for the record after the last returned one, if the caller could not read it.
      *
-     * @param what is wrong, in words.
-     * @return the exception, to be thrown.
+     * @param what a description of the fault.
+     * @return the exception, for the caller to throw.
      */
     public JournalException faultBehind(final String what) {
         return behind(new Finding(what, "sequence " + nextSequence, "nothing that can be read"), null);

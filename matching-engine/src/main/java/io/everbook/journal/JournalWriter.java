@@ -15,15 +15,16 @@ import java.nio.ByteOrder;
 import java.nio.file.Path;
 
 /**
- * Appends records to a journal, each laid out as {@link RecordLayout} draws it, in Chronicle Queue files.
+ * Appends records in the {@link RecordLayout} format to a journal of Chronicle Queue files.
  *
- * <p>One writer a directory, held to by a lock of the operating system: a second is refused at once, and one that was
- * killed leaves nothing in the way. The file that holds a record is a function of the record's time. A record is
- * either there whole or not at all: one torn by a kill is written over by the next, and what a power cut left of
- * records that were not forced is cut off behind the last whole one when the journal is opened again.
+ * <p>An operating system lock allows one writer per directory. A second writer fails immediately, and a crashed writer
+ * leaves no stale lock. A record's timestamp selects its file. Appends are atomic: a record that was torn by a process
+ * crash is overwritten by the next one, and after a power loss the journal is truncated after its last intact record
+ * when it is opened.
  *
- * <p>After anything has gone wrong in {@link #append} or {@link #force} the writer is dead: every later call throws,
- * so that nothing can be acknowledged behind a hole. One thread; allocates nothing but where a new file begins.
+ * <p>After a write or a sync has failed, every later call of {@link #append} or {@link #force} throws, so that no
+ * command can be acknowledged after a sequence gap. The writer is not thread-safe, except where a method says so, and
+ * allocates only when it starts a new file.
  */
 public final class JournalWriter implements AutoCloseable {
     private static final long SPACE_CHECK_INTERVAL = 4L << 20;
@@ -57,12 +58,12 @@ public final class JournalWriter implements AutoCloseable {
     }
 
     /**
-     * Opens a journal, or begins one, for appending behind its last record, which is found and verified.
+     * Opens or creates a journal, verifies its last record, and prepares to append after it.
      *
      * @param config the settings.
-     * @return the writer, to be closed.
-     * @throws JournalException  if the end of the journal is damaged.
-     * @throws EverbookException if it has a writer already, or the disk is short of space.
+     * @return the writer, which the caller must close.
+     * @throws JournalException if the end of the journal is damaged.
+     * @throws EverbookException if the journal already has a writer, or disk space is below the floor.
      */
     public static JournalWriter open(final JournalConfig config) {
         JvmFlags.require();
@@ -121,12 +122,11 @@ public final class JournalWriter implements AutoCloseable {
     }
 
     /**
-     * Has a journal without records begin with another than the first of all: those before are kept by others, and what
-     * they came to by a snapshot.
+     * Makes an empty journal start at a later sequence, for an engine that was restored from a snapshot.
      *
-     * @param sequence of the first record to be appended.
-     * @param before   checksum of the record before that.
-     * @throws EverbookException if there are records, or the disk failed.
+     * @param sequence the sequence of the first record that will be appended.
+     * @param before the checksum of the preceding record.
+     * @throws EverbookException if the journal is not empty, or the disk failed.
      */
     public void beginAt(final long sequence, final long before) {
         requireAlive();
@@ -152,41 +152,30 @@ public final class JournalWriter implements AutoCloseable {
         chain = last.checksum();
     }
 
-    /**
-     * The directory of the journal.
-     *
-     * @return the path.
-     */
+    /** {@return the journal directory} */
     public Path directory() {
         return config.directory();
     }
 
-    /**
-     * The sequence of the last record.
-     *
-     * @return 0 before the first.
-     */
+    /** {@return the sequence of the last record, or 0 if there is none} */
     public long lastSequence() {
         return lastSequence;
     }
 
-    /**
-     * The checksum of the last record, which stands for the whole journal up to it.
-     *
-     * @return 0 before the first.
-     */
+    /** {@return the chained checksum of the last record, which covers the whole journal, or 0 if there is none} */
     public long chain() {
         return chain;
     }
 
     /**
-     * Appends a record. When this returns, the record survives the death of the process.
+     * Appends a record. When this method returns, the record survives a crash of the process. Its sequence must be the
+     * last sequence plus 1, and its time must not be before that of the last record.
      *
-     * @param buffer holding the record without its checksum, and 8 spare bytes behind it, which are filled in; off the
-     *               heap, or it is copied.
-     * @param offset of the record's header; its sequence is the last plus one, its time not before the last one's.
-     * @param length in bytes, without the checksum.
-     * @throws EverbookException if it could not be appended; the writer is dead then.
+     * @param buffer holds the record, followed by 8 spare bytes into which the checksum is written. An on-heap buffer
+     *     costs an extra copy.
+     * @param offset the offset of the record header.
+     * @param length the length in bytes, without the checksum.
+     * @throws EverbookException if the record could not be appended. After a failed write, the writer is unusable.
      */
     public void append(final MutableDirectBuffer buffer, final int offset, final int length) {
         requireAlive();
@@ -251,10 +240,9 @@ public final class JournalWriter implements AutoCloseable {
     }
 
     /**
-     * Forces to the disk all that was appended: when this returns, it survives a power cut, as far as the disk keeps
-     * its promise.
+     * Syncs (fsync) all appended records. They then survive a power loss, provided that the disk honours fsync.
      *
-     * @throws EverbookException if the disk failed; the writer is dead then, and what it could not force is unknown.
+     * @throws EverbookException if the disk failed; the writer is then unusable, and it is unknown what was synced.
      */
     public void force() {
         requireAlive();
@@ -270,11 +258,11 @@ public final class JournalWriter implements AutoCloseable {
     }
 
     /**
-     * Notes that others forced the journal to the disk, as {@link JournalForce} does, up to a record at least: what is
-     * missing of that after a power cut was not torn by it, and is never given up. Any thread.
+     * Records that another thread has synced the journal up to a record. If records up to that one are missing after a
+     * power loss, recovery reports damage instead of truncating the journal. Any thread may call this method.
      *
-     * @param sequence of the record.
-     * @param chain    its checksum.
+     * @param sequence the record's sequence.
+     * @param chain the record's checksum.
      * @throws EverbookException if the disk failed.
      */
     public void forced(final long sequence, final long chain) {
@@ -288,19 +276,17 @@ public final class JournalWriter implements AutoCloseable {
     }
 
     /**
-     * Notes that others forced the journal to the disk up to a record, for a site, whose peers have what is missing: a
-     * power cut can't have torn that, and mending needn't look at it. Unlike {@link #forced} it isn't required to be
-     * there. Any thread.
+     * Records that another thread has synced the journal up to a record, so that repair after a power loss can skip
+     * that part. Unlike {@link #forced}, it does not make recovery require those records, because a site can fetch them
+     * from its peers. Any thread may call this method.
      *
-     * @param sequence of the record.
+     * @param sequence the record's sequence.
      */
     public void synced(final long sequence) {
         run.synced(sequence);
     }
 
-    /**
-     * Has on the disk what was found, which a killed writer may have left in memory.
-     */
+    /** Syncs the existing records, which a crashed writer may have left only in the page cache. */
     private void forceFound(final boolean isForced) {
         try {
             FileSyncer.forcePath(directory().resolve(QueueFiles.METADATA));
@@ -332,15 +318,14 @@ public final class JournalWriter implements AutoCloseable {
     }
 
     /**
-     * Deletes every file of which all records are below a sequence, but for what a registered reader has not processed
-     * yet and for the last file. The caller has made sure that a snapshot on the disk covers them. A reader that asks
-     * for one of those records is told so ({@link RecordsRemovedException}).
+     * Deletes the files whose records are all before a sequence. It keeps the last file, and files that a registered
+     * reader has not processed. The caller must ensure that a synced snapshot covers the deleted records. Reading a
+     * deleted record throws {@link RecordsRemovedException}.
      *
-     * <p>Takes as long as the file system takes to delete them, so that any thread may call it while the writer is
-     * open, one at a time.
+     * <p>Deletion can be slow, so any thread may call this method while the writer is open, but only one at a time.
      *
-     * @param sequence of the oldest record to be kept.
-     * @return how many files were deleted.
+     * @param sequence the sequence of the oldest record to keep.
+     * @return the number of files deleted.
      */
     public int deleteBelow(final long sequence) {
         requireAlive();
@@ -354,9 +339,9 @@ public final class JournalWriter implements AutoCloseable {
     }
 
     /**
-     * Forces what was appended, unless the writer is dead, closes the files and gives back the lock.
+     * Syncs the journal, unless the writer has failed, then closes the files and releases the lock.
      *
-     * @throws EverbookException if the disk failed; everything is closed all the same.
+     * @throws EverbookException if the disk failed, in which case everything is still closed.
      */
     @Override
     public void close() {

@@ -5,19 +5,19 @@ import io.everbook.api.EverbookException;
 import java.nio.file.Path;
 
 /**
- * Opens journals to be read, as {@link io.everbook.api.JournalReader}: for whoever wants no more of them than the api
- * has. A reader whose position is kept comes from {@link RegisteredReaders}.
+ * Opens journals for reading through the {@link io.everbook.api.JournalReader} interface. For a reader whose position
+ * is persistent, use {@link RegisteredReaders}. This class is stateless.
  */
 public final class Journals {
     private Journals() {
     }
 
     /**
-     * Opens a journal at the first record that is there. Its exchange may run, end or be started again meanwhile.
+     * Opens a journal at its oldest available record. The exchange may run, stop or restart while the reader is open.
      *
-     * @param directory of the journal: {@code journal} in that of an embedded exchange or a site.
-     * @return the reader, to be closed.
-     * @throws EverbookException if there is no journal, or it is damaged in a way that shows at once.
+     * @param directory the {@code journal} directory of an embedded exchange or a site.
+     * @return the reader, which the caller must close.
+     * @throws EverbookException if there is no journal, or opening detects damage.
      */
     public static io.everbook.api.JournalReader open(final Path directory) {
         return JournalReader.open(directory);

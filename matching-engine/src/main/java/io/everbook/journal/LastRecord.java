@@ -12,7 +12,7 @@ import org.agrona.BitUtil;
 import java.io.File;
 
 /**
- * Finds the last record of a journal's file, and sees to it that the file goes as far as its header tells.
+ * Finds the last record of a journal file, and checks that the file extends to the position in its header.
  */
 final class LastRecord {
     private final SingleChronicleQueue queue;

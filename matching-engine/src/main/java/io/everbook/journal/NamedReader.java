@@ -8,7 +8,7 @@ import org.agrona.CloseHelper;
 import java.nio.file.Path;
 
 /**
- * A reader and the file that keeps its position.
+ * A registered reader: a journal reader with a persistent position. It is not thread-safe.
  */
 final class NamedReader implements RegisteredReader {
     private final String name;

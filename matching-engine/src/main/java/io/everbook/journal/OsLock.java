@@ -12,12 +12,14 @@ import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.WRITE;
 
 /**
- * A lock that the operating system holds for the process, and gives back when the process ends, however it ends; so
- * that nothing waits for one which a killed process left, whatever process has its id now.
+ * An exclusive file lock that the operating system releases when the process ends. A crash therefore never leaves a
+ * stale lock, even if the process id is reused.
  *
- * <p>The system gives such a lock back as soon as the process closes any handle of the file, even one that was opened
- * only to find the lock held (POSIX, {@code fcntl}). So this process keeps the names of those it holds and never opens
- * them twice, and the file is for the lock alone. Any thread may close it.
+ * <p>POSIX ({@code fcntl}) releases the lock when the process closes any handle of the file, even one that was opened
+ * only to test the lock. This class therefore tracks the files that the process has locked and never opens one twice.
+ * The file must not be used for anything else. Any thread may close the lock.
+ *
+ * @hidden
  */
 public final class OsLock implements AutoCloseable {
     private static final Set<Path> HELD = ConcurrentHashMap.newKeySet();
@@ -31,11 +33,11 @@ public final class OsLock implements AutoCloseable {
     }
 
     /**
-     * Takes the lock if nobody holds it; doesn't wait.
+     * Tries to acquire the lock without waiting.
      *
-     * @param file made if it isn't there; its directory is.
-     * @return null if this process or another holds it.
-     * @throws IOException if the file system has no such locks, or the file can't be made.
+     * @param file the lock file, which is created if necessary; its directory must exist.
+     * @return the lock, or null if this process or another holds it.
+     * @throws IOException if the file system does not support locks, or the file cannot be created.
      */
     public static OsLock tryAcquire(final Path file) throws IOException {
         final Path name = file.toAbsolutePath().getParent().toRealPath().resolve(file.getFileName());

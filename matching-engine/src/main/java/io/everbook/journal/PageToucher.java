@@ -6,15 +6,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Has the kernel bring in the pages of a mapping ahead of whoever writes to it, on a thread of its own: a fault by
- * which the writer brings them in itself takes milliseconds now and then. Changes nothing that the pages hold. Where
- * the mapping is gone by then, or the kernel is older than Linux 5.14, nothing is done. For one thread, which never
- * waits.
+ * Prefaults the pages of a mapping ahead of the writer, on a background thread, because a page fault can stall the
+ * writer for milliseconds. It does not change the data, and does nothing if the mapping is gone or the kernel is older
+ * than Linux 5.14. One writer thread calls it and never blocks.
  *
- * <p>Whoever writes fast gets large pages, which a virtual machine brings in with the fewest faults. One of them
- * holds a processor for up to 20 ms where the host has to find the memory first, and so does the disk's read-ahead
- * where it is set to megabytes, though there is nothing to read: whoever writes slowly gets single pages, a few at a
- * time.
+ * <p>A fast writer gets huge pages, which cause the fewest faults in a virtual machine. However, one huge page can
+ * occupy a CPU for many milliseconds if the host must first allocate the memory, and so can a read-ahead of megabytes.
+ * A slow writer therefore gets a few normal pages at a time.
  */
 final class PageToucher implements AutoCloseable {
     private static final int NORMAL = 0;

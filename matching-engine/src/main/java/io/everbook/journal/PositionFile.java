@@ -19,17 +19,17 @@ import static java.nio.file.StandardOpenOption.READ;
 import static java.nio.file.StandardOpenOption.WRITE;
 
 /**
- * A reader's position, in a mapped file of two slots that are written in turn, so that a kill in mid-write leaves the
- * one before; all integers little endian:
+ * Stores a reader's position in a mapped file. Two slots are written alternately, so a crash during a write leaves the
+ * previous position. All integers are little-endian:
  * <pre>
  *   0         8          16        24       32         40        64
  *   +---------+----------+---------+--------+----------+---------+--------------------+
  *   | version | sequence | events  | chain  | checksum | unused  | the other slot     |
  *   +---------+----------+---------+--------+----------+---------+--------------------+
  * </pre>
- * The slot that holds is the one of the higher version among those whose checksum, the {@link Xxh64} of what stands
- * before it, is right. The chain is that of the record before {@code sequence}. While it is open for writing, a lock of
- * its name and {@value #LOCK_SUFFIX} is held.
+ * The current slot is the one with the higher version among those with a valid checksum, which is the {@link Xxh64} of
+ * the preceding fields. The chain is that of the record before {@code sequence}. A writer holds a lock on a file of the
+ * same name with the suffix {@value #LOCK_SUFFIX}.
  */
 final class PositionFile implements AutoCloseable {
     static final String LOCK_SUFFIX = ".lock";

@@ -8,13 +8,12 @@ import java.io.File;
 import java.io.IOException;
 
 /**
- * Has the file system give a growing file its blocks ahead of what is appended to it through a mapping, so that a disk
- * which is full shows here, as an exception, before a record is torn by it. What the file holds stays as it is, and so
- * does its length. Where the file system can't, nothing is done. One thread; allocates nothing.
+ * Preallocates disk blocks ahead of writes to a mapped file, so that a full disk causes an exception here and not a
+ * torn record. The file's content and length do not change. It does nothing on file systems without preallocation. It
+ * is used on the writer's thread and does not allocate heap memory.
  *
- * <p>The blocks are not written. To fill them with zeros here, and so to bring their pages in, was tried: the exchange
- * then took 1.3 M commands/s with its journal, without it 3.0 M, since the kernel brings pages in by itself in larger
- * pieces ({@link PageToucher}).
+ * <p>The blocks are deliberately not filled with zeros, because the kernel faults pages in faster by itself, in larger
+ * units ({@link PageToucher}).
  */
 final class PreparedSpace implements AutoCloseable {
     static final int PAGE = 4096;

@@ -18,8 +18,8 @@ import java.io.UncheckedIOException;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Appends to a Chronicle Queue without allocating; the file is chosen by the record's own time. A file is made, and
- * given its first blocks, before its first record is appended.
+ * Appends to a Chronicle Queue on the writer's thread, without allocating. The record's timestamp selects the file. A
+ * new file is created and preallocated before its first record is appended.
  */
 final class QueueAppender implements RecordAppender {
     private static final System.Logger LOGGER = System.getLogger(QueueAppender.class.getName());

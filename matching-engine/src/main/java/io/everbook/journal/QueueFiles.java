@@ -24,8 +24,8 @@ import java.util.stream.Stream;
 import static java.nio.file.StandardCopyOption.REPLACE_EXISTING;
 
 /**
- * How the files of a journal are opened as a Chronicle Queue: with the index that makes a seek by sequence short, the
- * time that the records give, and no lock left by a dead process.
+ * Opens a journal's files as a Chronicle Queue, with an index for fast seeks and with record time as its clock. It
+ * clears any queue lock that a crashed process left.
  */
 final class QueueFiles {
     static final String SUFFIX = SingleChronicleQueue.SUFFIX;

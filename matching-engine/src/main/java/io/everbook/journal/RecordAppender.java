@@ -3,7 +3,7 @@ package io.everbook.journal;
 import java.io.File;
 
 /**
- * Where a {@link JournalWriter} puts the bytes of its records.
+ * The storage to which a {@link JournalWriter} appends encoded records.
  */
 interface RecordAppender extends AutoCloseable {
     /**

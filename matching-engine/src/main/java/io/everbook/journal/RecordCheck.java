@@ -4,8 +4,7 @@ import io.everbook.api.Xxh64;
 import io.everbook.journal.JournalException.Finding;
 
 /**
- * Holds a record against what its place in the journal demands: its lengths, its sequence, and its checksum chained to
- * the record before.
+ * Validates a record's lengths, sequence and chained checksum.
  */
 final class RecordCheck {
     private RecordCheck() {

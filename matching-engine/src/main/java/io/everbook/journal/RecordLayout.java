@@ -6,7 +6,7 @@ import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 
 /**
- * How the bytes of a record lie; all integers little endian:
+ * The binary layout of a journal record. All integers are little-endian:
  * <pre>
  *   0                64                  64 + padded               64 + padded + eventsLength
  *   +----------------+-------------------+-------------------------+----------------+
@@ -14,16 +14,16 @@ import org.agrona.MutableDirectBuffer;
  *   | of the schema  | up to 8           |                         |                |
  *   +----------------+-------------------+-------------------------+----------------+
  * </pre>
- * The header's {@code commandLength} is without the zeros. The checksum is the {@link io.everbook.api.Xxh64} of all
- * bytes before it, with the checksum of the record before as its seed, and 0 as the first record's: so that one
- * checksum stands for the whole journal up to it. Stateless; any thread.
+ * The header's {@code commandLength} excludes the padding. The checksum is the XXH64 of all preceding bytes of the
+ * record, seeded with the previous record's checksum, or with 0 for the first record. Each checksum therefore covers
+ * the whole journal up to its record. This class is stateless.
  */
 public final class RecordLayout {
     /** The length of the header, in bytes. */
     public static final int HEADER_LENGTH = RecordHeaderDecoder.ENCODED_LENGTH;
     /** The length of the checksum, in bytes. */
     public static final int CHECKSUM_LENGTH = Long.BYTES;
-    /** No command in a record is longer, in bytes. */
+    /** The maximum length of the command in a record, in bytes. */
     public static final int MAX_COMMAND_LENGTH = 1032;
     static final int LENGTH_MIN = HEADER_LENGTH + CHECKSUM_LENGTH;
 
@@ -31,34 +31,34 @@ public final class RecordLayout {
     }
 
     /**
-     * The room that a command takes in a record.
+     * Returns the space that a command occupies in a record.
      *
-     * @param commandLength in bytes.
-     * @return in bytes, a multiple of 8.
+     * @param commandLength the command's length in bytes.
+     * @return the length rounded up to a multiple of 8.
      */
     public static int paddedLength(final int commandLength) {
         return BitUtil.align(commandLength, Long.BYTES);
     }
 
     /**
-     * The length of a record without its checksum.
+     * Returns the length of a record without its checksum.
      *
-     * @param commandLength in bytes, not padded.
-     * @param eventsLength  in bytes.
-     * @return in bytes.
+     * @param commandLength the command's length in bytes, without padding.
+     * @param eventsLength the total length of the events in bytes.
+     * @return the length in bytes.
      */
     public static int length(final int commandLength, final int eventsLength) {
         return HEADER_LENGTH + paddedLength(commandLength) + eventsLength;
     }
 
     /**
-     * Writes a command behind a record's header, with the zeros that follow it.
+     * Writes a command and its zero padding after a record header.
      *
-     * @param record        to write into.
-     * @param offset        of the record's header.
-     * @param command       holding the command.
-     * @param commandOffset of its first byte.
-     * @param commandLength in bytes.
+     * @param record the buffer to write into.
+     * @param offset the offset of the record header.
+     * @param command the buffer that holds the command.
+     * @param commandOffset the offset of the command's first byte.
+     * @param commandLength the command's length in bytes.
      */
     public static void putCommand(
         final MutableDirectBuffer record,

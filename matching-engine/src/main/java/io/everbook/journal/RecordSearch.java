@@ -7,8 +7,8 @@ import net.openhft.chronicle.queue.ExcerptTailer;
 import net.openhft.chronicle.wire.DocumentContext;
 
 /**
- * Finds records by what rises along a journal, by halves: each step a seek. What it reads on its way is not verified;
- * the record it finds is, by whoever reads it.
+ * Finds a record by binary search on a field that increases along the journal. The probed records are not verified; the
+ * result is verified when it is read.
  */
 final class RecordSearch {
     private static final int TIME = RecordHeaderDecoder.timeNsEncodingOffset();

@@ -3,7 +3,11 @@ package io.everbook.journal;
 import io.everbook.api.EverbookException;
 import io.everbook.api.internal.Internal;
 
-/** A record does not fit the journal's blocks. Only logic versions before 7 can produce such a record. */
+/**
+ * A record does not fit the journal's blocks. Only logic versions before 7 can produce such a record.
+ *
+ * @hidden
+ */
 @Internal
 public final class RecordTooLargeException extends EverbookException {
     private static final long serialVersionUID = 1;

@@ -8,16 +8,14 @@ import org.agrona.concurrent.UnsafeBuffer;
 import java.nio.ByteOrder;
 
 /**
- * A record as read, verified, where it lies: a flyweight that {@link JournalReader#next} moves from record to record.
- * Its bytes are valid until the reader moves or closes. Not thread safe.
+ * A zero-copy flyweight over a journal record, which {@link JournalReader#next} moves from record to record. Its bytes
+ * are valid until the reader moves or closes. It is not thread-safe.
  */
 public final class RecordView implements JournalRecord {
     private final UnsafeBuffer buffer = new UnsafeBuffer(0, 0);
     private final RecordHeaderDecoder header = new RecordHeaderDecoder();
 
-    /**
-     * Creates a view of nothing.
-     */
+    /** Creates a view that does not wrap a record yet. */
     public RecordView() {
     }
 
@@ -27,11 +25,11 @@ public final class RecordView implements JournalRecord {
     }
 
     /**
-     * Moves it to a copy of a record.
+     * Wraps a copy of a record.
      *
-     * @param copy   that holds the record.
-     * @param offset of its first byte.
-     * @param length in bytes.
+     * @param copy the buffer that holds the record.
+     * @param offset the offset of the record's first byte.
+     * @param length the record's length in bytes.
      */
     public void wrap(final DirectBuffer copy, final int offset, final int length) {
         buffer.wrap(copy, offset, length);

@@ -5,8 +5,8 @@ import io.everbook.api.EverbookException;
 import java.util.function.Consumer;
 
 /**
- * Counts the records of the file that is written. A file takes as many as its index has numbers for: beyond them
- * Chronicle Queue would begin again at the first, and readers would find other records than they ask for.
+ * Limits the number of records in the current file to the capacity of its index. Beyond that, Chronicle Queue's
+ * numbering would wrap around, and seeks would return the wrong records.
  */
 final class RecordsOfFile {
     private final long most;

@@ -5,7 +5,7 @@ import io.everbook.api.EverbookException;
 import java.nio.file.Path;
 
 /**
- * A reader asks for records that were deleted because a snapshot covers them: it says where the journal begins now.
+ * Thrown when a reader requests a record that retention has deleted. It reports where the journal now starts.
  */
 public final class RecordsRemovedException extends EverbookException {
     private static final long serialVersionUID = 1L;
@@ -21,20 +21,12 @@ public final class RecordsRemovedException extends EverbookException {
         this.firstSequence = firstSequence;
     }
 
-    /**
-     * What was asked for.
-     *
-     * @return the sequence.
-     */
+    /** {@return the requested sequence} */
     public long sequence() {
         return sequence;
     }
 
-    /**
-     * The oldest record that is there.
-     *
-     * @return its sequence.
-     */
+    /** {@return the sequence of the oldest record that is still available} */
     public long firstSequence() {
         return firstSequence;
     }

@@ -12,11 +12,11 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The readers of a journal that keep their position by name, in files of the journal's directory {@value #DIRECTORY}.
- * Stateless; any thread.
+ * Manages named journal readers whose positions are persistent. Retention keeps all records that such a reader has not
+ * processed. Positions are stored in the journal's subdirectory {@value #DIRECTORY}. Any thread may call these methods.
  */
 public final class RegisteredReaders {
-    /** The directory, within the journal's, that holds a file for each name. */
+    /** The subdirectory of the journal that holds one position file per reader. */
     public static final String DIRECTORY = "readers";
 
     private static final String SUFFIX = ".position";
@@ -26,24 +26,24 @@ public final class RegisteredReaders {
     }
 
     /**
-     * Where a registered reader has got to.
+     * The committed position of a registered reader.
      *
-     * @param name     of the reader.
-     * @param sequence below which all records are processed.
-     * @param events   of that record that are processed.
+     * @param name the reader's name.
+     * @param sequence the first record that is not completely processed.
+     * @param events the number of processed events of that record.
      */
     public record Position(String name, long sequence, int events) {
     }
 
     /**
-     * Opens a reader at its position, or registers it.
+     * Opens a reader at its committed position, and registers the name if it is new.
      *
-     * @param journal directory of the journal.
-     * @param name    of the reader: letters, digits, dots, dashes, underscores, 64 at most.
-     * @param start   where it begins if the name is new: a sequence; at or below 0 for the journal's first.
-     * @return the reader, to be closed.
-     * @throws EverbookException if the name is open elsewhere, or the journal doesn't hold the position, or not the
-     *                           record that was before it.
+     * @param journal the journal directory.
+     * @param name the reader's name: at most 64 letters, digits, dots, dashes and underscores.
+     * @param start the first sequence for a new name; 0 or less selects the journal's first record.
+     * @return the reader, which the caller must close.
+     * @throws EverbookException if the name is already open, the journal does not hold the position, or the record
+     *     before the position has changed.
      */
     public static RegisteredReader open(final Path journal, final String name, final long start) {
         final JournalReader reader = JournalReader.open(journal);
@@ -58,13 +58,13 @@ public final class RegisteredReaders {
     }
 
     /**
-     * Opens a reader that knows by itself where to go on, so that its position only says what is to be kept for it:
-     * where the journal doesn't hold that position any more, the name is registered again at the journal's first.
+     * Opens a reader for an application that tracks its own progress and uses the position only to hold back retention.
+     * If the journal no longer holds the position, it is reset to the journal's first record.
      *
-     * @param journal directory of the journal.
-     * @param name    of the reader: letters, digits, dots, dashes, underscores, 64 at most.
-     * @return the reader, to be closed.
-     * @throws EverbookException if the name is open elsewhere, or there is no journal that can be read.
+     * @param journal the journal directory.
+     * @param name the reader's name: at most 64 letters, digits, dots, dashes and underscores.
+     * @return the reader, which the caller must close.
+     * @throws EverbookException if the name is already open, or the journal cannot be read.
      */
     public static RegisteredReader openKeeping(final Path journal, final String name) {
         try {
@@ -80,10 +80,10 @@ public final class RegisteredReaders {
     }
 
     /**
-     * Every registered reader of a journal, open or not.
+     * Lists the positions of all registered readers, whether they are open or not.
      *
-     * @param journal directory of the journal.
-     * @return in the order of names; those without a position yet are not among them.
+     * @param journal the journal directory.
+     * @return the positions sorted by name, without readers that have no position yet.
      */
     public static List<Position> positions(final Path journal) {
         final Path directory = journal.resolve(DIRECTORY);
@@ -98,12 +98,12 @@ public final class RegisteredReaders {
     }
 
     /**
-     * Forgets a reader and its position, so that nothing is kept for it any more.
+     * Unregisters a reader, so that retention no longer keeps records for it.
      *
-     * @param journal directory of the journal.
-     * @param name    of the reader.
-     * @return whether there was one.
-     * @throws EverbookException if it is open.
+     * @param journal the journal directory.
+     * @param name the reader's name.
+     * @return whether the reader was registered.
+     * @throws EverbookException if the reader is open.
      */
     public static boolean remove(final Path journal, final String name) {
         final Path file = file(journal, name);

@@ -6,8 +6,8 @@ import org.agrona.DirectBuffer;
 import java.util.Arrays;
 
 /**
- * Reads a session's numbered events back from a journal, following the link that each carries to the record of the one
- * before it, so that the cost depends on what is asked for and not on the journal's length. Not thread safe.
+ * Reads one session's numbered events from a journal. Each event links to the record of the session's previous event,
+ * so the cost depends on the number of events requested and not on the journal's length. This class is not thread-safe.
  */
 public final class SessionEventReader {
     private final JournalReader reader;
@@ -16,38 +16,36 @@ public final class SessionEventReader {
     private long[] sequences = new long[64];
 
     /**
-     * Creates it over a reader, which it moves.
+     * Creates an event reader.
      *
-     * @param reader of the journal, still the caller's to close.
+     * @param reader the journal reader, which is repositioned and which the caller must close.
      */
     public SessionEventReader(final JournalReader reader) {
         this.reader = reader;
     }
 
-    /**
-     * Takes events, each with its message header, valid during the call.
-     */
+    /** Receives encoded events on the reading thread. */
     @FunctionalInterface
     public interface Sink {
         /**
-         * Takes one event.
+         * Receives one event.
          *
-         * @param buffer holding it.
-         * @param offset of its message header.
-         * @param length of message header and block together, in bytes.
+         * @param buffer the buffer that holds the message, which is valid only during the call.
+         * @param offset the offset of the message header.
+         * @param length the message length in bytes, including the header.
          */
         void event(DirectBuffer buffer, int offset, int length);
     }
 
     /**
-     * Reads the events of a session in the order of their numbers.
+     * Reads a session's events in event number order.
      *
-     * @param session    whose events.
-     * @param fromEvent  the first event number wanted, from 1.
-     * @param toSequence of the record that holds the last events wanted, which are all of that record's; 0: none.
-     * @param sink       takes the events.
-     * @return the number of the last event given to the sink, {@code fromEvent - 1} if there was none.
-     * @throws JournalException if a link leads to a record without an event of the session, or a record is damaged.
+     * @param session the session id.
+     * @param fromEvent the first event number to read, at least 1.
+     * @param toSequence the last record to include, which must hold an event of the session; 0 reads nothing.
+     * @param sink receives the events.
+     * @return the number of the last event delivered, or {@code fromEvent - 1} if there was none.
+     * @throws JournalException if a link points to a record without an event of the session, or a record is damaged.
      */
     public long read(final int session, final long fromEvent, final long toSequence, final Sink sink) {
         int depth = 0;

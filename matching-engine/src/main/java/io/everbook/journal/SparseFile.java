@@ -6,8 +6,8 @@ import net.openhft.posix.PosixAPI;
 import java.nio.file.Path;
 
 /**
- * Tells where a file has data. A queue's files are much longer than what was written to them, and to read their holes
- * takes longer than their records. Where the file system can't tell, all of it counts as data.
+ * Finds the regions of a sparse file that hold data. Queue files are mostly unallocated, and reading those parts would
+ * take longer than reading the records. Without file system support, the whole file counts as data.
  */
 final class SparseFile implements AutoCloseable {
     static final long NONE = -1;

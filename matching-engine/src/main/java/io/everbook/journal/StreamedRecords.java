@@ -9,8 +9,10 @@ import org.agrona.ExpandableDirectByteBuffer;
 import java.nio.ByteOrder;
 
 /**
- * Puts records together that come from elsewhere in pieces, back to back with their checksums, and appends those whose
- * checksum follows from the journal's. One thread.
+ * Reassembles records from a byte stream, verifies that they continue the journal's checksum chain, and appends them.
+ * It is used on the journal writer's thread.
+ *
+ * @hidden
  */
 public final class StreamedRecords {
     private final ExpandableDirectByteBuffer pending = new ExpandableDirectByteBuffer(1 << 16);
@@ -20,10 +22,10 @@ public final class StreamedRecords {
     private int limit;
 
     /**
-     * Begins behind the journal's last record.
+     * Creates an assembler that continues after the journal's last record.
      *
-     * @param journal to append to.
-     * @param source  where they come from, for messages.
+     * @param journal the journal to append to.
+     * @param source the name of the stream's origin, for error messages.
      */
     public StreamedRecords(final JournalWriter journal, final String source) {
         this.journal = journal;
@@ -31,12 +33,12 @@ public final class StreamedRecords {
     }
 
     /**
-     * Takes the next bytes.
+     * Consumes the next bytes of the stream, which need not be aligned with record boundaries.
      *
-     * @param buffer that holds them.
-     * @param offset of the first.
-     * @param length in bytes, however they lie in records.
-     * @throws EverbookException if a record doesn't follow on the one before.
+     * @param buffer the buffer that holds the bytes.
+     * @param offset the offset of the first byte.
+     * @param length the number of bytes.
+     * @throws EverbookException if a record does not continue the checksum chain.
      */
     public void onPart(final DirectBuffer buffer, final int offset, final int length) {
         pending.putBytes(limit, buffer, offset, length);

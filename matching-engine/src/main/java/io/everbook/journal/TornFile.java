@@ -10,9 +10,9 @@ import java.nio.file.Path;
 import org.agrona.collections.LongArrayList;
 
 /**
- * The file of a journal in which a power cut began to tear: up to a record that is known to have been on the disk it
- * is whole, so only what follows is read, and 256 MB of what comes before, and what isn't whole any more is cut off
- * where it lies. That takes as long as the torn end is, not the file.
+ * Repairs, in place, the first journal file that a power loss may have torn. The file is intact up to the last synced
+ * record, so only the data after that record and the 256 MB before it are read, and the damaged end is cut off. The
+ * time therefore depends on the unsynced data and not on the file's size.
  */
 final class TornFile {
     private static final long LOOKED_THROUGH = 256L << 20;

@@ -17,13 +17,13 @@ import static java.nio.file.StandardCopyOption.ATOMIC_MOVE;
 import static java.nio.file.StandardOpenOption.WRITE;
 
 /**
- * Mends a journal's end after a power cut. Of what was not forced the disk may hold any part: pages of records, of the
- * files' indexes and headers, in no order. So the file that holds the last forced record is cut behind what follows on
- * it ({@link TornFile}), and every later one is written anew from its records alone, as far as they follow on each
- * other; the first that doesn't ends the journal. What was lost by that stays beside the file, named {@value #SUFFIX}.
+ * Repairs the end of a journal after a power loss. The disk may hold any subset of the unsynced pages of records,
+ * indexes and headers. The file with the last synced record is truncated after its last valid record
+ * ({@link TornFile}). Later files are rewritten from their records, and the first record that breaks the chain ends the
+ * journal. Discarded data is kept in a file with the suffix {@value #SUFFIX}.
  *
- * <p>What had been forced must be there: if it isn't, the disk broke its promise or was damaged, and the journal is
- * refused. A kill in the middle leaves it to be done again.
+ * <p>If synced records are missing, the disk has lost or damaged them, and the journal is not opened. An interrupted
+ * repair is repeated at the next start.
  */
 final class TornTail {
     static final String SUFFIX = ".torn";

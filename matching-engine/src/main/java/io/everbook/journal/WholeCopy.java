@@ -16,9 +16,11 @@ import java.util.function.LongConsumer;
 import java.util.stream.Stream;
 
 /**
- * Copies a journal, record by record, into a new one that holds nothing else: small, and whole at one sequence even
- * while the journal is written. What can't be read of it is taken from the journals of other sites, which hold the same
- * records: each is appended only if its checksum follows from the one before. Not thread safe.
+ * Copies a journal record by record. The copy is compact, and is consistent even if the source is being written.
+ * Unreadable records are taken from other sites' journals, provided that they continue the checksum chain. This class
+ * is not thread-safe.
+ *
+ * @hidden
  */
 public final class WholeCopy implements AutoCloseable {
     private static final int PROGRESS_EVERY = 1 << 14;
@@ -32,10 +34,10 @@ public final class WholeCopy implements AutoCloseable {
     private JournalWriter writer;
 
     /**
-     * Opens what is to be copied.
+     * Opens the source journals.
      *
-     * @param journal directory of the journal; it is not changed.
-     * @param others  of journals that hold the same records, asked in this order for what can't be read.
+     * @param journal the directory of the journal to copy, which is not modified.
+     * @param others the directories of replicas, which are tried in this order for unreadable records.
      */
     public WholeCopy(final Path journal, final List<Path> others) {
         sources = new ArrayList<>(List.of(journal));
@@ -49,18 +51,18 @@ public final class WholeCopy implements AutoCloseable {
     }
 
     /**
-     * Copies the records from the first there is to the newest of now.
+     * Copies all records that the source currently holds.
      *
-     * @param out      directory of the new journal, absent or empty.
-     * @param progress told the sequence reached, now and then.
-     * @return which stretches came from where, in words.
-     * @throws JournalException if a record can be read nowhere.
+     * @param out the directory of the new journal, which must be absent or empty.
+     * @param progress is called periodically with the sequence reached.
+     * @return a description of each range of sequences and its source.
+     * @throws JournalException if a record is unreadable in all journals.
      */
     public List<String> run(final Path out, final LongConsumer progress) {
         return run(out, lastSequence(), progress);
     }
 
-    /** Up to a record that there is. */
+    /** Copies the records up to a sequence, which must exist. */
     List<String> run(final Path out, final long last, final LongConsumer progress) {
         requireEmpty(out);
         try (JournalWriter opened = JournalWriter.open(JournalConfig.builder().directory(out)
@@ -90,11 +92,7 @@ public final class WholeCopy implements AutoCloseable {
         }
     }
 
-    /**
-     * The newest record of now; of a journal whose end can't be found the others tell.
-     *
-     * @return its sequence.
-     */
+    /** {@return the source's current last sequence, which comes from the replicas if the source's end is damaged} */
     public long lastSequence() {
         return readers.stream().filter(reader -> !reader.isEndDamaged()).mapToLong(JournalReader::lastSequence).max()
             .orElseThrow(() -> new EverbookException("cannot find the end of any of the journals: " + sources));
@@ -137,7 +135,7 @@ public final class WholeCopy implements AutoCloseable {
         }
     }
 
-    /** What one journal lacks, another may have; the first reason is told if none does. */
+    /** Attempts a read. The first failure is kept, and is thrown if no other journal has the record. */
     private boolean canRead(final BooleanSupplier reading) {
         try {
             return reading.getAsBoolean();

@@ -10,9 +10,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * What a writer leaves for the next: whether it closed the journal, in which run of the machine it wrote, and what it
- * had forced to the disk at least. So that an end torn by a power cut, which is cut off, is told from damage, which is
- * refused.
+ * The status that a writer leaves for its successor: whether it closed the journal, its boot id, and how far it had
+ * synced. Recovery uses it to distinguish an end torn by a power loss, which is repaired, from damage, which is an
+ * error.
  */
 final class WriterRun implements AutoCloseable {
     static final String FILE_NAME = "writer.boot";

@@ -3,7 +3,7 @@ package io.everbook.outcome;
 import net.openhft.chronicle.values.Group;
 
 /**
- * A session's client order id, under which the id of its newest order of that name is found.
+ * The map key of a session and a client order id, which leads to the latest order with that id.
  */
 interface ClientKey {
     @Group(1)

@@ -7,15 +7,15 @@ import java.nio.MappedByteBuffer;
 import java.nio.file.Path;
 
 /**
- * The orders that are kept past their end, oldest end first: a ring in a mapped file, of which {@link StoreState} holds
- * head and tail. Integers of 64 bits, in the machine's byte order:
+ * The retained closed orders, oldest first, in a ring in a mapped file. {@link StoreState} holds its head and tail. All
+ * fields are 64-bit integers in native byte order:
  * <pre>
  *   0          8            16              24             32
  *   +----------+------------+---------------+--------------+-----------+
  *   | order id | ended, ns  | client id high| client id low| session   |   endedOrdersKept times
  *   +----------+------------+---------------+--------------+-----------+
  * </pre>
- * Not thread safe.
+ * It is used on the store's thread.
  */
 final class ClosedOrders implements AutoCloseable {
     private static final int ENTRY_LENGTH = 40;

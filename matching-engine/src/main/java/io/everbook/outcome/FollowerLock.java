@@ -6,7 +6,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 
 /**
- * One follower a store.
+ * The lock that allows one writer per outcome store.
  */
 final class FollowerLock {
     static final String FILE_NAME = "follower.lock";

@@ -16,8 +16,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The maps of a store from one beginning at the journal's first record to the next. Each generation has files of its
- * own, whose names carry its number, so that a broken one is never opened again and a reader tells the new one:
+ * The maps of a store between two rebuilds; this is unrelated to the generations of a cluster. The file names contain
+ * the generation number, so damaged files are never reopened and readers can detect a rebuild:
  * <pre>
  *   store.state   follower.lock   ended-GENERATION.ring
  *   outcomes-GENERATION.map   orders-GENERATION.map   client-ids-GENERATION.map

@@ -7,10 +7,9 @@ import io.everbook.journal.RegisteredReaders;
 import java.nio.file.Path;
 
 /**
- * What the store needs of a journal: its records from one on, as they come, by a registered reader, so that nothing is
- * removed that the store still has to apply. The position by name follows the store's own, and stays on the record last
- * applied, by which the store knows its journal again; where the two can't be brought together it is the store that is
- * made again. Not thread safe.
+ * Tails the journal on the store's thread through a registered reader, so that retention keeps unapplied records. The
+ * registered position follows the store's position and keeps the last applied record, by which the store recognises its
+ * journal. If the two cannot be reconciled, the store is rebuilt.
  */
 final class JournalTail implements AutoCloseable {
     private final RegisteredReader reader;

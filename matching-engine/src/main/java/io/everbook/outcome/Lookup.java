@@ -8,9 +8,9 @@ import net.openhft.chronicle.values.Values;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Looks something up in a store and encodes the answer into a buffer of its own. What was looked up while the store was
- * made again, or can't be had because another process was killed in the middle of an access, is answered LAGGING. Not
- * thread safe; allocates nothing.
+ * The base class of queries, which encode their response into their own buffer. The response is LAGGING if the store
+ * was rebuilt during the query, or a crashed process left a segment locked. It is not thread-safe and does not
+ * allocate.
  */
 abstract class Lookup {
     /** In place of a participant: one who may ask for everything. */

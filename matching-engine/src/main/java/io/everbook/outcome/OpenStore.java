@@ -11,8 +11,8 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 
 /**
- * A store at work: its lock, its state, the journal where it stands, and the maps of one generation, either those that
- * the run before left or new ones from the journal's first record on. Not thread safe.
+ * The resources of an open store: its lock, its state, its journal position and one generation of maps, which is either
+ * resumed or new. It is used on the store's thread.
  */
 final class OpenStore implements AutoCloseable {
     private final Deque<AutoCloseable> opened = new ArrayDeque<>();

@@ -16,7 +16,7 @@ import io.everbook.protocol.TimeInForce;
 import io.everbook.protocol.TradeBustedDecoder;
 
 /**
- * How events change an order's status. Stateless.
+ * Applies events to an order's stored status. This class is stateless.
  */
 final class OrderLifecycle {
     private static final byte NO_REASON = (byte) EndReason.NULL_VAL.value();

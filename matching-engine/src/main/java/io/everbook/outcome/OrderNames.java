@@ -5,8 +5,8 @@ import net.openhft.chronicle.core.values.LongValue;
 import net.openhft.chronicle.values.Values;
 
 /**
- * Keeps which order a session's client order id names: the newest that was given it. An order is found under its newest
- * name alone. Not thread safe.
+ * Maps a session's client order id to the latest order that had it. An order is found only by its current client order
+ * id. It is used on the store's thread.
  */
 final class OrderNames {
     private final StoreMap<ClientKey, LongValue> names;

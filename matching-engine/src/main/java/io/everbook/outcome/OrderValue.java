@@ -3,7 +3,7 @@ package io.everbook.outcome;
 import net.openhft.chronicle.values.Group;
 
 /**
- * An order's status, found under its exchange order id.
+ * An order's stored status, keyed by exchange order id.
  * <pre>
  *   key   order id int64
  *   value clientIdHigh | clientIdLow | price | quantity | executed | leaves | notionalHigh | notionalLow
@@ -11,8 +11,8 @@ import net.openhft.chronicle.values.Group;
  *         | session | instrument, int32 each
  *         | side | type | timeInForce | execInst | status | endReason | partial, uint8 each
  * </pre>
- * The notional is 128 bits wide, since a market order's fills may add up to more than 63. An order is partial if its
- * acceptance lies before the journal's first record: what only that would tell is not known.
+ * The notional has 128 bits, because the fills of a market order can exceed 63 bits. An entry is partial if the order
+ * was accepted before the journal's first record, so the fields of its acceptance are unknown.
  */
 interface OrderValue {
     @Group(1)

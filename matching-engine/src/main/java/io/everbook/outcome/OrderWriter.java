@@ -18,12 +18,9 @@ import net.openhft.chronicle.core.values.LongValue;
 import net.openhft.chronicle.values.Values;
 
 /**
- * Keeps the status of orders, and their names. An order that a record's command accepted or amended is written once,
- * when it ended, or another one's turn has come, or the record's end. An order that ended is forgotten when it has been
- * kept for long enough by engine time, or when as many as are kept have ended after it; so what is kept is a function
- * of the records.
- *
- * <p>Not thread safe.
+ * Stores order statuses and client order ids, on the store's thread. An order that the current record accepted or
+ * amended is cached and written once: when it closes, when another order replaces it in the cache, or when the record
+ * ends. Closed orders are evicted by engine time and by count, so the content depends only on the records.
  */
 final class OrderWriter {
     private static final short NO_SIDE = Side.NULL_VAL.value();

@@ -8,8 +8,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * The settings of an {@link OutcomeStore}: set fluently on a builder, concluded once, unchangeable from then on. A
- * store that was made under others of how much is kept is made again from the journal.
+ * The immutable settings of an {@link OutcomeStore}. Create them with {@link #builder()}. If the retention settings
+ * differ from those of an existing store, the store is rebuilt from the journal.
  */
 public final class OutcomeConfig {
     private static final int KEPT_MAX = 1 << 24;
@@ -20,29 +20,17 @@ public final class OutcomeConfig {
         this.settings = settings;
     }
 
-    /**
-     * Starts with every setting at its default; the directories have none.
-     *
-     * @return a new builder.
-     */
+    /** {@return a builder with default settings, on which both directories must still be set} */
     public static Builder builder() {
         return new Builder();
     }
 
-    /**
-     * The directory that holds the store and nothing else.
-     *
-     * @return the path.
-     */
+    /** {@return the directory of the store} */
     public Path directory() {
         return settings.directory;
     }
 
-    /**
-     * The directory of the journal that the store is made from.
-     *
-     * @return the path.
-     */
+    /** {@return the directory of the journal from which the store is built} */
     public Path journal() {
         return settings.journal;
     }
@@ -84,9 +72,7 @@ public final class OutcomeConfig {
         };
     }
 
-    /**
-     * Sets what an {@link OutcomeConfig} holds. Not thread safe.
-     */
+    /** Builds an {@link OutcomeConfig}. A builder is not thread-safe. */
     public static final class Builder implements Cloneable {
         private static final System.Logger LOGGER = System.getLogger(OutcomeStore.class.getName());
 
@@ -108,9 +94,9 @@ public final class OutcomeConfig {
         }
 
         /**
-         * Sets the directory of the store, which is made if it isn't there.
+         * Sets the directory of the store. This setting is required.
          *
-         * @param directory for the store and nothing else.
+         * @param directory a directory that is used for nothing else; it is created if necessary.
          * @return this.
          */
         public Builder directory(final Path directory) {
@@ -119,9 +105,9 @@ public final class OutcomeConfig {
         }
 
         /**
-         * Sets the directory of the journal to follow.
+         * Sets the journal to read. This setting is required.
          *
-         * @param journal the journal's.
+         * @param journal the journal directory.
          * @return this.
          */
         public Builder journal(final Path journal) {
@@ -130,10 +116,9 @@ public final class OutcomeConfig {
         }
 
         /**
-         * Sets the name by which the store is registered with the journal; "outcomes" unless set. One open store a
-         * name.
+         * Sets the name of the store's registered reader; the default is "outcomes". Each open store needs its own.
          *
-         * @param readerName letters, digits, dots, dashes and underscores, 64 at most.
+         * @param readerName at most 64 letters, digits, dots, dashes and underscores.
          * @return this.
          */
         public Builder readerName(final String readerName) {
@@ -142,10 +127,10 @@ public final class OutcomeConfig {
         }
 
         /**
-         * Sets how many outcomes of each session are kept, its newest; 65,536 unless set. A repeat that is older than
-         * the session's window can be resolved as far back as this reaches.
+         * Sets how many recent outcomes are kept per session. A retried command that is older than the session's window
+         * can still be resolved within this range.
          *
-         * @param outcomesPerSession a power of two.
+         * @param outcomesPerSession a power of two; the default is 65,536.
          * @return this.
          */
         public Builder outcomesPerSession(final int outcomesPerSession) {
@@ -154,9 +139,9 @@ public final class OutcomeConfig {
         }
 
         /**
-         * Sets how many trades of each instrument are kept, its newest; 65,536 unless set.
+         * Sets how many recent trades are kept per instrument.
          *
-         * @param tradesPerInstrument a power of two.
+         * @param tradesPerInstrument a power of two; the default is 65,536.
          * @return this.
          */
         public Builder tradesPerInstrument(final int tradesPerInstrument) {
@@ -165,9 +150,9 @@ public final class OutcomeConfig {
         }
 
         /**
-         * Sets how many orders are kept past their end, those that ended last; 262,144 unless set.
+         * Sets how many of the most recently closed orders are kept.
          *
-         * @param endedOrdersKept from 1 to 16,777,216.
+         * @param endedOrdersKept from 1 to 16,777,216; the default is 262,144.
          * @return this.
          */
         public Builder endedOrdersKept(final int endedOrdersKept) {
@@ -176,10 +161,9 @@ public final class OutcomeConfig {
         }
 
         /**
-         * Sets how long an order is kept past its end, by engine time, unless as many as are kept have ended since; a
-         * day unless set.
+         * Sets how long a closed order is kept, unless the limit of {@link #endedOrdersKept} evicts it earlier.
          *
-         * @param endedOrdersKeptNs in nanoseconds.
+         * @param endedOrdersKeptNs the engine time in nanoseconds; the default is one day.
          * @return this.
          */
         public Builder endedOrdersKeptNs(final long endedOrdersKeptNs) {
@@ -188,10 +172,9 @@ public final class OutcomeConfig {
         }
 
         /**
-         * Sets after how many records the store copies itself, so that no more are applied again after a power cut;
-         * 10,000,000 unless set.
+         * Sets the number of records between the store's synced copies, which bounds the replay after a power loss.
          *
-         * @param recordsAgain above 0.
+         * @param recordsAgain at least 1; the default is 10,000,000.
          * @return this.
          */
         public Builder recordsAgain(final long recordsAgain) {
@@ -200,11 +183,12 @@ public final class OutcomeConfig {
         }
 
         /**
-         * Sets how many outcomes the store is made for: sessions times the outcomes kept of each, or fewer if most
-         * sessions send little. Disk space is taken for them at once. At about twice as many the store is full, and is
-         * made again from the journal for more; so with orders, trades and sessions.
+         * Sets the number of outcomes for which the store is sized: the sessions times the outcomes kept per session,
+         * or less if most sessions send little. Disk space is allocated immediately. At about twice this number the
+         * store is full, and is rebuilt from the journal with a larger size. The same applies to orders, trades and
+         * sessions.
          *
-         * @param expectedOutcomes 262,144 unless set.
+         * @param expectedOutcomes the number of outcomes; the default is 262,144.
          * @return this.
          */
         public Builder expectedOutcomes(final long expectedOutcomes) {
@@ -213,9 +197,9 @@ public final class OutcomeConfig {
         }
 
         /**
-         * Sets how many orders the store is made for, live ones and those kept past their end together.
+         * Sets the number of orders for which the store is sized.
          *
-         * @param expectedOrders 262,144 unless set.
+         * @param expectedOrders the number of live and retained closed orders; the default is 262,144.
          * @return this.
          */
         public Builder expectedOrders(final long expectedOrders) {
@@ -224,9 +208,9 @@ public final class OutcomeConfig {
         }
 
         /**
-         * Sets how many trades the store is made for.
+         * Sets the number of trades for which the store is sized.
          *
-         * @param expectedTrades 262,144 unless set.
+         * @param expectedTrades the number of trades; the default is 262,144.
          * @return this.
          */
         public Builder expectedTrades(final long expectedTrades) {
@@ -235,9 +219,9 @@ public final class OutcomeConfig {
         }
 
         /**
-         * Sets how many sessions the store is made for.
+         * Sets the number of sessions for which the store is sized.
          *
-         * @param expectedSessions 1,024 unless set.
+         * @param expectedSessions the number of sessions; the default is 1,024.
          * @return this.
          */
         public Builder expectedSessions(final long expectedSessions) {
@@ -246,9 +230,9 @@ public final class OutcomeConfig {
         }
 
         /**
-         * Sets who is told, on the store's thread, why the store is made again or can't go on; the log unless set.
+         * Sets the handler of warnings about rebuilds and failures of the store. By default they are logged.
          *
-         * @param messages takes each in words.
+         * @param messages is called on the store's thread.
          * @return this.
          */
         public Builder messages(final Consumer<String> messages) {
@@ -257,10 +241,10 @@ public final class OutcomeConfig {
         }
 
         /**
-         * Checks the settings and ends the building.
+         * Validates the settings and creates the configuration.
          *
-         * @return the settings.
-         * @throws EverbookException naming the setting that is wrong.
+         * @return the immutable configuration.
+         * @throws EverbookException if a setting is invalid; the message names it.
          */
         public OutcomeConfig conclude() {
             Objects.requireNonNull(directory, "directory");

@@ -13,14 +13,14 @@ import org.agrona.DirectBuffer;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Answers encoded queries with encoded answers, whatever carries them. A query whose sequence the store hasn't reached
- * waits until it has or the query's own timeout is over, a minute at most, and is LAGGING then; so it is at once when
- * no more can wait. Each participant is told of what is its own.
+ * Serves encoded outcome, order and trade queries, independently of the transport. If the store has not reached a
+ * query's required sequence, the query waits for up to its own timeout, at most one minute, and then receives LAGGING.
+ * It receives LAGGING immediately if too many queries are waiting. A participant sees only its own data.
  *
- * <p>One thread; allocates nothing from query to query.
+ * <p>This class is not thread-safe and does not allocate per query.
  */
 public final class OutcomeDesk {
-    /** How many queries can wait at a time. */
+    /** The maximum number of waiting queries. */
     public static final int WAITING_MAX = 1_024;
 
     private static final long TIMEOUT_MAX_NS = TimeUnit.MINUTES.toNanos(1);
@@ -35,10 +35,10 @@ public final class OutcomeDesk {
     private int count;
 
     /**
-     * Creates it.
+     * Creates a query handler.
      *
-     * @param reader of the store, still the caller's to close.
-     * @param sink   takes the answers.
+     * @param reader the store's reader, which the caller must close.
+     * @param sink receives the responses.
      */
     public OutcomeDesk(final OutcomeReader reader, final Sink sink) {
         this.reader = reader;
@@ -48,32 +48,30 @@ public final class OutcomeDesk {
         }
     }
 
-    /**
-     * Takes answers.
-     */
+    /** Receives encoded responses on the thread that serves the queries. */
     @FunctionalInterface
     public interface Sink {
         /**
-         * Takes one answer.
+         * Receives one response.
          *
-         * @param connection that the query came on.
-         * @param buffer     holding the answer, valid during the call.
-         * @param offset     of its message header.
-         * @param length     of the message in bytes.
+         * @param connection the connection on which the query arrived.
+         * @param buffer the buffer that holds the message, which is valid only during the call.
+         * @param offset the offset of the message header.
+         * @param length the message length in bytes, including the header.
          */
         void answer(long connection, DirectBuffer buffer, int offset, int length);
     }
 
     /**
-     * Takes a query: answers it at once, or keeps it waiting.
+     * Responds to a query immediately, or queues it until the store reaches its required sequence.
      *
-     * @param query       buffer holding it, its message header first.
-     * @param offset      of the message header.
-     * @param length      of the message in bytes.
-     * @param participant that asks, as its connection authenticated; 0 for one who may ask for everything.
-     * @param connection  handed to the sink with the answer.
-     * @param nowNs       the present time of the clock that {@link #poll} is given, in nanoseconds.
-     * @return false if it is no query of this schema; then there is no answer.
+     * @param query the buffer that holds the query.
+     * @param offset the offset of the message header.
+     * @param length the message length in bytes, including the header.
+     * @param participant the authenticated participant, or 0 for access to all data.
+     * @param connection the connection id, which is passed to the sink with the response.
+     * @param nowNs the time of the clock used for {@link #poll}, in nanoseconds.
+     * @return false if the message is not a valid query, in which case there is no response.
      */
     public boolean take(
         final DirectBuffer query,
@@ -95,10 +93,10 @@ public final class OutcomeDesk {
     }
 
     /**
-     * Answers the queries whose sequence has been reached or whose time is over.
+     * Responds to the waiting queries whose sequence has been reached or whose timeout has expired.
      *
-     * @param nowNs the present time, in nanoseconds.
-     * @return how many were answered.
+     * @param nowNs the current time in nanoseconds.
+     * @return the number of responses.
      */
     public int poll(final long nowNs) {
         final int before = count;
@@ -116,7 +114,7 @@ public final class OutcomeDesk {
         return before - count;
     }
 
-    /** The query's own timeout, at least 0; -1 if it is no query. */
+    /** Returns the query's timeout, at least 0, or -1 if the message is not a query. */
     private long timeoutNs(final DirectBuffer query, final int offset, final int length) {
         if (!isWhole(query, offset, length)) {
             return -1;

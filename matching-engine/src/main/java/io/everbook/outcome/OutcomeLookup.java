@@ -9,8 +9,8 @@ import net.openhft.chronicle.core.values.LongValue;
 import net.openhft.chronicle.values.Values;
 
 /**
- * Looks up what became of a command. The session is read before the outcome: so, where there is no outcome, the command
- * wasn't decided when the session's newest logon was, and a fence that the logon raised holds.
+ * Looks up the outcome of a command. It reads the session before the outcome. A missing outcome therefore proves that
+ * the command was undecided at the session's latest logon, so that logon's fence applies.
  */
 final class OutcomeLookup extends Lookup {
     private final OutcomeAnswerEncoder encoder = new OutcomeAnswerEncoder();

@@ -10,19 +10,18 @@ import org.agrona.concurrent.IdleStrategy;
 import java.nio.file.Path;
 
 /**
- * Answers what became of a command, an order or a trade (OUT-1) from the files that an {@link OutcomeStore} keeps, in
- * its process or in any other of the machine.
+ * Queries the outcome of a command, the status of an order, or a trade (OUT-1). It reads the files of an
+ * {@link OutcomeStore} that runs in any process on the same machine.
  *
- * <p>Every query names a sequence that the store must have reached. While it hasn't, or while it is made again and has
- * not caught up with the journal's end of when that began, or isn't there at all, the answer is LAGGING; so nothing is
- * ever answered from half a store. What has to wait calls {@link #await}. The answers name the sequence they stand for.
+ * <p>Each query names a sequence that the store must have reached. The response is LAGGING if the store is behind that
+ * sequence, does not exist, or is being rebuilt and has not yet reached the sequence at which the journal ended when
+ * the rebuild began. Use {@link #await} to wait. Each response states the sequence at which it is valid.
  *
- * <p>An answer is never a guess. A command that no record decided is PENDING. It is NEVER_SEQUENCED only if the query
- * tells under which logon it was sent and the log holds a later logon of the session from another connection, which
- * fenced that one without having seen the command (design rule 14).
+ * <p>A command that no record has decided is PENDING. It is NEVER_SEQUENCED only if the query names the logon under
+ * which it was sent, and a later logon from another connection fenced that logon before the command was sequenced.
  *
- * <p>Needs to write to the store's files, for their locks. One thread; allocates nothing from query to query. The
- * decoders that it returns are its own and valid until its next query of that kind.
+ * <p>The reader needs write access to the store's files, which contain locks. It is not thread-safe and does not
+ * allocate per query. A returned decoder is valid until the next query of the same kind.
  */
 public final class OutcomeReader implements AutoCloseable {
     private final StoreView view;
@@ -39,10 +38,10 @@ public final class OutcomeReader implements AutoCloseable {
     }
 
     /**
-     * Opens a store for reading; it may be made later, deleted, and made again.
+     * Opens a store for reading. The store need not exist yet, and may be deleted or rebuilt while the reader is open.
      *
-     * @param directory of the store.
-     * @return the reader, to be closed.
+     * @param directory the directory of the store.
+     * @return the reader, which the caller must close.
      */
     public static OutcomeReader open(final Path directory) {
         JvmFlags.require();
@@ -51,30 +50,26 @@ public final class OutcomeReader implements AutoCloseable {
     }
 
     /**
-     * Tells whether the store has reached a sequence.
+     * Checks whether the store has reached a sequence.
      *
-     * @param sequence wanted.
-     * @return whether queries that require it are answered.
+     * @param sequence the required sequence.
+     * @return whether queries that require this sequence can be served.
      */
     public boolean isReached(final long sequence) {
         return view.isReached(sequence);
     }
 
-    /**
-     * Up to which record the store is.
-     *
-     * @return the sequence last applied; 0 while there is no store, and while it is made again and not whole.
-     */
+    /** {@return the last applied sequence, or 0 while the store does not exist or is being rebuilt} */
     public long sequence() {
         return view.isReached(0) ? view.sequence() : 0;
     }
 
     /**
-     * Waits until the store has reached a sequence.
+     * Blocks until the store has reached a sequence.
      *
-     * @param sequence  wanted.
-     * @param timeoutNs after which it gives up, in nanoseconds.
-     * @return whether it has.
+     * @param sequence the required sequence.
+     * @param timeoutNs the timeout in nanoseconds.
+     * @return whether the sequence was reached.
      */
     public boolean await(final long sequence, final long timeoutNs) {
         final long deadlineNs = System.nanoTime() + timeoutNs;
@@ -89,13 +84,13 @@ public final class OutcomeReader implements AutoCloseable {
     }
 
     /**
-     * What became of a command.
+     * Looks up the outcome of a command.
      *
-     * @param session          that sent it.
-     * @param commandNumber    the session's count.
-     * @param logonSequence    of the LogonAccepted under which it was sent; 0 if not known.
-     * @param requiredSequence that the store must have reached; 0 for none.
-     * @return the answer.
+     * @param session the session that sent the command.
+     * @param commandNumber the command's number within the session.
+     * @param logonSequence the sequence of the LogonAccepted under which it was sent, or 0 if that is unknown.
+     * @param requiredSequence the sequence that the store must have reached, or 0 for any.
+     * @return the response.
      */
     public OutcomeAnswerDecoder outcome(
         final int session, final long commandNumber, final long logonSequence, final long requiredSequence) {
@@ -114,24 +109,24 @@ public final class OutcomeReader implements AutoCloseable {
     }
 
     /**
-     * The status of an order by its exchange order id.
+     * Looks up the status of an order.
      *
-     * @param orderId          the id.
-     * @param requiredSequence that the store must have reached; 0 for none.
-     * @return the answer.
+     * @param orderId the exchange order id.
+     * @param requiredSequence the sequence that the store must have reached, or 0 for any.
+     * @return the response.
      */
     public OrderAnswerDecoder order(final long orderId, final long requiredSequence) {
         return order(Lookup.ANYONE, 0, orderId, 0, 0, 0, requiredSequence);
     }
 
     /**
-     * The status of the newest order of a session that has a client order id.
+     * Looks up the status of a session's latest order with a given client order id.
      *
-     * @param session           the order's.
-     * @param clientOrderIdHigh the first eight bytes.
-     * @param clientOrderIdLow  the last eight bytes.
-     * @param requiredSequence  that the store must have reached; 0 for none.
-     * @return the answer.
+     * @param session the session that owns the order.
+     * @param clientOrderIdHigh the first eight bytes of the client order id.
+     * @param clientOrderIdLow the last eight bytes of the client order id.
+     * @param requiredSequence the sequence that the store must have reached, or 0 for any.
+     * @return the response.
      */
     public OrderAnswerDecoder order(
         final int session, final long clientOrderIdHigh, final long clientOrderIdLow, final long requiredSequence) {
@@ -151,12 +146,12 @@ public final class OutcomeReader implements AutoCloseable {
     }
 
     /**
-     * A trade by its id.
+     * Looks up a trade.
      *
-     * @param instrument       of the trade.
-     * @param tradeId          the instrument's count.
-     * @param requiredSequence that the store must have reached; 0 for none.
-     * @return the answer.
+     * @param instrument the instrument id.
+     * @param tradeId the trade's id within the instrument.
+     * @param requiredSequence the sequence that the store must have reached, or 0 for any.
+     * @return the response.
      */
     public TradeAnswerDecoder trade(final int instrument, final long tradeId, final long requiredSequence) {
         return trade(Lookup.ANYONE, 0, instrument, tradeId, requiredSequence);
@@ -171,9 +166,7 @@ public final class OutcomeReader implements AutoCloseable {
         return trades.answer(participant, correlationId, instrument, tradeId, requiredSequence);
     }
 
-    /**
-     * Closes the store's files. Decoders that it returned stay as they are.
-     */
+    /** Closes the store's files. Decoders that were returned earlier remain readable. */
     @Override
     public void close() {
         view.close();

@@ -10,31 +10,29 @@ import org.agrona.concurrent.SystemNanoClock;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Follows a journal and keeps what became of every command, order and trade (OUT-1, design rule 17), in files that any
- * process of the machine may read with {@link OutcomeReader}. It reads the journal only and is on no way of a command:
- * nothing that befalls it slows or stops matching.
+ * Tails a journal and stores the outcomes of commands, the status of orders, and trades (OUT-1). Any process on the
+ * machine can query its files with an {@link OutcomeReader}. The store is not on the command path, so it never blocks
+ * matching.
  *
- * <p>The store is disposable. It goes on where the run before left it if that had applied whole records of this journal
- * under these settings, and if the machine has run on since or the store was closed: closing it has on the disk what it
- * holds. Else, as after a power cut, a kill in the middle of a record, or when another process was killed while it held
- * a lock of it, it goes on from its last copy. Where there is none, when its files were deleted, and when a map is full
- * (then for more entries), it is made again from the first record that the journal holds. Readers are told meanwhile
- * that it lags. What it can't do for want of disk space, or because the journal can't be read, it says and tries again
- * every second.
+ * <p><b>Recovery.</b> The store holds only derived data. It resumes from its files if they hold complete records of
+ * this journal with the same settings, and if it was closed, which syncs them, or the machine has not rebooted.
+ * Otherwise it resumes from its last synced copy, for example after a power loss, a crash within a record, or the death
+ * of a process that held one of its locks. It is rebuilt from the journal's first record if there is no copy, if its
+ * files were deleted, or, with a larger size, if a map is full. Queries return LAGGING in the meantime. If disk space
+ * is short or the journal is unreadable, the store reports that and retries every second.
  *
- * <p>It copies itself in its directory after {@link OutcomeConfig.Builder#recordsAgain} records, and after an hour by
- * their times, which takes as long as writing its files to memory, and as much disk space again.
+ * <p><b>Copies.</b> The store copies its files within its directory after {@link OutcomeConfig.Builder#recordsAgain}
+ * records, and after an hour of record time. It pauses while it writes the copy to the page cache, and the copy doubles
+ * its disk use. Its registered reader keeps all journal records after the copy from being deleted.
  *
- * <p>It follows by a registered reader, so that the journal keeps what it has yet to apply, or would apply again behind
- * its copy. What it knows is what the
- * records tell from its first sequence on, which every answer names. 1: it knows all. Where the journal's beginning was
- * gone when it was made, what only earlier records tell is UNKNOWN or FORGOTTEN; an order from before is known from its
- * next event on, without what only its acceptance told; a session from before, from its next decided command or logon
- * on, and to its own participant from its next logon on. Nothing is guessed: PENDING and NEVER_SEQUENCED are answered
- * of sessions only whose numbers the records tell.
+ * <p><b>Completeness.</b> Every response names the first sequence that the store has applied; 1 means the whole
+ * history. If the start of the journal had been deleted when the store was built, earlier data is UNKNOWN or FORGOTTEN.
+ * An older order is known from its next event on, without the fields that only its acceptance has. An older session is
+ * known from its next decided command or logon on, and is visible to its participant from its next logon on. PENDING
+ * and NEVER_SEQUENCED are returned only for sessions whose command numbers are known.
  *
- * <p>An {@link Agent}: run it on one thread, with an idle strategy. Allocates nothing in steady state. Needs a JDK: its
- * maps compile their accessors when they are opened.
+ * <p>Run this {@link Agent} on one thread with an idle strategy. It does not allocate in steady state. Chronicle Map
+ * requires a Java runtime that includes the compiler module, such as a JDK.
  */
 public final class OutcomeStore implements Agent, AutoCloseable {
     private static final int RECORDS_A_TURN = 256;
@@ -51,7 +49,7 @@ public final class OutcomeStore implements Agent, AutoCloseable {
     private boolean closed;
 
     /**
-     * Creates it; it opens in its first turns.
+     * Creates a store, whose files are opened by the first calls of {@link #doWork()}.
      *
      * @param config the settings.
      */
@@ -67,9 +65,9 @@ public final class OutcomeStore implements Agent, AutoCloseable {
     }
 
     /**
-     * Opens if it is not open, or applies some records if there are any.
+     * Opens the store if necessary, and otherwise applies a batch of available records.
      *
-     * @return how many records were applied; 1 for an opening; 0 if there was nothing to do.
+     * @return the number of records applied, 1 if the store was opened, or 0 if there was nothing to do.
      */
     @Override
     public int doWork() {
@@ -135,9 +133,9 @@ public final class OutcomeStore implements Agent, AutoCloseable {
     }
 
     /**
-     * Up to which record the store is; on its own thread.
+     * Returns the store's progress. Call it on the store's thread.
      *
-     * @return the sequence last applied as a whole; -1 while it isn't open.
+     * @return the last completely applied sequence, or -1 while the store is not open.
      */
     public long sequence() {
         return store == null ? -1 : store.applied();
@@ -154,9 +152,10 @@ public final class OutcomeStore implements Agent, AutoCloseable {
     }
 
     /**
-     * Closes the store's files, which the next run goes on from. From its own thread, or when that has ended.
+     * Closes the store's files, from which the next run resumes. Call it on the store's thread, or after that thread
+     * has stopped.
      *
-     * @throws EverbookException if a file can't be closed.
+     * @throws EverbookException if a file cannot be closed.
      */
     @Override
     public void close() {

@@ -3,8 +3,8 @@ package io.everbook.outcome;
 import net.openhft.chronicle.values.Group;
 
 /**
- * What was decided under a command's number. Found under the session and the number's lower bits, so that a command
- * takes the place of the one that is as many older as a session's are kept; {@link #number} tells which of them it is.
+ * A command's stored outcome. The key is the session and the low bits of the command number, so new outcomes overwrite
+ * old ones as in a ring. {@link #number} identifies the command.
  * <pre>
  *   key   session int32 above, number modulo those kept below
  *   value number | sequence | timeNs | orderId | digest, int64 each | template uint16 | status | reason, uint8 each

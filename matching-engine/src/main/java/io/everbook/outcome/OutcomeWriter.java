@@ -10,8 +10,8 @@ import net.openhft.chronicle.core.values.LongValue;
 import net.openhft.chronicle.values.Values;
 
 /**
- * Keeps what was decided of each command: the record's one terminal response, and the digest of the command itself, as
- * design rule 13 has it. Not thread safe.
+ * Stores each command's terminal response with a digest of the command, by which a retry is recognised. It is used on
+ * the store's thread.
  */
 final class OutcomeWriter {
     private final StoreMap<LongValue, OutcomeValue> outcomes;

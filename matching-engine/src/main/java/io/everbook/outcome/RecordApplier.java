@@ -38,8 +38,8 @@ import io.everbook.protocol.SessionDefinedDecoder;
 import io.everbook.protocol.TradeBustedDecoder;
 
 /**
- * Applies records to the maps of a generation, event by event. Whoever opens the same records under the same settings
- * gets the same maps. Not thread safe; allocates nothing from record to record.
+ * Applies the events of records to the maps of a generation. The same records and settings always produce the same
+ * maps. It is used on the store's thread and does not allocate per record.
  */
 final class RecordApplier {
     private final EventDispatcher dispatcher = new EventDispatcher();

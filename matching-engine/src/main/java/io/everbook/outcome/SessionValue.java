@@ -3,16 +3,16 @@ package io.everbook.outcome;
 import net.openhft.chronicle.values.Group;
 
 /**
- * What the log says of a session, found under its id.
+ * A session's stored state, keyed by session id.
  * <pre>
  *   key   session int64
  *   value firstNumber | logonNumber | connection | fenceSequence, int64 each | participant int32
  * </pre>
- * The first number is that of the first command whose outcome the journal can tell; outcomes below it are forgotten.
- * The logon number is the last command number that the newest logon told, the connection is that logon's. The fence is
- * the newest logon that came from another connection than the one before it: what was sent under a logon before the
- * fence, and lies above the logon number, was not sequenced and never will be (design rule 14). The participant is 0
- * while nothing has told it.
+ * The first number is that of the oldest command whose outcome the journal holds; earlier outcomes are forgotten. The
+ * logon number is the last command number that the latest logon reported, and the connection belongs to that logon. The
+ * fence is the latest logon that came from a different connection than its predecessor. A command that was sent under a
+ * logon before the fence, with a number above the logon number, will never be sequenced. The participant is 0 while it
+ * is unknown.
  */
 interface SessionValue {
     @Group(1)

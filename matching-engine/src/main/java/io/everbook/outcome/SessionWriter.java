@@ -7,7 +7,7 @@ import net.openhft.chronicle.values.Values;
 import org.agrona.collections.IntHashSet;
 
 /**
- * Keeps what the log says of sessions. Not thread safe.
+ * Stores the state of sessions. It is used on the store's thread.
  */
 final class SessionWriter {
     private final StoreMap<LongValue, SessionValue> sessions;

@@ -3,7 +3,7 @@ package io.everbook.outcome;
 import io.everbook.api.EverbookException;
 
 /**
- * A map of the store can't be used any more; the store is to be made again from the journal.
+ * Signals that a map of the store is unusable, so the store must be reopened or rebuilt.
  */
 final class StoreException extends EverbookException {
     private static final long serialVersionUID = 1L;

@@ -1,7 +1,7 @@
 package io.everbook.outcome;
 
 /**
- * How keys are composed of an owner and a number of which only the lower bits count. Stateless.
+ * Composes map keys from an owner id and the low bits of a number. This class is stateless.
  */
 final class StoreKeys {
     private StoreKeys() {

@@ -14,9 +14,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 
 /**
- * A Chronicle Map of value interfaces in a file, shared with other processes. An access waits for the lock of its
- * segment for a bounded time only: a process that was killed in the middle of an access leaves it locked for ever. One
- * thread an object; allocates nothing from access to access.
+ * A persisted Chronicle Map that is shared between processes. Segment locks are acquired with a timeout, because a
+ * process that dies during an access leaves its segment locked permanently. An instance is used by one thread and does
+ * not allocate per access.
  *
  * @param <K> key, a value interface.
  * @param <V> value, a value interface.

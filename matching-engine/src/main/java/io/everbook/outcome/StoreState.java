@@ -11,8 +11,8 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.util.Objects;
 
 /**
- * How far a store is, in a mapped file that its follower writes and every reader sees. Integers of 64 bits, in the
- * machine's byte order:
+ * The progress of a store, in a mapped file that the store writes and all readers see. All fields are 64-bit integers
+ * in native byte order:
  * <pre>
  *     0 layout        this layout's number
  *     8 boot          of the machine that the maps were written on; -1: they are on its disk, whichever runs
@@ -27,8 +27,8 @@ import java.util.Objects;
  *   104 entries       that each of the five maps was made for
  *   144 firstSequence of the first record that the maps hold
  * </pre>
- * If {@code applying} and {@code applied} differ and nobody is at work, the maps hold half a record, and may be locked
- * for ever. A page of memory outlives the process that wrote it, but not the machine.
+ * If {@code applying} and {@code applied} differ while no writer is running, the maps hold a partial record and may be
+ * locked permanently. The mapped pages survive a process crash, but not a power loss.
  */
 final class StoreState implements AutoCloseable {
     static final String FILE_NAME = "store.state";

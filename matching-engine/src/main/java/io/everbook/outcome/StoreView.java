@@ -6,8 +6,8 @@ import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A reader's hold on a store: its state, and the maps of the generation in use, which it leaves for the next one when
- * the follower has begun that. Nothing here waits for the follower. Not thread safe.
+ * A reader's access to the state and the current maps of a store. It switches to the next generation when the writer
+ * starts one, and never waits for the writer. It is not thread-safe.
  */
 final class StoreView implements AutoCloseable {
     private static final long REFRESH_NS = TimeUnit.MILLISECONDS.toNanos(5);

@@ -12,9 +12,9 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A copy of a store as it was behind some record, on the disk. A store goes on from it if its own files can't be used:
- * a power cut leaves any part of a mapped file, and a kill half a record. The copy is made from time to time on the
- * store's thread, as fast as memory is copied, and forced to the disk on another. Not thread safe.
+ * A synced copy of a store at a record boundary. The store resumes from it if its own files are unusable: a power loss
+ * can lose any page of a mapped file, and a crash can leave a partial record. The store's thread periodically writes
+ * the copy to the page cache, and a background thread syncs it.
  */
 final class SyncedCopy implements AutoCloseable {
     private static final String FINISHED = "synced";

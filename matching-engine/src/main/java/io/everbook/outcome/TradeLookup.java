@@ -7,7 +7,7 @@ import io.everbook.protocol.TradeAnswerEncoder;
 import net.openhft.chronicle.values.Values;
 
 /**
- * Looks up a trade. A participant is told of its own sides alone.
+ * Looks up a trade. A participant sees only its own sides.
  */
 final class TradeLookup extends Lookup {
     private final TradeAnswerEncoder encoder = new TradeAnswerEncoder();

@@ -3,14 +3,14 @@ package io.everbook.outcome;
 import net.openhft.chronicle.values.Group;
 
 /**
- * A trade. Found under the instrument and the trade id's lower bits, as {@link OutcomeValue} is under session and
- * number.
+ * A stored trade. The key is the instrument and the low bits of the trade id, as for {@link OutcomeValue}.
  * <pre>
  *   key   instrument int32 above, trade id modulo those kept below
  *   value tradeId | price | quantity | sequence | timeNs | aggressorOrder | makerOrder, int64 each
  *         | aggressorSession | makerSession, int32 each | aggressorSide | busted, uint8 each
  * </pre>
- * An auction has no aggressor: its side is null, the buyer stands in its place and the seller in the maker's.
+ * An auction trade has no aggressor: the side is null, the aggressor's fields hold the buyer, and the maker's fields
+ * hold the seller.
  */
 interface TradeValue {
     @Group(1)

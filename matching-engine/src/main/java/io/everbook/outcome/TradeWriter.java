@@ -8,8 +8,8 @@ import net.openhft.chronicle.core.values.LongValue;
 import net.openhft.chronicle.values.Values;
 
 /**
- * Keeps trades, each put together from the events of its two sides, of which the aggressor's comes first, in an
- * auction the buyer's. Not thread safe.
+ * Stores trades, each assembled from the events of its two sides. The aggressor's event comes first, or in an auction
+ * the buyer's. It is used on the store's thread.
  */
 final class TradeWriter {
     private final StoreMap<LongValue, TradeValue> trades;

@@ -1,7 +1,7 @@
 /**
- * What became of every command, order and trade: kept in Chronicle Map by a reader of the journal, for whoever asks.
+ * A queryable store of command outcomes, order statuses and trades, which a journal reader maintains in Chronicle Map.
  *
- * <p>Every field of a value interface has a group of its own, in the order in which the fields lie. Without that the
- * order is that of reflection, which differs from process to process, and one would misread what another wrote.
+ * <p>Each field of a value interface has its own group, which fixes the field order. Otherwise the order would come
+ * from reflection, which differs between processes, and one process could misread the data of another.
  */
 package io.everbook.outcome;

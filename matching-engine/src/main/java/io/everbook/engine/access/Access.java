@@ -15,8 +15,8 @@ import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 
 /**
- * All that decides who comes in: keys, what is set for each participant, and approvals. Until a command has changed it,
- * it has no part in hash and snapshot, which are those of older binaries so long.
+ * The access control state: keys, participant settings and dual-control approvals. Until a command changes it, it is
+ * omitted from the hash and the snapshot, which keeps both compatible with older builds.
  */
 public final class Access {
     private final Keys keys = new Keys();

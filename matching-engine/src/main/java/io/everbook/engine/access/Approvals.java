@@ -13,8 +13,8 @@ import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 
 /**
- * Which commands take two persons, and those that one has sent. A proposal is kept word for word: a digest of 64 bits
- * would let the second person make up another command that matches it.
+ * Holds the command types that require dual control, and the proposals that await approval. A proposal is stored in
+ * full, because the approver could construct a different command with the same 64-bit digest.
  */
 public final class Approvals {
     private static final int TEMPLATES = 100;

@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Reads a key from its command, and tells whether its texts are what sites can read.
+ * Decodes a key from its command and validates that sites can parse its text fields.
  */
 public final class KeyCommandParser {
     static final int RIGHTS = KeyRight.bits(KeyRight.values());

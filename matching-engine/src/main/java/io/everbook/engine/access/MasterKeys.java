@@ -10,8 +10,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Sees to it that somebody can always define keys. A master key is one of the operator that never expires and opens a
- * SYSTEM session. One must remain, and two of persons while any command takes two.
+ * Prevents the operator from being locked out. A master key is an operator key that never expires and is authorised for
+ * a SYSTEM session. One must always remain, and two personal ones while any command requires dual control.
  */
 public final class MasterKeys {
     private final Access access;

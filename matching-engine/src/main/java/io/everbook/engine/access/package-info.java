@@ -1,4 +1,5 @@
 /**
- * Who may come in: participants' keys and quotas, and the commands that wait for a second person.
+ * Authentication and authorisation state: participants' keys and quotas, and commands that await dual-control approval.
+ * Only the engine's thread modifies it.
  */
 package io.everbook.engine.access;

@@ -16,8 +16,8 @@ import io.everbook.protocol.DefineAccountDecoder;
 import io.everbook.protocol.Reason;
 
 /**
- * Defines and closes accounts, switches them off and on (KIL-1), and sets what governs a session. Each command is
- * answered here if it is accepted; otherwise the reason is returned and nothing has changed.
+ * Defines and closes accounts, operates their kill switch (KIL-1), and changes session settings. Each handler publishes
+ * the response to an accepted command, or returns a reject reason and changes nothing.
  */
 public final class AccountCommands {
     private final EngineState state;

@@ -11,8 +11,8 @@ import io.everbook.protocol.DefineSessionDecoder;
 import io.everbook.protocol.Reason;
 
 /**
- * Commands that define participants, sessions and instruments. Each is answered here if it is accepted; otherwise the
- * reason is returned and nothing has changed.
+ * Handles the commands that define participants, sessions and instruments. Each handler publishes the response to an
+ * accepted command, or returns a reject reason and changes nothing.
  */
 public final class Definitions {
     private final EngineState state;

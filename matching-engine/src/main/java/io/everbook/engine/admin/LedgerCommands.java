@@ -17,8 +17,8 @@ import io.everbook.protocol.SetFeesDecoder;
 import io.everbook.protocol.Side;
 
 /**
- * Deposits and withdrawals (RSK-1), fee rates (FEE-1), and trades taken back or corrected (BST-1). Each command is
- * answered here if it is accepted; otherwise the reason is returned and nothing has changed.
+ * Handles deposits and withdrawals (RSK-1), fee rates (FEE-1), and trade busts and corrections (BST-1). Each handler
+ * publishes the response to an accepted command, or returns a reject reason and changes nothing.
  */
 public final class LedgerCommands {
     private static final long NO_PRICE = BustTradeDecoder.priceNullValue();

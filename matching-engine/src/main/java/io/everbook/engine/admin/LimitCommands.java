@@ -13,7 +13,7 @@ import io.everbook.protocol.SetBustWindowDecoder;
 import io.everbook.protocol.SetOrderLimitsDecoder;
 
 /**
- * Changes how much the engine holds (CAP-1, BST-2) and how order limits apply (SIZ-2 to SIZ-5).
+ * Changes the engine's capacity limits (CAP-1, BST-2) and the options of order limits (SIZ-2 to SIZ-5).
  */
 public final class LimitCommands {
     private final EngineState state;

@@ -20,8 +20,8 @@ import io.everbook.protocol.Reason;
 import io.everbook.protocol.StateReason;
 
 /**
- * Changes the integrator's policies by command. And ends a command in which they failed: tells the operator, and halts
- * the instruments whose trades could not be settled.
+ * Handles policy changes. After a command in which a custom policy failed, it also notifies the operator and halts the
+ * instruments whose trades could not be settled.
  */
 public final class PolicyCommands {
     private static final PolicyKind[] KINDS = {PolicyKind.RISK, PolicyKind.FEES, PolicyKind.ALLOCATION};

@@ -10,7 +10,7 @@ import io.everbook.protocol.Reason;
 import io.everbook.protocol.SiteReportDecoder;
 
 /**
- * What sites report of themselves, and the change of the engine's rules that depends on it (design rules 11 and 20).
+ * Handles the sites' reports of their capabilities, and the logic version change that depends on those reports.
  */
 public final class SiteCommands {
     private final EngineState state;

@@ -1,5 +1,6 @@
 /**
- * What operators define and change: participants, sessions, instruments, accounts, money, policies and the rules
- * themselves. Each command is answered where it is carried out, and one that is refused has changed nothing.
+ * Handlers of operator commands for participants, sessions, instruments, accounts, balances, policies and the logic
+ * version. Each handler publishes its own response, and a rejected command changes nothing. All classes run on the
+ * engine's thread.
  */
 package io.everbook.engine.admin;

@@ -3,8 +3,8 @@ package io.everbook.engine.book;
 import io.everbook.protocol.Side;
 
 /**
- * The orders of one instrument: two sides of levels, each level in time order; market orders that wait for a call to
- * end; and those that are parked off the book.
+ * The order book of one instrument. It holds two sides of price levels in time priority, market orders that wait for an
+ * auction to end, and parked orders, which are live but cannot trade yet.
  */
 public final class Book {
     private static final int BUY = Side.BUY.value();

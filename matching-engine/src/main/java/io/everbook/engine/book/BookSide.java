@@ -3,9 +3,10 @@ package io.everbook.engine.book;
 import io.everbook.protocol.Side;
 
 /**
- * The price levels of one side: a chain from the best to the worst, and a map that finds them by price.
+ * The price levels of one side, in a linked list from best to worst and in a map by price.
  *
- * <p>Limits are compared as keys of which the larger is the better: a bid's price itself, the complement of an offer's.
+ * <p>Prices are compared as keys for which larger is better: the price of a bid, or the bitwise complement of the price
+ * of an offer.
  */
 public final class BookSide {
     /** Below every key: the limit of a market order. */

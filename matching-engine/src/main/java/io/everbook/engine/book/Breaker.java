@@ -5,8 +5,8 @@ import io.everbook.engine.state.Hasher;
 import java.util.Arrays;
 
 /**
- * The lowest and the highest price of an instrument's trades within a rolling window of buckets (BRK-1). Made for
- * instruments that have a breaker.
+ * Tracks an instrument's lowest and highest trade price in a rolling window of buckets (BRK-1). Only instruments with a
+ * circuit breaker have one.
  */
 public final class Breaker {
     /** How many buckets a window may have. */

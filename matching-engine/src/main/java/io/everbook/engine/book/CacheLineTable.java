@@ -11,9 +11,9 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * A table of rows of eight words off the heap, each in one cache line, which an array's header would shift across two.
- * Rows begin as zeros. The first block of memory doubles up to 4 MiB; after that the table grows by pages of 1 MiB.
- * Subclasses define what the rows hold.
+ * An off-heap table whose rows of eight words each occupy one cache line. In a Java array, the object header would
+ * spread each row over two lines. Rows are initially zero. The first block doubles up to 4 MiB, and then the table
+ * grows by pages of 1 MiB. Subclasses define the fields.
  */
 public abstract class CacheLineTable {
     private static final int LENGTH = 64;

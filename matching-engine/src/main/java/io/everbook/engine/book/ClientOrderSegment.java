@@ -5,12 +5,12 @@ import io.everbook.engine.state.Invariant;
 import java.util.function.IntConsumer;
 
 /**
- * One segment of the {@link ClientOrderIndex}: a hash table whose buckets have seven places.
+ * One fixed-size segment of the {@link ClientOrderIndex}: a hash table with seven entries per bucket.
  *
- * <p>A bucket's word holds a byte of each of its orders' hashes, and all seven are compared at once. So a look, an
- * entry and a removal each take the same branches whatever else is in the bucket, and other orders are hardly ever
- * read. An order whose bucket is full goes to the next, and the eighth byte counts those that did. Nothing of the state
- * depends on the layout. Its size is fixed.
+ * <p>A bucket's control word holds one hash byte per entry, and all seven are compared at once. Lookups, insertions and
+ * removals therefore take the same branches whatever the bucket holds, and rarely read other orders. If a bucket is
+ * full, an order overflows to the next one, and the eighth byte counts those overflows. The engine's state does not
+ * depend on the layout.
  */
 final class ClientOrderSegment {
     private static final int PLACES = 7;

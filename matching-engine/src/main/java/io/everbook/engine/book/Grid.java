@@ -1,9 +1,9 @@
 package io.everbook.engine.book;
 
 /**
- * The multiples of a step, numbered without a division: the inverse of the step's odd part modulo 2^64 gives the exact
- * quotient of a multiple, and of anything else a number too large to be one, or one with a bit where a multiple has
- * none (H. S. Warren, Hacker's Delight, 10-16 and 10-17).
+ * Numbers the multiples of a step without a division. Multiplying by the inverse of the step's odd part, modulo 2^64,
+ * gives the exact quotient for a multiple. For any other value, the result is too large or has a low bit set (H. S.
+ * Warren, Hacker's Delight, 10-16 and 10-17).
  */
 final class Grid {
     private final long step;

@@ -1,9 +1,8 @@
 package io.everbook.engine.book;
 
 /**
- * Keeps a side's hidden orders behind those that show at the same price (HID-1), and skips the levels that hold only
- * hidden orders. It indexes the worst level of each run of such levels, so a side without hidden orders needs no entry
- * and no upkeep.
+ * Queues a side's hidden orders after the displayed orders at the same price (HID-1), and skips levels that hold only
+ * hidden orders. It indexes the worst level of each run of such levels, so a side without hidden orders costs nothing.
  */
 final class HiddenLevels {
     private static final int NONE = LevelSlab.NONE;

@@ -5,8 +5,8 @@ import io.everbook.protocol.Reason;
 import io.everbook.protocol.Side;
 
 /**
- * An instrument: its filters (INS-1) and rules, its state (STA-1) and what is scheduled for it, its counts, its last
- * price and its orders.
+ * The state of one instrument: filters (INS-1), rules, trading state (STA-1), scheduled transition, counters, last
+ * price and order book.
  */
 public final class Instrument {
     private static final long NO_PRICE = InstrumentRules.NO_PRICE;

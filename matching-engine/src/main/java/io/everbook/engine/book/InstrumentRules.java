@@ -3,24 +3,24 @@ package io.everbook.engine.book;
 import io.everbook.protocol.Allocation;
 
 /**
- * What governs an instrument beside its filters: reference, bands, breaker, calls, allocation. Basis points are of the
- * price they are taken from; 0 switches a rule off.
+ * An instrument's trading rules other than its filters. Bands are in basis points of their reference price, and 0
+ * disables a rule.
  *
- * @param staticPrice          the reference before the first trade; {@link #NO_PRICE}: none (BND-1).
- * @param minNotional          of an order with a limit.
- * @param breakerBucketNs      how long a bucket of the breaker's window is (BRK-1).
- * @param callNs               how long a call lasts that the engine opens.
- * @param indicativeIntervalNs how often a call tells its indicative price (AUC-3).
- * @param minAllocation        below which a share counts as nothing (ALC-2).
- * @param entryBand            basis points.
- * @param executionBand        basis points.
- * @param breakerBand          basis points.
- * @param breakerBuckets       of the breaker's window, 1 to 16 where there is a breaker.
- * @param maxOpenOrders        of an account.
- * @param maxElections         stops that a command may elect (STP-2); 0: 1,000.
- * @param baseAsset            what is traded (RSK-1).
- * @param quoteAsset           what is paid.
- * @param allocation           how a price's orders share a trade (ALC-1).
+ * @param staticPrice the reference price before the first trade, or {@link #NO_PRICE} (BND-1).
+ * @param minNotional the minimum notional of a limit order.
+ * @param breakerBucketNs the length of one bucket of the circuit breaker's window (BRK-1).
+ * @param callNs the duration of an auction that the engine starts.
+ * @param indicativeIntervalNs the interval between an auction's indicative prices (AUC-3).
+ * @param minAllocation the pro-rata share below which an order receives nothing (ALC-2).
+ * @param entryBand the price band for order entry.
+ * @param executionBand the price band for executions.
+ * @param breakerBand the circuit breaker's price band.
+ * @param breakerBuckets the number of buckets in the window, from 1 to 16 if there is a breaker.
+ * @param maxOpenOrders the limit of open orders per account.
+ * @param maxElections the number of stops that one command may trigger (STP-2); 0 means 1,000.
+ * @param baseAsset the asset that is traded (RSK-1).
+ * @param quoteAsset the asset that is paid.
+ * @param allocation how the orders at one price share a trade (ALC-1).
  */
 public record InstrumentRules(
     long staticPrice,

@@ -9,13 +9,13 @@ import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 
 /**
- * What venues settle differently for an instrument: what its numbers are worth, its ticks, the prices of its calls.
+ * An instrument's optional terms: its scale, tick table and auction price rules.
  *
- * @param base       of a quantity to the asset that is traded (SCL-1).
- * @param quote      of price times quantity to the asset that is paid.
- * @param ticks      beside the instrument's own (TCK-1).
- * @param callPrices that a call considers (AUC-4).
- * @param callTies   among which the reference chooses.
+ * @param base converts a quantity to units of the base asset (SCL-1).
+ * @param quote converts price times quantity to units of the quote asset.
+ * @param ticks the price-dependent tick sizes (TCK-1).
+ * @param callPrices the candidate prices of an auction (AUC-4).
+ * @param callTies the tied prices among which the reference price decides.
  */
 public record InstrumentTerms(Ratio base, Ratio quote, TickTable ticks, CallPrices callPrices, CallTies callTies) {
     /** Those of an instrument that was never given any. */

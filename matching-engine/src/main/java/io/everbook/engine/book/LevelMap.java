@@ -1,14 +1,14 @@
 package io.everbook.engine.book;
 
 /**
- * Finds the levels of a side by their ranks, of which the larger is the better. Those near the best stand in a window,
- * where most levels come and go; those above it and those below in a tree each.
+ * Finds the levels of one side by rank, where a larger rank is a better price. Levels near the best price change most
+ * often and are kept in a directly indexed window. One tree holds the levels above it, and one those below.
  *
- * <p>A level's place is its rank in ticks, as an unsigned number, so that neighbours lie side by side. After a change
- * of the tick size it counts in the widest steps that meet all prices seen.
+ * <p>A level's position is its rank in ticks, as an unsigned number, so adjacent prices are adjacent in memory. After a
+ * change of tick size, the unit is the largest step that divides all prices seen.
  *
- * <p>The window moves once enough levels have opened outside it. Neither a move nor a finer grid touches the levels
- * that stay below the window, so the window's size bounds their cost. Nothing of the state depends on what it covers.
+ * <p>The window moves when enough levels have been created outside it. Neither a move nor a finer grid touches the
+ * levels that stay below the window, so its size bounds their cost. The engine's state does not depend on its position.
  */
 final class LevelMap {
     private static final int NONE = LevelSlab.NONE;

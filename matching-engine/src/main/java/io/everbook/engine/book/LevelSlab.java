@@ -1,15 +1,15 @@
 package io.everbook.engine.book;
 
 /**
- * The price levels of all books, each in a slot that is a row in one cache line:
+ * Stores the price levels of all books, one cache line per level:
  * <pre>
  *   word 0  price                         word 3   open quantity, what is above | count
  *   word 1  open quantity, lower 63 bits  word 4  next better level | next worse level
  *   word 2  first order | last order, or  word 5  its rank: the price, negated for offers
  *           the next free level           word 6  first hidden order plus one
  * </pre>
- * The sum of open quantities may pass 63 bits, so that it is kept with a carry. No part of the state depends on which
- * slot a level has. Grows by pages; allocates nothing else.
+ * The total open quantity can exceed 63 bits, so it has a carry field. The engine's state does not depend on which slot
+ * a level has. The table allocates only when it grows by a page.
  */
 final class LevelSlab extends CacheLineTable {
     static final int NONE = -1;

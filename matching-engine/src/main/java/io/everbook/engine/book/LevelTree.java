@@ -4,8 +4,8 @@ import io.everbook.engine.state.IntTable;
 import io.everbook.engine.state.LongTable;
 
 /**
- * Finds levels by a 64-bit key in unsigned order: a radix tree of 64 ways, in which a node stands only where keys part,
- * so that a far price makes no path longer than one step. A node is found by its number:
+ * Finds levels by an unsigned 64-bit key in a 64-way radix tree. Nodes exist only where keys diverge, so a distant
+ * price adds at most one step to any path. Nodes are addressed by number:
  * <pre>
  *   heads     [2n]      first key of its span, the lowest 6 + shift bits clear | shift
  *             [2n + 1]  one bit for each way that leads somewhere
@@ -13,11 +13,8 @@ import io.everbook.engine.state.LongTable;
  * </pre>
  * All trees share one pool of nodes, which grows by pages.
  *
- * <p>What else was tried, each on the bare books of {@code bench engine}, two runs by turns. Levels sorted in an array,
- * which has to move all better ones whenever a level comes or goes: half as many messages a second on the flow {@code
- * normal}, 0.7 to 0.9 as many on {@code wide}, and a twelfth on {@code levels-50000}. The tree for every level, also
- * those that {@link LevelWindow} holds now: 543 instructions a message on {@code swing-40}, where levels come and go
- * most; with the window in its place 430.
+ * <p>A sorted array would have to shift all better levels on each insertion or removal. The busiest levels bypass the
+ * tree, because the direct lookup in {@link LevelWindow} is cheaper.
  */
 final class LevelTree {
     static final int NONE = -1;

@@ -3,14 +3,12 @@ package io.everbook.engine.book;
 import java.util.Arrays;
 
 /**
- * The levels around the best one, each at a place of its own, so that one look finds them, with a bit for each place
- * that has one, so that few looks find the next:
+ * A directly indexed array of the levels around the best price, with a bitmap for finding the next occupied position:
  * <pre>
  *   levels  | -1 | -1 |  7 | -1 | -1 | -1 |  3 | ...   first place, then one more each
  *   marks   |  0    0    1    0    0    0    1   ...   64 places a word
  * </pre>
- * Covers some places for each level that there is, most of them on the worse side. Grows by doubling; allocates nothing
- * else.
+ * It covers several positions per existing level, mostly on the worse side. It allocates only when it doubles.
  */
 final class LevelWindow {
     private static final int NONE = LevelSlab.NONE;

@@ -1,15 +1,14 @@
 package io.everbook.engine.book;
 
 /**
- * The layout of an exchange order id (ID-1): where the order lies, and which of the slot's orders it is.
+ * The layout of an exchange order id (ID-1), which encodes the order's slot and the slot's generation.
  * <pre>
  *   63   62         48 47              24 23               0
  *   +---+-------------+------------------+------------------+
  *   | 0 |  partition  |       slot       |    generation    |
  *   +---+-------------+------------------+------------------+
  * </pre>
- * Generations count from 1, so that no id is 0; a slot whose generations are used up is never used again, so that no id
- * recurs.
+ * Generations start at 1, so no id is 0. A slot whose generations are exhausted is retired, so no id is reused.
  */
 public final class OrderId {
     /** The last generation of a slot. */

@@ -1,8 +1,7 @@
 package io.everbook.engine.book;
 
 /**
- * Orders in the order of their coming, without a price: market orders that wait for a call to end, and orders off the
- * book.
+ * A first-in, first-out queue of orders without a price level: market orders in an auction, and parked orders.
  */
 public final class OrderQueue {
     private final OrderSlab orders;

@@ -1,8 +1,8 @@
 package io.everbook.engine.book;
 
 /**
- * A rising number for each indexed order, in the first two fields of its row. It tells which of two orders of one
- * session is older. Its 48 bits cannot run out, since order ids have no more.
+ * An increasing number for each indexed order, in the first two fields of its row. It determines which of a session's
+ * orders is older. Its 48 bits cannot run out, because order ids have no more.
  */
 final class OrderRanks {
     static final int FIELDS = 2;

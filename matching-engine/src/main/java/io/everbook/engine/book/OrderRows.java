@@ -3,15 +3,15 @@ package io.everbook.engine.book;
 import org.agrona.UnsafeApi;
 
 /**
- * The fields of orders, each order a row in one cache line:
+ * Stores the fields of orders, one cache line per order:
  * <pre>
  *   word 0  price            word 4  client order id, low
  *   word 1  open quantity    word 5  slots of session, instrument and account
  *   word 2  total quantity   word 6  next | previous of the level, or next of the free list
  *   word 3  client id, high  word 7  generation 24, level 24, side 2, time in force 4, one bit for each trait
  * </pre>
- * Word 5 holds session 20, instrument 20, account 24 bits; what only special orders have is in {@link SpecialTerms}.
- * Which rows are in use, {@link OrderSlab} knows.
+ * Word 5 holds the session (20 bits), the instrument (20 bits) and the account (24 bits). The additional fields of
+ * special orders are in {@link SpecialTerms}. {@link OrderSlab} tracks which rows are in use.
  */
 public abstract class OrderRows extends CacheLineTable {
     /** No slot. */

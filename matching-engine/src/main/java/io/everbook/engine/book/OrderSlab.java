@@ -3,9 +3,9 @@ package io.everbook.engine.book;
 import io.everbook.engine.state.Invariant;
 
 /**
- * Every order in a slot: a row of {@link OrderRows}. A freed slot is used again before a fresh one, the last freed
- * first; its generation tells its orders apart. A slot whose generations are used up is retired. Grows by pages up
- * to its bound; allocates nothing else.
+ * Allocates order slots, which are rows of {@link OrderRows}. The most recently freed slot is reused first, and a
+ * generation counter distinguishes its successive orders. A slot whose generations are exhausted is retired. The slab
+ * allocates only when it grows by a page, up to the order limit.
  */
 public final class OrderSlab extends OrderRows {
     private static final int INITIAL_SLOTS = 1024;

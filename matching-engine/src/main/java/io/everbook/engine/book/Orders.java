@@ -3,8 +3,8 @@ package io.everbook.engine.book;
 import java.util.Arrays;
 
 /**
- * All live orders and the ways to find them: by slot, by client order id, by session in entry order, and by account,
- * instrument and side. Books hold those that rest.
+ * All live orders and their indexes: by slot, by client order id, by session in entry order, and by account, instrument
+ * and side. Resting orders are also linked into their books.
  */
 public final class Orders {
     private final OrderSlab slab;

@@ -6,8 +6,8 @@ import java.util.function.IntBinaryOperator;
  * Finds and counts orders by session, account, instrument and side, in 36 bytes per order plus its groups. It is
  * derived from the orders and is not part of the state.
  *
- * <p>Most orders end before anyone asks, so indexing is deferred. A bounded number of orders wait in a backlog, which
- * every query empties first. No answer depends on when an order was indexed.
+ * <p>Most orders close before any query needs them, so indexing is deferred. A bounded number of orders wait in a
+ * backlog, which every query empties first. No result depends on when an order was indexed.
  */
 final class OwnerIndex {
     /** Bounds the work that a query may have to catch up on. */

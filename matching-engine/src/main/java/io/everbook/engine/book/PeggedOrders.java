@@ -7,8 +7,8 @@ import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 
 /**
- * An instrument's pegged orders that move with the market, by entry, and the market that they last went by (PEG-2).
- * It is derived from the orders, except that a snapshot holds that market while the instrument has pending work.
+ * An instrument's repricing pegged orders in entry order, and the best prices at their last repricing (PEG-2). It is
+ * derived from the orders, except that a snapshot holds those prices while the instrument has pending work.
  */
 public final class PeggedOrders {
     /** So many an instrument may have, which bounds what one command moves. */

@@ -1,11 +1,11 @@
 package io.everbook.engine.book;
 
 /**
- * Turns an instrument's numbers into units of an asset, exactly, however many bits the way there takes (SCL-1).
+ * Converts instrument units to asset units exactly, even if the intermediate product exceeds 64 bits (SCL-1).
  *
- * @param decimals   of the asset's unit.
+ * @param decimals of the asset's unit.
  * @param multiplier 1 to 10^18.
- * @param divisor    1 to 10^18.
+ * @param divisor 1 to 10^18.
  */
 public record Ratio(int decimals, long multiplier, long divisor) {
     private static final int MOST_DECIMALS = 30;

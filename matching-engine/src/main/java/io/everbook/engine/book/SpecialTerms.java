@@ -6,8 +6,8 @@ import io.everbook.engine.state.LongTable;
 import io.everbook.protocol.Side;
 
 /**
- * What special orders have beside their slot, a row of words for each; plain ones have none and cost nothing here. Rows
- * are found by the order's slot and used again. Grows by pages; allocates nothing else.
+ * Stores the additional fields of special orders in one row each, so that plain orders need no space for them. Rows are
+ * found by order slot and are reused. The table allocates only when it grows by a page.
  */
 public final class SpecialTerms {
     /** Word: the price that elects it, or, of a trailing stop, from which it follows; {@link #NONE}: none. */

@@ -4,10 +4,11 @@ import io.everbook.protocol.OrderType;
 import io.everbook.protocol.Side;
 
 /**
- * An instrument's stops by what elects them (STP-1, TRL-1). Made from the parked orders and no part of the state.
+ * Indexes an instrument's stop orders by trigger condition (STP-1, TRL-1). It is derived from the parked orders and is
+ * not part of the state.
  *
- * <p>A stop's price elects it from one side: a buy stop and a take-profit to sell when the price has risen to it, the
- * others when it has fallen. Trailing stops follow every trade.
+ * <p>A buy stop and a sell take-profit trigger when the price rises to the stop price; the others trigger when it falls
+ * to it. Trailing stops follow every trade.
  *
  * <p>For each trade, call {@link #startTrail} until it returns false, then {@link #follow}, then {@link #takeFixed} and
  * {@link #takeTrailing} until nothing is left. Each call takes O(log n). The order of the results depends only on the

@@ -6,8 +6,8 @@ import java.util.Arrays;
 import java.util.function.IntToLongFunction;
 
 /**
- * Ticks that depend on the price (TCK-1). Each row begins on its own tick and on the one below, so that rounding within
- * a row never leaves the grid. Immutable.
+ * An immutable table of price-dependent tick sizes (TCK-1). Each row starts at a multiple of both its own tick size and
+ * the previous row's, so rounding within a row always gives a valid price.
  */
 public final class TickTable {
     /** How many rows there is room for; those not used are 0. */

@@ -1,7 +1,7 @@
 package io.everbook.engine.book;
 
 /**
- * Products of two numbers that may take 126 bits.
+ * Arithmetic on products of two {@code long} values, which can need 126 bits.
  */
 public final class WideMath {
     private WideMath() {

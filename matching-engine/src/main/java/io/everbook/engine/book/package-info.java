@@ -1,4 +1,5 @@
 /**
- * Instruments and their books: orders and price levels in slots, and the ways to find them.
+ * Instruments and order books: the storage of orders and price levels, and their indexes. All classes run on the
+ * engine's thread.
  */
 package io.everbook.engine.book;

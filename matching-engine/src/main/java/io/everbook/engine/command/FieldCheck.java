@@ -41,8 +41,8 @@ import io.everbook.protocol.TimeInForce;
 import java.util.function.BooleanSupplier;
 
 /**
- * Holds the enumerated fields and the sets of a command of the right length against the schema, reading them raw, so
- * that whoever decodes it afterwards meets known values alone. A bit set that the schema doesn't name is a fault too.
+ * Validates the raw enum and bit set fields of a command against the schema, so that later decoding sees only known
+ * values. An undefined bit in a set is invalid too. The command's length must have been checked.
  */
 public final class FieldCheck {
     /** What stands for no value of an enum. */

@@ -18,8 +18,8 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * The command being applied: its bytes, what its header says, and what was found out about it so far. Reads nothing
- * beyond the length it was given.
+ * The command being applied: its bytes, its header fields and the results of the checks so far. It never reads beyond
+ * the given length.
  */
 public final class IncomingCommand {
     /** The longest taken, in bytes with its message header; a longer one comes cut to 8 bytes more and is refused. */

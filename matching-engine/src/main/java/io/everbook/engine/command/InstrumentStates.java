@@ -5,7 +5,7 @@ import io.everbook.protocol.InstrumentState;
 import io.everbook.protocol.TimeInForce;
 
 /**
- * Which orders each state takes, and which moves there are between states (STA-1, STA-2).
+ * Defines which orders each instrument state accepts, and the permitted state transitions (STA-1, STA-2).
  */
 public final class InstrumentStates {
     private static final int AT_OPEN = TimeInForce.AT_OPEN.value();

@@ -11,8 +11,8 @@ import io.everbook.protocol.Side;
 import io.everbook.protocol.TimeInForce;
 
 /**
- * A new order as its command has it, whichever template that is: a reused row of values, which the checks may complete.
- * Types, sides and times in force stand as the schema numbers them; {@link #NONE} is a field without a value.
+ * A reusable holder for the fields of a new order from any template. The entry checks may fill in derived values.
+ * Types, sides and times in force are raw schema values, and {@link #NONE} marks an absent field.
  */
 public final class OrderTerms {
     public static final long NONE = SpecialTerms.NONE;

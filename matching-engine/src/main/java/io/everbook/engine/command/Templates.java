@@ -59,7 +59,7 @@ import io.everbook.protocol.TestRequestDecoder;
 import io.everbook.protocol.TimeAdvancedDecoder;
 
 /**
- * What the schema says of each command's template: the length of its block, and who may send it.
+ * The schema's metadata for each command template: its block length and the roles that may send it.
  */
 public final class Templates {
     private static final int COUNT = 100;

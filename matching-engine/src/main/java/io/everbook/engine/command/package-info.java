@@ -1,7 +1,7 @@
 /**
- * What a command says, straight from its bytes. {@code IncomingCommand} is the one being applied; {@code Templates}
- * knows its length and its senders, {@code FieldCheck} its enums and sets, and {@code OrderTerms} takes over what a
- * new order asks for. {@code InstrumentStates} says which orders a state takes. Nothing here knows what is in the
- * book.
+ * Decodes and validates commands without reference to the books. {@code IncomingCommand} wraps the current command,
+ * {@code Templates} has its length and permitted senders, {@code FieldCheck} validates its enums and bit sets, and
+ * {@code OrderTerms} holds the fields of a new order. {@code InstrumentStates} defines which orders a state accepts.
+ * All classes run on the engine's thread.
  */
 package io.everbook.engine.command;

@@ -7,7 +7,7 @@ import io.everbook.protocol.CommandAttributedEncoder;
 import io.everbook.protocol.MessageHeaderEncoder;
 
 /**
- * Encodes what is told of commands about keys, and whose key a command came by.
+ * Encodes the events of key commands, and the audit event that identifies the key that sent a command.
  */
 public final class AccessPublisher {
     private final EventFrame frame;

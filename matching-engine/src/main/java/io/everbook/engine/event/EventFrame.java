@@ -14,9 +14,9 @@ import static io.everbook.engine.state.LittleEndian.putByte;
 import static io.everbook.engine.state.LittleEndian.putLong;
 
 /**
- * Claims room for the events of the record being made and fills in their headers: a signal has no numbers, an event
- * takes its session's next event number and the partition's next execution id, a response is the event that ends a
- * command (design rule 15).
+ * Reserves space for the events of the current record and writes their headers. A signal has no numbers. An event takes
+ * its session's next event number and the partition's next execution id. A response is the event that completes a
+ * command.
  */
 public final class EventFrame {
     private static final int FLAGS_OFFSET =

@@ -7,8 +7,8 @@ import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * The memory that a record's events are written to, back to back behind {@link #HEADROOM} bytes that are the caller's.
- * Grows by doubling, never shrinks.
+ * The memory into which a record's events are written, after {@link #HEADROOM} bytes that belong to the caller. It
+ * doubles when necessary and never shrinks.
  */
 public final class EventMemory {
     /** Bytes before the first event: a record's header and the longest command, a multiple of 8. */

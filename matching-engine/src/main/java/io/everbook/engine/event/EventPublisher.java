@@ -31,9 +31,9 @@ import static io.everbook.engine.state.LittleEndian.putLong;
 import static io.everbook.engine.state.LittleEndian.putShort;
 
 /**
- * Encodes signals, rejects and the events of orders; those of definitions are {@link DefinitionPublisher}'s. Every byte
- * of an event is written, padding too, since the journals of all sites are equal byte by byte. What most commands cause
- * is written straight to memory, at the offsets that the schema's classes state ({@link LittleEndian}).
+ * Encodes signals, rejects and order events; {@link DefinitionPublisher} encodes definitions. Every byte is written,
+ * including padding, because the journals of all sites must be identical. The most frequent events are written directly
+ * to memory at the generated codecs' offsets ({@link LittleEndian}).
  */
 public final class EventPublisher {
     private final EventFrame frame;

@@ -22,7 +22,7 @@ import io.everbook.protocol.StateReason;
 import io.everbook.protocol.UncrossedEncoder;
 
 /**
- * Encodes the events of instruments. What no command asked for goes to the operator's session.
+ * Encodes instrument events. Unsolicited events go to the operator's session.
  */
 public final class MarketPublisher {
     private final EngineState state;

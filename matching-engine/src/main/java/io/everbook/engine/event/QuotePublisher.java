@@ -9,7 +9,8 @@ import io.everbook.protocol.MassQuoteAcceptedEncoder;
 import io.everbook.protocol.MessageHeaderEncoder;
 
 /**
- * Encodes the events of quotes and their protection, those of their orders aside. Every byte is written, padding too.
+ * Encodes the events of quotes and market maker protection, except those of the quotes' orders. Every byte is written,
+ * including padding.
  */
 public final class QuotePublisher {
     private final EventFrame frame;

@@ -1,6 +1,6 @@
 /**
- * What the engine tells. {@code EventFrame} claims room in the record's {@code EventMemory} and writes the header with
- * its numbers; each publisher writes the blocks of one subject, every byte of them, since the journals of all sites
- * are equal.
+ * Encodes the engine's events. {@code EventFrame} reserves space in {@code EventMemory} and writes the numbered header.
+ * Each publisher writes the bodies for one subject, including padding, because the journals of all sites must be
+ * identical. All classes run on the engine's thread.
  */
 package io.everbook.engine.event;

@@ -18,8 +18,7 @@ import io.everbook.protocol.SetDeadMansSwitchDecoder;
 import java.util.function.Consumer;
 
 /**
- * What becomes of a session's orders when nobody answers for them any more: its connection is lost (COD-1), or its
- * countdown ends (DMS-1).
+ * Cancels a session's orders after a disconnect (COD-1) or when its dead man's switch expires (DMS-1).
  */
 public final class AbsentSessions {
     /** After a cold start, which closes every connection at once, sessions have this long to come back. */

@@ -17,9 +17,9 @@ import io.everbook.protocol.SetFeesDecoder;
 import org.agrona.DirectBuffer;
 
 /**
- * What the role check of a template leaves open: whether the sender may reach the account or the session that its
- * command names. RISK reaches those of its own participant; since logic version 2 it moves no money, sets no fees, and
- * neither switches on what the exchange switched off nor widens a throttle that the exchange set.
+ * Checks, after the role check, whether the sender may act on the account or session that its command names. RISK may
+ * act only within its own participant. From logic version 2 on, it cannot move money, set fees, enable an account that
+ * the exchange disabled, or relax a throttle that the exchange set.
  */
 public final class Authority {
     private static final int NOBODY = 0;

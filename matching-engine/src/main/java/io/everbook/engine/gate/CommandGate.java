@@ -24,8 +24,8 @@ import io.everbook.protocol.Reason;
 import io.everbook.protocol.RemarkDecoder;
 
 /**
- * What a command has to pass before it is decided, in the order of SEQ-2: its form, the fence of its session, its
- * number. What doesn't pass is answered here with a signal, and changes nothing.
+ * The admission checks of a command, in the order of SEQ-2: format, session fencing and command number. A command that
+ * fails receives a signal and changes nothing.
  */
 public class CommandGate {
     private final EngineState state;

@@ -10,7 +10,7 @@ import io.everbook.engine.session.Role;
 import io.everbook.protocol.Reason;
 
 /**
- * Writes into the record whose key a command that administers came by, and holds it back where it takes two persons.
+ * Records which key sent an administrative command, and holds the command for approval if it requires dual control.
  */
 public final class DualControlCheck {
     private static final String NOBODY = "";

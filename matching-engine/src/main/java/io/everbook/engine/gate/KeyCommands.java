@@ -25,8 +25,8 @@ import io.everbook.protocol.RevokeKeyDecoder;
 import io.everbook.protocol.SetQuotaDecoder;
 
 /**
- * Commands that say who comes in: keys, logouts, quotas, and what takes two persons. Each is answered here if it is
- * accepted; otherwise the reason is returned and nothing has changed.
+ * Handles access control commands: keys, forced logouts, quotas and dual-control settings. Each handler publishes the
+ * response to an accepted command, or returns a reject reason and changes nothing.
  */
 public final class KeyCommands {
     private final EngineState state;

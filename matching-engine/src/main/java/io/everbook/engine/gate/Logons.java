@@ -15,7 +15,7 @@ import io.everbook.protocol.Reason;
 import io.everbook.protocol.TermStartedDecoder;
 
 /**
- * Commands outside the count: what the log tells of connections and terms, logons and test requests (design rule 14).
+ * Handles unnumbered commands: connection and leadership term notifications, logons and test requests.
  */
 public final class Logons {
     private static final int GATEWAYS_CLIENT_IDS = 1_024;

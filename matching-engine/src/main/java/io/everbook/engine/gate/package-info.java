@@ -1,7 +1,7 @@
 /**
- * Who may send what, and from where. {@code CommandGate} stops a command whose form, session or number is wrong, with
- * a signal and without effect; {@code Authority} rejects one that reaches for others' accounts and sessions.
- * {@code Logons} binds sessions to connections, and {@code AbsentSessions} deals with the orders of those that are
- * gone.
+ * Admission and authorisation of commands. {@code CommandGate} refuses a command with an invalid format, session or
+ * number. {@code Authority} rejects one that acts on another participant's accounts or sessions. {@code Logons} binds
+ * sessions to connections, and {@code AbsentSessions} cancels the orders of disconnected sessions. All classes run on
+ * the engine's thread.
  */
 package io.everbook.engine.gate;

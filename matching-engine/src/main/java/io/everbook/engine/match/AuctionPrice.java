@@ -13,11 +13,12 @@ import io.everbook.protocol.Reason;
 import io.everbook.protocol.Side;
 
 /**
- * The one price at which a call trades (AUC-1): the largest executable volume; the least surplus; the highest if all
- * surplus is to buy, the lowest if all is to sell; closest to the reference; the lowest. Whole open quantities count;
- * sums beyond 63 bits count as the largest that fits. Changes nothing.
+ * Determines an auction's uncrossing price (AUC-1) without changing the book. The criteria are, in order: the largest
+ * executable volume; the smallest surplus; the highest price if all surplus is on the buy side, or the lowest if it is
+ * on the sell side; the price closest to the reference; the lowest price. Full open quantities count, and sums saturate
+ * at {@link Long#MAX_VALUE}.
  *
- * <p>The search reads one level at a time and can stop between any two.
+ * <p>The search reads one level at a time and can pause between any two.
  */
 public final class AuctionPrice {
     private static final long NO_PRICE = InstrumentRules.NO_PRICE;

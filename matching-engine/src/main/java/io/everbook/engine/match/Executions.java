@@ -3,7 +3,7 @@ package io.everbook.engine.match;
 import io.everbook.engine.book.Instrument;
 
 /**
- * Told of every trade as it happens, in order.
+ * Receives each trade from the matcher, in order.
  */
 public interface Executions {
     /**

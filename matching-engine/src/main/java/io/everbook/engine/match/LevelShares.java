@@ -11,8 +11,8 @@ import io.everbook.protocol.Allocation;
 import java.util.Arrays;
 
 /**
- * The orders that show at the best price, in time order, and what each is to trade (ALC-1). Kept for the length of one
- * pass over them, in which orders may leave.
+ * The displayed orders at the best price in time priority, and the quantity allocated to each (ALC-1). It is valid for
+ * one pass, during which orders may leave the book.
  */
 final class LevelShares {
     /** One pass is not interrupted, so only this many orders share a price where records are limited (WRK-3). */

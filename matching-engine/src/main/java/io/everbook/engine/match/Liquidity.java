@@ -9,9 +9,9 @@ import io.everbook.engine.state.Budget;
 import io.everbook.protocol.Allocation;
 
 /**
- * What an aggressor would trade with, price by price from the best, before it does: for all that must be known first
- * (FOK-1, MIN-1, MKT-3, SMP-3, RSK-4). Changes nothing. Reserves and hidden quantity count; sums beyond 63 bits count
- * as the largest that fits.
+ * Measures the liquidity that an aggressor would meet, level by level, without changing the book. Several rules need
+ * this before matching starts (FOK-1, MIN-1, MKT-3, SMP-3, RSK-4). Iceberg reserves and hidden quantity count, and sums
+ * saturate at {@link Long#MAX_VALUE}.
  */
 public final class Liquidity {
     /** What is to be made of the aggressor's own orders. */

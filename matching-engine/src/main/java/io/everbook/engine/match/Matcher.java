@@ -11,9 +11,9 @@ import io.everbook.engine.state.Budget;
 import io.everbook.protocol.Allocation;
 
 /**
- * Matches an aggressor with the opposite side by price, then time (LIM-1): the best level first, in it the oldest order
- * first, each trade at the resting order's price. An iceberg trades its tip and goes to the end of its price (ICE-1). A
- * resting order that fills ends.
+ * Matches an aggressor against the opposite side in price-time priority (LIM-1). Each trade is at the resting order's
+ * price. An iceberg trades its displayed quantity and then moves to the back of its level (ICE-1). A filled resting
+ * order is closed.
  */
 public final class Matcher {
     private static final long FOLLOWED = OrderSlab.SPECIAL | OrderSlab.QUOTE;

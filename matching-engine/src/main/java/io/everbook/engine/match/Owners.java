@@ -1,7 +1,7 @@
 package io.everbook.engine.match;
 
 /**
- * Tells which orders belong together (SMP-1), and which may not trade with each other (RSK-4).
+ * Determines which orders have the same owner (SMP-1), and which must not trade with each other (RSK-4).
  */
 @FunctionalInterface
 public interface Owners {

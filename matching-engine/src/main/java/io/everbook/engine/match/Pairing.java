@@ -6,8 +6,8 @@ import io.everbook.engine.book.OrderSlab;
 import io.everbook.protocol.Side;
 
 /**
- * Finds the prices at which a call trades the most without adding anything up, for quantities whose sums don't fit 63
- * bits: pairs buyers and sellers in their order for as long as they agree. Changes nothing.
+ * Finds an auction's prices of maximum volume when the total quantities exceed 63 bits. Instead of summing, it pairs
+ * buyers and sellers in priority order while their prices cross. It does not change the book.
  */
 final class Pairing {
     private final OrderSlab slab;

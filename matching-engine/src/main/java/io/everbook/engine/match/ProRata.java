@@ -6,8 +6,8 @@ import io.everbook.engine.book.WideMath;
 import java.util.function.BooleanSupplier;
 
 /**
- * Shares in proportion to what orders show, rounded down to lots (ALC-2); on request the first order comes first with
- * all that it shows, as CME's algorithms A and C have it.
+ * Allocates in proportion to the displayed quantities, rounded down to the lot size (ALC-2). Optionally, the first
+ * order's displayed quantity is filled first, as in CME's algorithms A and C.
  */
 final class ProRata implements AllocationPolicy {
     /** There are at most 2^24 orders, so the sum of their weights fits. */

@@ -1,4 +1,5 @@
 /**
- * Matching: what trades with what, at which price, in which order.
+ * The matching algorithms: price-time priority, pro-rata allocation and auction pricing. All classes run on the
+ * engine's thread.
  */
 package io.everbook.engine.match;

@@ -25,8 +25,8 @@ import io.everbook.protocol.Side;
 import io.everbook.protocol.StateReason;
 
 /**
- * Orders that go live once a run is over: elected stops, and those that waited for another to fill (STP-2, OTO-1). One
- * after the other, each to its end; what their trades elect joins the end of the queue. No recursion.
+ * Activates triggered stops and released list legs after an order has finished matching (STP-2, OTO-1). Each runs to
+ * completion before the next. Stops that their trades trigger join the back of the queue, so there is no recursion.
  */
 public final class Activations {
     private static final long NONE = SpecialTerms.NONE;

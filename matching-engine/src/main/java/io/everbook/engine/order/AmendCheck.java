@@ -16,7 +16,7 @@ import io.everbook.protocol.Reason;
 import io.everbook.protocol.TimeInForce;
 
 /**
- * The checks of an amend, in the order of SEQ-2 (AMD-1). What doesn't change isn't held against anything.
+ * Validates an amendment in the order of SEQ-2 (AMD-1). Unchanged fields are not validated again.
  */
 final class AmendCheck {
     private static final long NONE = OrderTerms.NONE;

@@ -10,7 +10,7 @@ import io.everbook.protocol.AmendSpecialOrderDecoder;
 import io.everbook.protocol.TimeInForce;
 
 /**
- * What an order is to become, field by field, and which fields that changes: a reused row of values.
+ * A reusable holder for an order's values after an amendment, with flags for the fields that change.
  */
 final class Amendment {
     private static final long NONE = OrderTerms.NONE;

@@ -15,8 +15,8 @@ import io.everbook.protocol.SelfTradePrevention;
 import io.everbook.protocol.Side;
 
 /**
- * How much a market order by amount buys or sells (MKT-3): whole lots, price by price, as long as the amount affords
- * one. What a decrement of a self-trade would take off uses the amount too.
+ * Computes the quantity of a market order by amount (MKT-3): whole lots, level by level, while the remaining amount
+ * covers one. Quantity that self-trade prevention would decrement also consumes the amount.
  */
 public final class AmountQuantity {
     private final EngineState state;

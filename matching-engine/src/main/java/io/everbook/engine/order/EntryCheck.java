@@ -20,8 +20,8 @@ import io.everbook.protocol.PegPrice;
 import io.everbook.protocol.Reason;
 
 /**
- * The checks of a new order in the order of SEQ-2. On the way, prices that follow from the book are filled in (PEG-1,
- * PST-1). Changes nothing else.
+ * Validates a new order in the order of SEQ-2, and fills in prices that depend on the book (PEG-1, PST-1). It changes
+ * nothing else.
  */
 public final class EntryCheck {
     private static final long NONE = OrderTerms.NONE;

@@ -16,7 +16,7 @@ import io.everbook.protocol.Reason;
 import io.everbook.protocol.TimeInForce;
 
 /**
- * Orders that are entered together and depend on each other (OCO-1, OTO-1): all are accepted or none.
+ * Enters order lists (OCO-1, OTO-1). Either all legs are accepted or none is.
  */
 public final class ListEntry {
     private static final int MOST = 3;

@@ -14,9 +14,9 @@ import io.everbook.protocol.Reason;
 import io.everbook.protocol.Side;
 
 /**
- * Mass cancels (MAS-1): a session's orders, of one instrument, account and side or all, the oldest first, at most
- * 10,000 a command, with what remains told (SEQ-5). Since logic version 7, the legs that end with a cancelled order
- * count towards that limit, and orders of frozen instruments remain (WRK-2).
+ * Handles mass cancels (MAS-1) of a session's orders, optionally filtered by instrument, account and side. One command
+ * cancels at most 10,000 orders, oldest first, and reports how many remain (SEQ-5). From logic version 7 on, legs that
+ * close with a cancelled order count towards that limit, and orders of frozen instruments remain (WRK-2).
  */
 public final class MassCancelling {
     static final int MOST = 10_000;

@@ -22,8 +22,8 @@ import io.everbook.protocol.Reason;
 import io.everbook.protocol.TimeInForce;
 
 /**
- * Amends by CME's table (AMD-1, AMD-2): a change of price or a larger quantity loses priority and may trade, everything
- * else keeps it. A refused amend leaves the order untouched.
+ * Amends orders by CME's priority rules (AMD-1, AMD-2). A price change or a quantity increase loses priority and may
+ * trade; other changes keep priority. A rejected amendment leaves the order unchanged.
  */
 public final class OrderAmend {
     private final EngineState state;

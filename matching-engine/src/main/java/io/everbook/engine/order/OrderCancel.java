@@ -6,7 +6,7 @@ import io.everbook.protocol.EndReason;
 import io.everbook.protocol.Reason;
 
 /**
- * Cancels of single orders, which no instrument state refuses.
+ * Cancels single orders, which is permitted in every instrument state.
  */
 public final class OrderCancel {
     private final OrderFinder finder;

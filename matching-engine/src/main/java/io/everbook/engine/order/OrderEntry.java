@@ -16,8 +16,8 @@ import io.everbook.protocol.NewSpecialOrderDecoder;
 import io.everbook.protocol.Reason;
 
 /**
- * New orders: checked in the order of SEQ-2, then accepted, and then they run, rest or wait, as their terms and the
- * instrument's state have it.
+ * Enters new orders. An order is validated (SEQ-2) and accepted, and then matches, rests or is parked, according to its
+ * terms and the instrument's state.
  */
 public final class OrderEntry {
     private final EngineState state;

@@ -9,8 +9,8 @@ import io.everbook.protocol.CancelOrderDecoder;
 import io.everbook.protocol.Reason;
 
 /**
- * Finds the order that a command names: by exchange order id, or, where that is 0, by the session's client order id.
- * One that has left its place and waits for its event can't be named any more (SEQ-5).
+ * Finds the order that a command refers to: by exchange order id or, if that is 0, by the session's client order id. An
+ * order that a bulk cancellation has removed is not found, even if its event is still pending (SEQ-5).
  */
 public final class OrderFinder {
     private final EngineState state;

@@ -15,8 +15,8 @@ import io.everbook.protocol.NewSpecialOrderDecoder;
 import io.everbook.protocol.Reason;
 
 /**
- * Cancels an order and enters another in one command (REP-1). The new one is judged first, with what the old one has
- * reserved: a reject leaves the old one as it was.
+ * Cancels an order and enters another in one command (REP-1). The new order is validated first, with the old order's
+ * reserve counted as available, so a reject leaves the old order unchanged.
  */
 public final class OrderReplace {
     private final EngineState state;

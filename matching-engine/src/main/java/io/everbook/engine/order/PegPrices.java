@@ -11,7 +11,7 @@ import io.everbook.protocol.Reason;
 import io.everbook.protocol.Side;
 
 /**
- * Prices that follow from the book: of pegged orders, and of those that slide (PEG-1, PEG-2, PST-1). Changes nothing.
+ * Computes the prices of pegged orders and sliding post-only orders from the book (PEG-1, PEG-2, PST-1).
  */
 final class PegPrices {
     private static final long NONE = OrderTerms.NONE;

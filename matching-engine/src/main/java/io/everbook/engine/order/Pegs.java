@@ -18,9 +18,9 @@ import io.everbook.protocol.InstrumentState;
 import io.everbook.protocol.Side;
 
 /**
- * Moves the pegged orders that follow, once a command has moved their market (PEG-2). In a round those that step back
- * go first, so that none is hit at a price that is no longer its own. Trades that move the market begin another round;
- * in the last nobody trades, so that it ends.
+ * Reprices pegged orders after a command has moved the market (PEG-2). In each round, orders that move away from the
+ * market go first, so that none trades at an outdated price. Trades that move the market start another round. The last
+ * round allows no trades, which guarantees termination.
  */
 public final class Pegs {
     private static final int ROUNDS = 8;

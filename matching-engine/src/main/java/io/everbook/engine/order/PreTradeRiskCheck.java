@@ -21,8 +21,8 @@ import io.everbook.protocol.Reason;
 import io.everbook.protocol.Side;
 
 /**
- * Holds orders against the risk policy and against what their accounts have available, before they are entered, amended
- * or go live (RSK-1, RSK-2). Market orders are priced exactly, by what they will meet in the book.
+ * Checks an order against the risk policy and the account's available balance before it is entered, amended or
+ * activated (RSK-1, RSK-2). The cost of a market order is computed exactly from the book.
  */
 public final class PreTradeRiskCheck {
     private static final long NONE = RiskOrder.NO_PRICE;

@@ -19,8 +19,8 @@ import io.everbook.protocol.Reason;
 import io.everbook.protocol.Side;
 
 /**
- * Mass quotes (MMP-1): everything is checked before anything changes; then, instrument by instrument, the session's
- * quote makes way for the new one, until its protection triggers.
+ * Handles mass quotes (MMP-1). All entries are validated before anything changes. Each then replaces the session's
+ * quote in its instrument, until market maker protection triggers.
  */
 public final class QuoteEntry {
     private static final int MOST = 8;

@@ -7,7 +7,7 @@ import io.everbook.protocol.Reason;
 import io.everbook.protocol.TimeInForce;
 
 /**
- * Which fields a special order must have, and which exclude each other.
+ * Validates the required and the mutually exclusive fields of special orders.
  */
 final class SpecialFields {
     private static final long NONE = OrderTerms.NONE;

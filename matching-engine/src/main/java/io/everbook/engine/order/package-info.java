@@ -1,7 +1,7 @@
 /**
- * What sessions do with orders. {@code OrderEntry} shows the whole way of a new one: {@code EntryCheck} and
- * {@code Cover} hold it against the rules and against what its account has, it gets its slot and is accepted, and then
- * it runs; {@code Activations} has what its trades elected run behind it. Lists, quotes, amends and cancels are
- * variations of that.
+ * Handlers of order commands. {@code OrderEntry} shows the full path of a new order: {@code EntryCheck} and
+ * {@code PreTradeRiskCheck} validate it, it is stored and accepted, and then it matches. {@code Activations} then runs
+ * the stops that it triggered. Lists, quotes, amendments and cancels follow the same pattern. All classes run on the
+ * engine's thread.
  */
 package io.everbook.engine.order;

@@ -3,18 +3,18 @@ package io.everbook.engine.partition;
 import io.everbook.engine.policy.PolicyRegister;
 
 /**
- * With which limits, and by which rules and policies a partition begins: a configuration that has been checked.
+ * The validated initial limits, logic version and policies of a partition.
  *
- * @param partition       1 to 32,767, the same in every command, event and order id.
- * @param maxOrders       live at once; the size of the slab that holds them.
- * @param maxParticipants the operator included.
- * @param maxSessions     the operator's included.
- * @param maxConnections  open at once; one beyond stays unknown.
- * @param maxInstruments  removed ones included.
- * @param maxAccounts     that commands may define.
- * @param logicVersion    of the rules that a new exchange begins with.
- * @param amongSites      whether other sites can have registered other policies for later.
- * @param policies        to begin with, and for later.
+ * @param partition the id in every command, event and order id, from 1 to 32,767.
+ * @param maxOrders the limit of live orders.
+ * @param maxParticipants the limit of participants, including the operator.
+ * @param maxSessions the limit of sessions, including the operator's.
+ * @param maxConnections the limit of open connections; further ones are not registered.
+ * @param maxInstruments the limit of instruments, including removed ones.
+ * @param maxAccounts the limit of accounts.
+ * @param logicVersion the logic version with which a new exchange starts.
+ * @param amongSites whether there are other sites, whose later policies may differ.
+ * @param policies the initial and later policies.
  */
 public record Bounds(
     int partition,

@@ -31,7 +31,7 @@ import io.everbook.protocol.RaiseLimitsDecoder;
 import java.util.Arrays;
 
 /**
- * Everything that the engine's next answer depends on, and nothing else.
+ * The complete state of the engine: everything on which the events of the next command depend.
  */
 public class EngineState {
     /** The newest version of the rules that this binary knows. */

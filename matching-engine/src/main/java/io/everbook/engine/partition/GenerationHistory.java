@@ -14,8 +14,8 @@ import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 
 /**
- * How the exchange passes from one generation of sites to the next: which standby may be promoted, whom it is handed
- * over to, and where its sessions stood when the last generations ended.
+ * The state of generation changes: the designated standby, the target of a planned migration, and each session's
+ * progress at the end of recent generations.
  */
 public final class GenerationHistory {
     /** In place of a site. */

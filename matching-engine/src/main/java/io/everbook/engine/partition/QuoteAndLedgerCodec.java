@@ -4,7 +4,7 @@ import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 
 /**
- * The parts of the state that concern quotes and money, as hash and snapshot have them, word by word.
+ * Serialises quotes and the ledger as 64-bit words, for the state hash and snapshots.
  */
 public final class QuoteAndLedgerCodec {
     private QuoteAndLedgerCodec() {

@@ -12,11 +12,11 @@ import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 
 /**
- * Where one instrument stands between an outage and trading (REO-1 to REO-3).
+ * The progress of one instrument from an outage back to trading (REO-1 to REO-3).
  *
- * @param plan  empty in an outage that has none yet.
- * @param step  the place in the plan; {@link #OUTAGE} before the first.
- * @param dueNs when the step is looked at next; {@link #HELD}: when an operator says so.
+ * @param plan the reopening plan, which is empty during an outage without one.
+ * @param step the index in the plan, or {@link #OUTAGE} before the first step.
+ * @param dueNs when the step is next evaluated, or {@link #HELD} if it waits for an operator.
  */
 public record Reopening(List<Step> plan, int step, long dueNs) {
     /** Before the first step. */

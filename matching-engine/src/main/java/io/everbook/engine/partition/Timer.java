@@ -1,7 +1,7 @@
 package io.everbook.engine.partition;
 
 /**
- * What the engine does by its own time, in the order in which it does what is due at the same time.
+ * The kinds of engine timer. Timers that are due at the same time fire in this order.
  */
 public enum Timer {
     /** A session's orders end, since its connection is gone for too long (COD-1). */

@@ -5,8 +5,8 @@ import io.everbook.engine.state.LongTable;
 import io.everbook.protocol.EndReason;
 
 /**
- * Orders that have left their places and whose owners are still to be told, by id and why they end: first in, first
- * out.
+ * A first-in, first-out queue of orders that a bulk cancellation has removed from their books and whose events are
+ * still to be published. Each entry holds the order id and the reason.
  */
 public final class WithdrawnOrders {
     private static final EndReason[] REASONS = EndReason.values();

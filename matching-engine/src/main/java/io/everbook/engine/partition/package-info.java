@@ -1,6 +1,6 @@
 /**
- * All that a partition's next answer depends on. Begin with {@code EngineState}, which holds every table, counter and
- * time; {@code Bounds} says how much it may hold. Snapshot and hash go through it field by field, so what is not here
- * doesn't survive a restart.
+ * The state of a partition. {@code EngineState} holds all tables, counters and times, and {@code Bounds} holds the
+ * initial limits. Snapshots and the state hash cover exactly this state, so nothing else survives a restart. All
+ * classes run on the engine's thread.
  */
 package io.everbook.engine.partition;

@@ -26,8 +26,8 @@ import io.everbook.protocol.EndReason;
 import io.everbook.protocol.Side;
 
 /**
- * Call auctions (AUC-1 to AUC-3): stops join that the price elects, then both sides trade at one price, market orders
- * first, then by price and time.
+ * Uncrosses call auctions (AUC-1 to AUC-3). Stops that the auction price triggers join first. Both sides then trade at
+ * one price: market orders first, then limit orders in price-time priority.
  */
 public final class Auctions {
     /** The first variable that {@link #prepare} leaves to its caller. */

@@ -9,7 +9,7 @@ import io.everbook.protocol.GenerationStartedDecoder;
 import io.everbook.protocol.SiteDecreeDecoder;
 
 /**
- * What the log and the sites say of the exchange's passing from one generation of sites to the next.
+ * Handles the commands that designate a standby and that pass the exchange from one generation of sites to the next.
  */
 public final class Generations {
     private final GenerationStartedDecoder started = new GenerationStartedDecoder();

@@ -20,7 +20,7 @@ import io.everbook.protocol.ScheduleInstrumentStateDecoder;
 import io.everbook.protocol.StateReason;
 
 /**
- * Moves instruments between states, by command or by schedule, through an uncross where a call ends (STA-2).
+ * Performs instrument state transitions, by command or by schedule, and uncrosses when an auction ends (STA-2).
  */
 public final class Phases {
     /** The variables of a change of state. */

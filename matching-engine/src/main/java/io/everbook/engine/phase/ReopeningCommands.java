@@ -18,7 +18,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Says which instruments an outage, a plan or an operator's hand concerns (REO-1 to REO-3).
+ * Handles the commands for outages, reopening plans and operator overrides, and selects their instruments (REO-1 to
+ * REO-3).
  */
 public final class ReopeningCommands {
     private final ReopenDecoder reopen = new ReopenDecoder();

@@ -19,8 +19,8 @@ import io.everbook.protocol.StateReason;
 import java.util.List;
 
 /**
- * Takes one instrument into an outage, and through the steps of a plan (REO-1, REO-2). A move may push work onto the
- * current task, which the caller runs.
+ * Puts one instrument into an outage and takes it through a reopening plan (REO-1, REO-2). A state transition may push
+ * work onto the current task, which the caller runs.
  */
 public final class ReopeningSteps {
     private static final long RETRY_NS = 1_000_000_000L;

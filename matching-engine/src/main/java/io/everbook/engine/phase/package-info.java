@@ -1,5 +1,5 @@
 /**
- * What the trading day and the clock bring. {@code DueWork} runs before every command and does what is due by then;
- * {@code Phases} moves instruments between their states, and {@code Auctions} makes the trades with which a call ends.
+ * Trading phases and timers. {@code DueWork} performs timed work before every command, {@code Phases} performs state
+ * transitions, and {@code Auctions} uncrosses auctions. All classes run on the engine's thread.
  */
 package io.everbook.engine.phase;

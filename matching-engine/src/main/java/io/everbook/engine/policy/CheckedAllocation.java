@@ -7,8 +7,8 @@ import io.everbook.protocol.PolicyKind;
 import java.util.Arrays;
 
 /**
- * An integrator's allocation, held to its contract: if it throws, or one share is wrong, nobody has a share, so that
- * the quantity goes by time.
+ * Enforces the contract of a custom allocation policy. If the policy throws or returns an invalid share, all shares are
+ * discarded and the quantity is allocated in time priority.
  */
 final class CheckedAllocation implements AllocationPolicy {
     private AllocationPolicy policy;

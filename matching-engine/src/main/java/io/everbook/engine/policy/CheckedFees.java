@@ -5,7 +5,7 @@ import io.everbook.api.FeePolicy;
 import io.everbook.protocol.PolicyKind;
 
 /**
- * An integrator's fees, held to their contract: what the policy throws or answers wrongly is noted, and costs nothing.
+ * Enforces the contract of a custom fee policy. An exception or an invalid fee is recorded, and no fee is charged.
  */
 final class CheckedFees implements FeePolicy {
     /** The difference of two fits. */

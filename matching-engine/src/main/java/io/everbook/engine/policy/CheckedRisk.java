@@ -14,7 +14,7 @@ import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 
 /**
- * An integrator's risk policy, held to its contract: what it throws or answers wrongly is noted, and has no effect.
+ * Enforces the contract of a custom risk policy. An exception or an invalid result is recorded and has no effect.
  */
 public final class CheckedRisk implements RiskPolicy {
     private RiskPolicy policy;

@@ -9,7 +9,7 @@ import io.everbook.engine.risk.OpenQuantities;
 import io.everbook.protocol.Side;
 
 /**
- * An order as a risk policy sees it: a reused row of values, filled before each question.
+ * The reusable view of an order that is passed to a risk policy. It is filled before each call.
  */
 public final class Exposure implements RiskOrder {
     private static final long NONE = NO_PRICE;

@@ -13,9 +13,8 @@ import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 
 /**
- * The policies in force: the engine's own, or the integrator's, each held to its contract. Those that an exchange
- * begins with are named by its configuration; the names of those that commands put in their place are part of the
- * state.
+ * The built-in or custom policies in force. The configuration names the initial policies. The names of policies that
+ * commands have activated are part of the state.
  */
 public final class Policies {
     private static final int NAME_LENGTH = ChangePolicyDecoder.nameLength();

@@ -6,9 +6,8 @@ import io.everbook.protocol.PolicyKind;
 import java.util.Arrays;
 
 /**
- * What policies of the integrator failed at while a command was decided: for the operator to be told of at its end, and
- * for instruments to be halted whose trades could not be settled. Before logic version 2 a policy that throws ends the
- * engine.
+ * Collects the failures of custom policies during a command. Afterwards the operator is notified, and instruments with
+ * unsettled trades are halted. Before logic version 2, an exception from a policy stops the engine.
  */
 public final class PolicyFaults {
     private static final int LOGIC_VERSION = 2;

@@ -12,11 +12,11 @@ import java.util.List;
 import java.util.function.Function;
 
 /**
- * The policies that a configuration registers, of each kind. Immutable.
+ * The immutable set of policies that a configuration registers.
  *
- * @param risk       what makes an engine's policy, given the balances it goes by; the first is null without one.
- * @param fees       the first is the engine's own, in proportion to the notional, or an integrator's.
- * @param allocation the first is null where the engine shares in proportion to what orders show.
+ * @param risk the factories of risk policies; the initial one is null if there is none.
+ * @param fees the fee policies; the initial one is the built-in proportional policy or a custom one.
+ * @param allocation the allocation policies; the initial one is null for the built-in pro-rata allocation.
  */
 public record PolicyRegister(
     RegisteredPolicies<Function<Balances, RiskPolicy>> risk,

@@ -13,14 +13,13 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * The policies of one kind that a configuration registers: the one that an exchange begins with, and those that a
- * command can put in its place. Immutable.
+ * The immutable set of registered policies of one kind: the initial policy, and those that a command can activate.
  *
- * @param <T>   what a policy is registered as.
- * @param name  of the first; empty: the engine's own.
- * @param first null where the engine has none of its own.
- * @param names of those for later.
- * @param later in the order of their names.
+ * @param <T> the type of the policy or its factory.
+ * @param name the initial policy's name, which is empty for the built-in policy.
+ * @param first the initial policy, or null if there is none.
+ * @param names the names of the later policies.
+ * @param later the later policies, in the same order as their names.
  */
 public record RegisteredPolicies<T>(String name, T first, List<String> names, List<T> later) {
     public static final String SPOT = "SPOT";

@@ -1,6 +1,6 @@
 /**
- * The integrator's policies for risk, fees and allocation, held to their contracts. {@code PolicyRegister} has those
- * that a configuration names, {@code Policies} those in force, each behind a check that notes in {@code PolicyFaults}
- * what it fails at. {@code Exposure} is an order as a risk policy sees it.
+ * Runs custom risk, fee and allocation policies on the engine's thread and enforces their contracts.
+ * {@code PolicyRegister} holds the configured policies and {@code Policies} those in force. Each has a wrapper that
+ * records its failures in {@code PolicyFaults}. {@code Exposure} is a risk policy's view of an order.
  */
 package io.everbook.engine.policy;

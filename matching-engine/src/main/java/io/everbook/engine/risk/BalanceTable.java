@@ -8,8 +8,8 @@ import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 
 /**
- * Balances in rows of account and asset, balance, and what is reserved, in the order in which they came to be. From
- * logic version 7 on, a change that does not fit is not made (AST-3); before, sums wrap. Allocates only when it grows.
+ * Stores the balance and the reserved amount per account and asset, in creation order. From logic version 7 on, a
+ * change that would overflow is not made (AST-3); earlier versions wrap around. It allocates only when it grows.
  */
 public final class BalanceTable implements Balances {
     private static final int WORDS = 2;

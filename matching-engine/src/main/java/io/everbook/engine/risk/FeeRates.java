@@ -6,8 +6,8 @@ import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 
 /**
- * Fee rates by account and instrument (FEE-1): the maker's in the upper half of a word, the taker's in the lower; in
- * the order in which they were first set.
+ * Stores fee rates per account and instrument (FEE-1), in creation order. The maker rate is in the upper half of a word
+ * and the taker rate in the lower half.
  */
 public final class FeeRates {
     /** The highest rate, all of the notional; the lowest is as far below 0. */

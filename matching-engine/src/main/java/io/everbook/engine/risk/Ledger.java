@@ -8,8 +8,8 @@ import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 
 /**
- * Everything about money: balances, fee rates, what orders have reserved and paid, the last trades, and the risk policy
- * that goes by it.
+ * The engine's financial state: balances, fee rates, the reserves and fees of orders, recent trades and the risk
+ * policy.
  */
 public final class Ledger {
     private final BalanceTable balances = new BalanceTable();

@@ -4,8 +4,8 @@ import io.everbook.engine.state.LongTable;
 import io.everbook.engine.state.WideSums;
 
 /**
- * What accounts have open in instruments, by side, for a risk policy that asks. Made from the orders, so that hash and
- * snapshot know nothing of it. Allocates only when it grows.
+ * The open order quantity per account, instrument and side, for risk policies that query it. It is derived from the
+ * orders and is not part of the hash or the snapshot. It allocates only when it grows.
  */
 public final class OpenQuantities {
     private static final int SIDES = 2;

@@ -6,8 +6,8 @@ import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 
 /**
- * What orders have beside their slot where there are fees or a risk policy, a row of words for each slot. Without
- * either it holds nothing. Allocates only when it grows.
+ * Stores each order's reserve and fee data, in one row per slot. It is empty unless there are fees or a risk policy. It
+ * allocates only when it grows.
  */
 public final class OrderFunds {
     /** Word: the price that what is open is reserved at. */

@@ -3,7 +3,7 @@ package io.everbook.engine.risk;
 import io.everbook.engine.state.IntTable;
 
 /**
- * What an account has bought of an instrument less what it has sold, and its live orders there (RED-1).
+ * An account's net position and live orders in one instrument (RED-1).
  */
 public final class Position {
     private final int account;

@@ -9,8 +9,8 @@ import io.everbook.protocol.Side;
 import java.util.function.Function;
 
 /**
- * Accounts trade without owning (RSK-5): nothing is reserved, and a trade moves the position and what is paid, so that
- * the balance of an account without positions is what it has won or lost.
+ * The built-in position risk policy (RSK-5). It reserves nothing, and each trade changes the position and the quote
+ * balance. When an account has no open position, its balance reflects its profit or loss.
  */
 public final class PositionRisk implements RiskPolicy {
     /** By which it is told from an integrator's policy of the same name. */

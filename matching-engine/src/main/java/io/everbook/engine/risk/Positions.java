@@ -9,8 +9,8 @@ import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 
 /**
- * All positions, in the order in which they came to be. Their quantities are state; which orders they have is made from
- * the orders. Allocates for an account's first order in an instrument, and where it grows.
+ * All positions, in creation order. Their quantities are part of the state, and their order lists are derived. It
+ * allocates for an account's first order in an instrument, and when it grows.
  */
 public final class Positions {
     private final AccountRows rows = new AccountRows(0);

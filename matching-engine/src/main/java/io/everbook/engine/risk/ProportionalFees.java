@@ -3,7 +3,7 @@ package io.everbook.engine.risk;
 import io.everbook.api.FeePolicy;
 
 /**
- * Fees in proportion to the notional, rounded up: what the exchange gives away it rounds down (FEE-1).
+ * The built-in fee policy, which is proportional to the notional. Fees are rounded up and rebates down (FEE-1).
  */
 public final class ProportionalFees implements FeePolicy {
     /**

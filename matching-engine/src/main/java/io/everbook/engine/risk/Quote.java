@@ -7,8 +7,8 @@ import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 
 /**
- * What a session quotes in an instrument: the orders of its bid and its offer, and its protection, which adds up what
- * they traded within a rolling window of 16 buckets (MMP-1).
+ * A session's bid and offer in one instrument, and its market maker protection, which sums their executions in a
+ * rolling window of 16 buckets (MMP-1).
  */
 public final class Quote {
     private static final int BUCKETS = 16;

@@ -9,8 +9,7 @@ import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 
 /**
- * What sessions quote in which instruments, in the order in which they began to. Grows with them; allocates nothing
- * else.
+ * All quotes by session and instrument, in creation order. It allocates only when it grows.
  */
 public final class Quotes {
     private final IdIndex index = new IdIndex();

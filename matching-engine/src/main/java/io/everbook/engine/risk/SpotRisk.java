@@ -7,8 +7,8 @@ import io.everbook.protocol.Reason;
 import io.everbook.protocol.Side;
 
 /**
- * Accounts trade what they own (RSK-1, RSK-2): a buy reserves what it may cost with its fees, a sale what it sells, and
- * a trade moves both assets at once.
+ * The built-in spot risk policy (RSK-1, RSK-2). A buy order reserves its maximum cost including fees, a sell order
+ * reserves its quantity, and a trade transfers both assets at once.
  */
 public final class SpotRisk implements RiskPolicy {
     private final Balances balances;

@@ -1,5 +1,6 @@
 /**
- * Accounts and what they are held to: quotes' protections, fees, balances, reserves, and the trades that can be busted.
+ * Accounts, balances, reserves, fees, positions, market maker protection and the trades that can be busted. All classes
+ * run on the engine's thread.
  */
 package io.everbook.engine.risk;
 

@@ -7,9 +7,9 @@ import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 
 /**
- * The client order ids that a session's orders gave up last, each with what had become of its order (ID-3): a ring of
- * rows, numbered from 1. Rows of one hash are chained from the newest back, so that none need ever be taken out: a
- * chain ends where the ring has gone round. Allocates nothing after construction.
+ * A ring of a session's most recently released client order ids, each with its order's result (ID-3). Rows are numbered
+ * from 1. Hash chains run from newest to oldest and end at the first overwritten row, so nothing is ever unlinked. It
+ * does not allocate after construction.
  */
 public final class ClientIdWindow {
     /** The largest size. */

@@ -8,8 +8,8 @@ import io.everbook.engine.state.LongTable;
 import java.util.function.LongConsumer;
 
 /**
- * The open connections and the participant each authenticated as, in an order of their own that is part of the state:
- * a closed one's place is taken by the last.
+ * The open connections and their authenticated participants. Their order is part of the state: when a connection
+ * closes, the last one takes its position.
  */
 public final class Connections {
     /** As whose the connections of the sites themselves are known to the log: no participant's. */

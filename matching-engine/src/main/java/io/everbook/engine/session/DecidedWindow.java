@@ -4,9 +4,8 @@ import io.everbook.engine.state.Hasher;
 import io.everbook.protocol.Reason;
 
 /**
- * The last decided commands of a session, found by their number (design rule 13): at most as many as its size, oldest
- * overwritten first. Numbers are contiguous from 1, so that it holds the last min(number, size) of them. Each is a row
- * of 24 bytes, which a command writes in one place:
+ * A ring of a session's most recently decided commands by number, which makes retries idempotent. Numbers are
+ * contiguous from 1, so it holds the last min(number, size) commands. Each is one row of 24 bytes:
  * <pre>
  *   word 0  digest of its content    word 2  order that it created or named
  *   word 1  sequence, 56 bits | result, 8 bits

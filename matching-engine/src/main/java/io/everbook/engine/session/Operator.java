@@ -1,7 +1,7 @@
 package io.everbook.engine.session;
 
 /**
- * Who is there before the first command, and can define all others.
+ * The ids and settings of the operator, which exists before the first command and defines all other participants.
  */
 public final class Operator {
     /** The participant that operates the exchange. */

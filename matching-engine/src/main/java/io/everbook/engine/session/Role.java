@@ -1,7 +1,7 @@
 package io.everbook.engine.session;
 
 /**
- * The roles of the schema's set, as bits (design rule 18).
+ * The session roles of the schema, as bit masks.
  */
 public final class Role {
     /** Enters, amends and cancels orders. */

@@ -9,8 +9,8 @@ import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 
 /**
- * A trading session of a participant, which outlives every connection: its roles, its own counts of commands and of
- * events, and its last decided commands (design rules 12 to 15).
+ * The state of a trading session, which outlives its connections: roles, command and event numbers, and recently
+ * decided commands.
  */
 public final class Session {
     private final int slot;

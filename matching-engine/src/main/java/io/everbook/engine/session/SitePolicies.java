@@ -5,9 +5,8 @@ import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 
 /**
- * Which policies each site has told the log that it registers, by the policies' hashes, in the order in which they were
- * told. A change of policy is decided by these, so that it comes out equal on all sites. What was told is never taken
- * back.
+ * The hashes of the policies that each site has reported to the log, in report order. A policy change is decided from
+ * these reports, so all sites reach the same result. A report is never withdrawn.
  */
 public final class SitePolicies {
     private int[] policies = new int[8];

@@ -3,8 +3,8 @@ package io.everbook.engine.session;
 import io.everbook.engine.state.Hasher;
 
 /**
- * The newest logic version that each voting site has told the log it knows, by member in ascending order, and how many
- * sites vote (design rule 20). A change of version is decided by these, so that it comes out equal on all sites.
+ * The number of voting sites, and the newest logic version that each has reported to the log, sorted by member id. A
+ * version change is decided from these reports, so all sites reach the same result.
  */
 public final class SiteVersions {
     /** How many members are kept; reports of further ones are passed over. */

@@ -6,8 +6,8 @@ import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 
 /**
- * Bounds how many new orders a session enters within a rolling window of time (THR-1): it remembers when the last ones
- * were counted, as many as the limit.
+ * A session's rate limit for new orders in a rolling time window (THR-1). It stores the times of the most recent
+ * orders, up to the limit.
  */
 public final class Throttle {
     /** The highest limit. */

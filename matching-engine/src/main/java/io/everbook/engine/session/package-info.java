@@ -1,4 +1,4 @@
 /**
- * Participants, their sessions with numbers and decided commands, and the connections they log on from.
+ * Participants, sessions and connections. All classes run on the engine's thread.
  */
 package io.everbook.engine.session;

@@ -23,8 +23,8 @@ import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 
 /**
- * What only some instruments, orders and sessions have, since logic version 4: for each such thing a kind, a slot and
- * its words. Where there is none, hash and snapshot are those of older binaries.
+ * Serialises the optional state of instruments, orders and sessions that exists from logic version 4 on. Each entry has
+ * a kind, a slot and its words. Without entries, the hash and the snapshot equal those of older builds.
  */
 final class Extras {
     private static final int END = 0;

@@ -3,7 +3,7 @@ package io.everbook.engine.snapshot;
 import org.agrona.DirectBuffer;
 
 /**
- * Takes a snapshot's records, in order.
+ * Receives a snapshot's records in order.
  */
 @FunctionalInterface
 public interface RecordSink {

@@ -26,7 +26,7 @@ import io.everbook.protocol.WithdrawnStateDecoder;
 import java.util.Arrays;
 
 /**
- * The part of a snapshot that holds instruments, their orders and the free slots. Sessions must have been read before.
+ * Reads the instruments, orders and free slots of a snapshot. The sessions must have been read first.
  */
 final class SnapshotBooks {
     private static final int NONE = OrderSlab.NONE;

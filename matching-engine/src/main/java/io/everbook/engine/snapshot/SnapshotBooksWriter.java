@@ -22,7 +22,7 @@ import io.everbook.protocol.WithdrawnStateEncoder;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * The part of a snapshot that holds instruments, their orders, and those that wait to be told of.
+ * Writes the instruments and orders of a snapshot, including cancelled orders whose events are still pending.
  */
 final class SnapshotBooksWriter {
     private static final int BUY = Side.BUY.value();

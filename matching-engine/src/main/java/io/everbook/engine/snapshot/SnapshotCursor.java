@@ -9,7 +9,7 @@ import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 
 /**
- * Walks a snapshot's records, each held against what must come next, and names the record where something is wrong.
+ * Iterates over a snapshot's records, checks that each has the expected type, and identifies the record in errors.
  */
 public final class SnapshotCursor {
     private final BooleanSupplier source;

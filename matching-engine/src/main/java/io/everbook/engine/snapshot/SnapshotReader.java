@@ -24,8 +24,8 @@ import io.everbook.protocol.SnapshotStartDecoder;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Makes a state from a snapshot's records, each value held against its range before it is used and the whole against
- * the full hash at the end.
+ * Restores the engine's state from a snapshot. It checks the range of each value before use, and the full hash at the
+ * end.
  */
 public final class SnapshotReader {
     private static final Reason[] REASONS = Reason.values();

@@ -10,8 +10,8 @@ import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 
 /**
- * The parts of a snapshot that write themselves word by word, in records of 16 words. The words of a part that was
- * written must all be read.
+ * Packs the state that is serialised as 64-bit words into records of 16 words. A reader must consume exactly the words
+ * that were written.
  */
 final class SnapshotWords {
     private static final int WORDS = WordsStateEncoder.wordsLength();

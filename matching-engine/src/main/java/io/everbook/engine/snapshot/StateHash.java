@@ -16,8 +16,8 @@ import io.everbook.protocol.Side;
 import java.util.function.LongConsumer;
 
 /**
- * Hashes the state, field by field in a fixed order, each time anew. The order of tables, of level slots and of
- * capacities has no part in it. Allocates nothing.
+ * Hashes the whole state in a fixed field order on each call. The result does not depend on table layouts, level slots
+ * or capacities. It does not allocate.
  */
 public final class StateHash {
     private static final long BUSINESS = 1;

@@ -1,6 +1,6 @@
 /**
- * The state as records, and its hash. {@code SnapshotWriter} and {@code SnapshotReader} go through it in the same
- * order, each leaving instruments and orders to a class of its own; {@code StateHash} tells at the end whether all of
- * it came back.
+ * Serialises and hashes the engine's state. {@code SnapshotWriter} and {@code SnapshotReader} traverse it in the same
+ * order and delegate the books to separate classes. {@code StateHash} verifies a restored state. All classes run on the
+ * engine's thread.
  */
 package io.everbook.engine.snapshot;

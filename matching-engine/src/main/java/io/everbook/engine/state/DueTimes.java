@@ -1,8 +1,8 @@
 package io.everbook.engine.state;
 
 /**
- * When things are due, the earliest first, equal times by key: a binary heap with an index. It is made from the state
- * and no part of it: nothing depends on its layout. Allocates only when it grows.
+ * An indexed binary heap of due times, with ties ordered by key. It is derived from the state, and no result depends on
+ * its layout. It allocates only when it grows.
  */
 public final class DueTimes {
     /** Nothing is due, ever. */

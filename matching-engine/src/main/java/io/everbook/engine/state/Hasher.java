@@ -1,8 +1,8 @@
 package io.everbook.engine.state;
 
 /**
- * Accumulates values, in the order given, to a 64-bit hash: each value goes through a round of xxHash and into the rest
- * as its eight-byte step does. The same on every machine; allocates nothing.
+ * Accumulates values into a 64-bit hash with the eight-byte step of xxHash. The result depends on their order and is
+ * the same on every machine. It does not allocate.
  */
 public final class Hasher {
     private static final long PRIME_1 = 0x9E3779B185EBCA87L;

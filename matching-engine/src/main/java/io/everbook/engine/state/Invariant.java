@@ -1,7 +1,7 @@
 package io.everbook.engine.state;
 
 /**
- * Assertions that stay on. A failure is a bug, of the engine or of its caller, never the doing of a command's bytes.
+ * Assertions that are always enabled. A failure indicates a bug in the engine or its caller, never an invalid command.
  */
 public final class Invariant {
     private Invariant() {

@@ -5,9 +5,9 @@ import org.agrona.UnsafeApi;
 import java.nio.ByteOrder;
 
 /**
- * Integers in memory off the heap, in the schema's byte order. What is decided for every command is read and written
- * so, at the offsets that the schema's classes state: a flyweight asks its buffer anew for each field, which took a
- * third of the engine's time. Nothing is checked here; callers know that the address is theirs.
+ * Reads and writes little-endian integers at off-heap addresses. The hot path uses it with the generated codecs'
+ * offsets, because a flyweight goes through its buffer again for every field. There are no bounds checks, so callers
+ * must ensure that the address is valid.
  */
 public final class LittleEndian {
     private static final boolean NATIVE = ByteOrder.nativeOrder() == ByteOrder.LITTLE_ENDIAN;

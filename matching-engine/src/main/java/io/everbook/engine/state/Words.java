@@ -4,7 +4,7 @@ import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 
 /**
- * Reads words of a snapshot, each held against its range.
+ * Reads the words of a snapshot with range checks.
  */
 public final class Words {
     private Words() {

@@ -1,4 +1,5 @@
 /**
- * What every part of the engine's state is built from: invariants, id tables and the accumulator of its hashes.
+ * The building blocks of the engine's state: paged tables, indexes, assertions and hashing. All classes run on the
+ * engine's thread.
  */
 package io.everbook.engine.state;

@@ -19,8 +19,8 @@ import io.everbook.protocol.Reason;
 import io.everbook.protocol.Side;
 
 /**
- * Tells both sides of each trade and remembers it; where there are fees or a risk policy, charges and settles it
- * (FEE-1, RSK-1).
+ * Publishes each trade to both sides and records it. If there are fees or a risk policy, it also charges the fees and
+ * settles the trade (FEE-1, RSK-1).
  */
 public final class Clearing {
     private static final int BUY = Side.BUY.value();

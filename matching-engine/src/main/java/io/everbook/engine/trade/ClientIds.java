@@ -13,8 +13,8 @@ import io.everbook.protocol.Reason;
 import io.everbook.protocol.SetClientIdWindowDecoder;
 
 /**
- * Keeps the client order ids of a session's ended orders taken, where it has a window for them, and tells an order that
- * comes again what became of the first (ID-3). Quotes have no part in it.
+ * Remembers the client order ids of closed orders for sessions that have an id window, and responds to a repeated order
+ * with the result of the original (ID-3). Quotes are excluded.
  */
 public final class ClientIds {
     private final EngineState state;

@@ -11,8 +11,8 @@ import io.everbook.engine.work.PendingWork;
 import io.everbook.protocol.EndReason;
 
 /**
- * How orders end: the owner is told, the order leaves its place, its slot is free, and then those of its list that
- * depended on it end too (OCO-1, OTO-1).
+ * Closes orders: it publishes the event, removes the order from its book, frees its slot, and then closes the dependent
+ * legs of its list (OCO-1, OTO-1).
  */
 public final class OrderCloser {
     private final EngineState state;

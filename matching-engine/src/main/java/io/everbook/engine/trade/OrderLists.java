@@ -5,7 +5,7 @@ import io.everbook.engine.book.Orders;
 import io.everbook.engine.book.SpecialTerms;
 
 /**
- * Orders that depend on each other, in rings in the order of their legs (OCO-1, OTO-1). Links and roles are among the
+ * Links the legs of each order list into a ring, in leg order (OCO-1, OTO-1). The links and roles are stored in the
  * orders' special terms.
  */
 public final class OrderLists {

@@ -21,8 +21,8 @@ import io.everbook.protocol.Side;
 import io.everbook.protocol.TimeInForce;
 
 /**
- * The run of an order against the book: how far it may go, what must fill at once, and what becomes of the rest (LIM-1,
- * MKT-1, MKT-2, TIF-1, MIN-1, BND-1).
+ * Executes an incoming order against the book. It determines the price limit and the quantity that must fill
+ * immediately, and then rests or expires the remainder (LIM-1, MKT-1, MKT-2, TIF-1, MIN-1, BND-1).
  */
 public final class OrderRun {
     private static final long NONE = SpecialTerms.NONE;

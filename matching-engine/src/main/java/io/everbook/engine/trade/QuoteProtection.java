@@ -12,7 +12,7 @@ import io.everbook.protocol.Reason;
 import io.everbook.protocol.SetMarketMakerProtectionDecoder;
 
 /**
- * Takes a market maker's quotes of an instrument away once they have traded too much in too short a time (MMP-1).
+ * Cancels a market maker's quotes in an instrument when their executions exceed the limits of its window (MMP-1).
  */
 public final class QuoteProtection {
     private final EngineState state;

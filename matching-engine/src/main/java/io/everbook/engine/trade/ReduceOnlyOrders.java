@@ -20,9 +20,9 @@ import io.everbook.protocol.TimeInForce;
 import java.util.Arrays;
 
 /**
- * Keeps orders that may only reduce within their positions (RED-1). Before anybody can trade with one, it is cut to
- * what the position would hold once all else of the account that may trade sooner has filled. So the book shows
- * nothing that can't trade, and matching, counts before it and calls need know nothing of positions.
+ * Keeps reduce-only orders within their positions (RED-1). Before such an order can trade, it is reduced to the
+ * position that would remain if all of the account's orders with higher priority filled. The book therefore displays
+ * only tradable quantity, and matching, liquidity checks and auctions can ignore positions.
  */
 public final class ReduceOnlyOrders {
     /** So many such orders an account may have in an instrument. */

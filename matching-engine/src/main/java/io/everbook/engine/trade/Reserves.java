@@ -21,8 +21,8 @@ import io.everbook.protocol.PolicyKind;
 import io.everbook.protocol.Side;
 
 /**
- * Keeps reserved what open orders need, as the risk policy says it (RSK-1, RSK-2). The orders of a pair share the
- * larger reserve; what waits for another order has none. Does nothing without a policy.
+ * Maintains the reserves that the risk policy requires for open orders (RSK-1, RSK-2). The legs of an OCO pair share
+ * the larger of their reserves, and a pending leg has none. Without a risk policy it does nothing.
  */
 public final class Reserves {
     private static final long NONE = RiskOrder.NO_PRICE;

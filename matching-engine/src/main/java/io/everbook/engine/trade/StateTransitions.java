@@ -10,8 +10,7 @@ import io.everbook.protocol.InstrumentState;
 import io.everbook.protocol.StateReason;
 
 /**
- * Puts instruments into states and keeps what is timed by them: the scheduled move, and how often a call tells its
- * indicative price.
+ * Sets instrument states and maintains their timers: the scheduled transition and the next indicative auction price.
  */
 public final class StateTransitions {
     private static final long REOPENING_INDICATIVE_NS = 1_000_000_000L;

@@ -11,8 +11,8 @@ import io.everbook.engine.match.Executions;
 import io.everbook.engine.partition.EngineState;
 
 /**
- * What every trade brings about: its events, the prices that bands, breaker and stops go by, and, for special orders,
- * new tips and the other orders of their lists.
+ * Applies the consequences of each trade. It publishes the events, updates the prices for bands, circuit breaker and
+ * stops, replenishes icebergs, and updates the other legs of order lists.
  */
 public final class TradeHandler implements Executions {
     private final EngineState state;

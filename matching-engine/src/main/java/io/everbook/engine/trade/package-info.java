@@ -1,7 +1,7 @@
 /**
- * Where an order trades. {@code OrderRun} says how far it may go and what becomes of the rest, and has the matcher go
- * through the book; {@code MatchGuard} is asked before each match and {@code TradeHandler} told after it, which passes
- * the trade on: to {@code Clearing}, which tells and settles it, and to whatever else it brings about. Orders leave
- * through {@code OrderCloser}, many at once through {@code Withdrawals}.
+ * Order execution. {@code OrderRun} drives the matcher and handles the remainder. {@code MatchGuard} is consulted
+ * before each match, and {@code TradeHandler} is called after it. {@code Clearing} publishes and settles the trade.
+ * {@code OrderCloser} closes single orders, and {@code BulkCancellations} closes many. All classes run on the engine's
+ * thread.
  */
 package io.everbook.engine.trade;

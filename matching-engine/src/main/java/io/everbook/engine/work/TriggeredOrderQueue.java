@@ -6,9 +6,9 @@ import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 
 /**
- * What the trades of a task have elected and released, in the order in which it goes live (STP-2): by trade, within a
- * trade by distance from the previous price, then by entry. Legs that a trade released follow the stops that it
- * elected. Orders are kept by id, because one may end before its turn.
+ * The stops that a task's trades have triggered and the legs that they have released, in activation order (STP-2): by
+ * trade, then by distance from the previous price, then by entry. A trade's released legs follow its triggered stops.
+ * Orders are stored by id, because one may close before its turn.
  */
 public final class TriggeredOrderQueue {
     private static final long NONE = SpecialTerms.NONE;
