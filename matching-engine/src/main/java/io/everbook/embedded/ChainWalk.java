@@ -90,7 +90,7 @@ final class ChainWalk implements Runnable, AutoCloseable {
     }
 
     /**
-     * Tells whether no record is verified any more; those handed on before may still wait to be taken.
+     * Returns whether no record is verified any more; those handed on before may still wait to be taken.
      *
      * @return whether it is over.
      */

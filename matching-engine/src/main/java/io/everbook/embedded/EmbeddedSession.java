@@ -45,7 +45,7 @@ final class EmbeddedSession implements TradingSession {
         this.submitter = submitter;
     }
 
-    /** Everybody was told of one more of its commands. */
+    /** Records that the events of one more command have been delivered. */
     void told() {
         if (submitter != null) {
             submitter.told();

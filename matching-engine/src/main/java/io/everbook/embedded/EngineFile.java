@@ -63,10 +63,10 @@ public final class EngineFile {
     }
 
     /**
-     * The settings with which an exchange's journal can be computed anew.
+     * The settings with which an exchange's journal can be computed again.
      *
-     * @param given     by whoever does it.
-     * @param snapshots its directory; beside it the exchange keeps its settings, and a site doesn't.
+     * @param given by whoever does it.
+     * @param snapshots its directory; beside it the exchange keeps its settings, and a site does not.
      */
     static EngineConfig begun(final EngineConfig given, final Path snapshots) {
         final Path file = snapshots.toAbsolutePath().resolveSibling(NAME);
@@ -77,7 +77,7 @@ public final class EngineFile {
         }
     }
 
-    /** One with the rules of sites begins as they do, so that they can go on from its journal. */
+    /** One with the rules of sites begins as they do, so that they can continue from its journal. */
     private static String text(final EngineConfig engine) {
         return engine.canonical() + (engine.isAmongSites() ? "amongSites=1\n" : "");
     }

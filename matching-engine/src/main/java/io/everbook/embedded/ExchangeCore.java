@@ -57,9 +57,7 @@ final class ExchangeCore implements AutoCloseable {
         timeAdvancedLength = new LogCommands(timeAdvanced, config.engine().partition()).timeAdvanced();
     }
 
-    /**
-     * Computes anew what the journal holds above the snapshot, and closes every connection that was left open.
-     */
+    /** Computes again what the journal holds above the snapshot, and closes every connection that was left open. */
     void recover() {
         pipeline.replay();
         EngineFile.record(config.directory(), config.engine());
@@ -195,9 +193,7 @@ final class ExchangeCore implements AutoCloseable {
         return commits.isDue(config.clock().getAsLong()) ? commits.commit() : 0;
     }
 
-    /**
-     * Has everybody told of everything decided, then has the follower write a snapshot and delete what that lets go.
-     */
+    /** Commits all decided commands, then requests a snapshot, after which retention runs. */
     CompletableFuture<Path> snapshot() {
         commits.commit();
         final long nowNs = engine.timeNs();
@@ -214,7 +210,7 @@ final class ExchangeCore implements AutoCloseable {
         }
     }
 
-    /** Has everybody told of everything decided. */
+    /** Makes all decided commands durable and delivers their events. */
     int commit() {
         return commits.commit();
     }
@@ -247,9 +243,7 @@ final class ExchangeCore implements AutoCloseable {
         return delivery;
     }
 
-    /**
-     * Has everybody told of everything decided, then closes all; the journal is the caller's.
-     */
+    /** Commits all decided commands and closes everything except the journal, which the caller owns. */
     @Override
     public void close() {
         CloseHelper.closeAll(commits::commit, delivery::detachAll, follower, pipeline);

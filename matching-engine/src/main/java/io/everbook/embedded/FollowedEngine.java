@@ -50,7 +50,7 @@ final class FollowedEngine implements AutoCloseable {
     }
 
     /**
-     * Goes on with an engine restored from the snapshot just written, where that tries a policy of the integrator.
+     * Continues with an engine restored from the snapshot just written, where that tries a policy of the integrator.
      *
      * @return whether it does.
      */

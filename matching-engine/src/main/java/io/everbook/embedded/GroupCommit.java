@@ -90,7 +90,7 @@ final class GroupCommit {
     }
 
     /**
-     * Forces what is held and has listeners told of it.
+     * Syncs what is held and has listeners told of it.
      *
      * @return how many commands were held.
      */
@@ -110,9 +110,7 @@ final class GroupCommit {
         return commands;
     }
 
-    /**
-     * Forces what was appended beside the sessions' commands, as the durability says.
-     */
+    /** Syncs what was appended beside the sessions' commands, as the durability says. */
     void force() {
         if (forced) {
             forceJournal();
@@ -128,7 +126,7 @@ final class GroupCommit {
         }
     }
 
-    /** Why the journal could not be forced, or null. */
+    /** Why the journal could not be synced, or null. */
     Throwable failure() {
         return failure;
     }

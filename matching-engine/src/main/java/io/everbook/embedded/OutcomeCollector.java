@@ -33,7 +33,7 @@ final class OutcomeCollector implements EventListener {
     private long ended;
     private long leaves;
 
-    /** Takes the outcome out, and begins anew. */
+    /** Takes the outcome out, and begins again. */
     CommandOutcome take() {
         final CommandOutcome outcome = new CommandOutcome(
             commandNumber, sequence, reason, orderId, clientOrderId, executed, notional, ended, leaves);

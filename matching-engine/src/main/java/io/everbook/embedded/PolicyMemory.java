@@ -22,7 +22,7 @@ final class PolicyMemory {
      * Looks at the policy's class.
      *
      * @param policy of the integrator; null: there is none.
-     * @return whether it has fields that change, and doesn't write any.
+     * @return whether it has fields that change, and does not write any.
      */
     static boolean isLost(final RiskPolicy policy) {
         return policy != null && !writes(policy.getClass()) && remembers(policy.getClass(), new HashSet<>());

@@ -13,9 +13,9 @@ final class SnapshotCheck {
     }
 
     /**
-     * Sees to it that a snapshot is of a journal.
+     * Ensures that a snapshot is of a journal.
      *
-     * @throws EverbookException saying why it isn't.
+     * @throws EverbookException saying why it is not.
      */
     static void requireOfJournal(final SnapshotFile snapshot, final Path journal) {
         try (JournalReader reader = JournalReader.open(journal)) {

@@ -89,7 +89,7 @@ final class SpaceGuard implements Agent, AutoCloseable {
     }
 
     /**
-     * What an operator should know now and didn't before.
+     * What an operator should know now and did not before.
      *
      * @return null if nothing.
      */

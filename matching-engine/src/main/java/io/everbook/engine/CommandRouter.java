@@ -151,7 +151,7 @@ final class CommandRouter {
         };
     }
 
-    /** What a trader can't send; and a mass cancel, which may be of others' orders, from who is more than that. */
+    /** What a trader cannot send; and a mass cancel, which may be of others' orders, from who is more than that. */
     private boolean isOverseen() {
         final int template = command.templateId();
         return command.session().roles() != Role.TRADER && !state.awaitsItsRules(template)

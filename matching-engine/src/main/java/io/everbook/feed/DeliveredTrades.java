@@ -28,7 +28,7 @@ final class DeliveredTrades {
     /**
      * A snapshot took the place of packets up to a record.
      *
-     * @return the first record of which trades may be missing; 0 if that isn't known, or none was told before.
+     * @return the first record of which trades may be missing; 0 if that is not known, or none was told before.
      */
     long skipTo(final long sequence) {
         final long first = partSequence > 0 ? partSequence : whole > 0 ? whole + 1 : 0;

@@ -17,9 +17,7 @@ final class FeedInput {
     private FeedInput() {
     }
 
-    /**
-     * Wraps the header, and tells whether header and block lie within the length and are of the schema.
-     */
+    /** Wraps the header, and returns whether header and block lie within the length and are of the schema. */
     static boolean isMessage(
         final MessageHeaderDecoder header, final DirectBuffer buffer, final int offset, final int length) {
         if (length < MessageHeaderDecoder.ENCODED_LENGTH) {

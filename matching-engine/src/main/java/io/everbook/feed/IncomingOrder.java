@@ -44,9 +44,7 @@ final class IncomingOrder {
         leaves = 0;
     }
 
-    /**
-     * What is left joins the book; a market order doesn't show there.
-     */
+    /** What is left joins the book; a market order does not show there. */
     void join(final BookChanges changes) {
         if (leaves > 0 && price != NO_PRICE) {
             changes.add(feed, orderId, displayId, side, price, leaves);

@@ -30,9 +30,7 @@ final class InstrumentFeed {
         return facts;
     }
 
-    /**
-     * Figures of the trades that can't be busted any more.
-     */
+    /** Figures of the trades that cannot be busted any more. */
     DayStatistics settled() {
         return settled;
     }
@@ -83,9 +81,7 @@ final class InstrumentFeed {
         }
     }
 
-    /**
-     * Notes that something changed; tells whether it is the first change that the record brings.
-     */
+    /** Notes that something changed; returns whether it is the first change that the record brings. */
     boolean touch() {
         final boolean first = !touched;
         touched = true;

@@ -13,11 +13,11 @@ import java.util.Arrays;
  * its trades are unlikely to be in the bust window. It is not thread-safe. It allocates only when it grows.
  */
 final class KnownOrders {
-    /** Stands for an order that isn't known, or not any more. */
+    /** Stands for an order that is not known, or not any more. */
     static final int NONE = -1;
-    /** Word: the account's id, 0 for none; {@link #NO_ACCOUNT} where it isn't known. */
+    /** Word: the account's id, 0 for none; {@link #NO_ACCOUNT} where it is not known. */
     static final int ACCOUNT = 0;
-    /** Word: the side, as the schema numbers it. */
+    /** Word: the side, as a raw schema value. */
     static final int SIDE = 1;
     /** Word: the open quantity. */
     static final int LEAVES = 2;
@@ -145,7 +145,7 @@ final class KnownOrders {
     /**
      * Takes back what a record and those after it changed.
      *
-     * @return false if that isn't known any more: everything is to be learnt again.
+     * @return false if that is not known any more: everything is to be learnt again.
      */
     boolean goBackBefore(final long sequence) {
         if (sequence <= forgottenSequence) {

@@ -68,7 +68,7 @@ final class OwnerDirectory implements EventListener {
     /**
      * Takes back what a record and those after it told of orders.
      *
-     * @return false if it can't: everything is to be learnt again.
+     * @return false if it cannot: everything is to be learnt again.
      */
     boolean goBackBefore(final long sequence) {
         return orders.goBackBefore(sequence);

@@ -42,7 +42,7 @@ final class OwnerSnapshot {
     }
 
     /**
-     * Has owners learn from the oldest snapshot that is of the journal; what is damaged, or of another, is passed over.
+     * Has owners learn from the oldest snapshot that is of the journal; what is damaged, or of another, is skipped.
      *
      * @return whether there was one.
      */

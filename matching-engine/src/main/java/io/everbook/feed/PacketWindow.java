@@ -67,9 +67,7 @@ final class PacketWindow {
         return number;
     }
 
-    /**
-     * The last packet of the hole that begins with one.
-     */
+    /** The last packet of the sequence gap that starts at the given packet. */
     long endOfHole(final long begin, final long last) {
         long number = begin;
         while (number < last && !holds(number + 1)) {

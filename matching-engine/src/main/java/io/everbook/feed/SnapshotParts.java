@@ -87,9 +87,7 @@ final class SnapshotParts {
         return index + 1L;
     }
 
-    /**
-     * The part that was next is taken; tells whether it is the last.
-     */
+    /** The part that was next is taken; returns whether it is the last. */
     boolean endsWith(final int index, final int count, final long nowNs) {
         nextPart = index + 1;
         if (nextPart >= askedTo) {

@@ -17,9 +17,7 @@ final class SourceWatch {
         this.silenceNs = silenceNs;
     }
 
-    /**
-     * Something came; tells whether the source had been silent.
-     */
+    /** Something came; returns whether the source had been silent. */
     boolean hear(final long nowNs) {
         final boolean returns = silent;
         heardNs = nowNs;
@@ -30,8 +28,8 @@ final class SourceWatch {
     }
 
     /**
-     * Whether the source is found silent at this very poll. It takes two polls that find nothing new: where the caller
-     * itself stood still, what came meanwhile is handed in between them.
+     * Whether this poll detects that the source has stopped. That needs two polls without new data, so that a pause of
+     * the caller is not mistaken for one of the source.
      */
     boolean isFoundSilent(final long nowNs) {
         if (sinceNs == NEVER) {

@@ -17,9 +17,7 @@ final class Top {
     private long askQuantity;
     private int askOrders;
 
-    /**
-     * Has it say what the best levels of a book are; tells whether that is another thing than it said.
-     */
+    /** Has it say what the best levels of a book are; returns whether that is another thing than it said. */
     boolean update(final FeedBook book) {
         final boolean bidChanged = updateBid(book, book.levels(Side.BUY) > 0);
         final boolean askChanged = updateAsk(book, book.levels(Side.SELL) > 0);

@@ -36,9 +36,7 @@ final class ChainCheck {
         return chain;
     }
 
-    /**
-     * Goes on behind the next record if it is one.
-     */
+    /** Continues behind the next record if it is one. */
     boolean follows(final DirectBuffer buffer, final int offset, final int length) {
         if (length < RecordLayout.LENGTH_MIN || RecordLayout.fault(header.wrap(buffer, offset), length) != null
             || header.sequence() != sequence + 1) {

@@ -62,7 +62,7 @@ final class FileIndex implements AutoCloseable {
     /**
      * Opens the index of a file.
      *
-     * @return null where the file's header or index isn't whole.
+     * @return null where the file's header or index is not whole.
      */
     static FileIndex open(final Path file) throws IOException {
         final FileIndex index = new FileIndex(file);
@@ -148,7 +148,7 @@ final class FileIndex implements AutoCloseable {
      * Where a record lies.
      *
      * @param number of the record in the file, from 0, a multiple of the spacing.
-     * @return 0 if the index doesn't tell.
+     * @return 0 if the index does not tell.
      */
     long place(final long number) throws IOException {
         final LongArray page = array(pages.get(pageOf(number)));

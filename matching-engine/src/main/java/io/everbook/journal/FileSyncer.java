@@ -43,7 +43,7 @@ class FileSyncer implements AutoCloseable {
     }
 
     /**
-     * Forces all.
+     * Syncs all.
      *
      * @return whether this was the first time since another file was begun.
      */

@@ -11,7 +11,7 @@ import java.util.function.ToIntFunction;
  * with many files opens quickly.
  */
 final class FileTable {
-    /** The sequence of a first record that was not read yet, or can't be. */
+    /** The sequence of a first record that was not read yet, or cannot be. */
     static final long UNKNOWN = -1;
 
     private final ToIntFunction<Path> cycles;
@@ -31,7 +31,7 @@ final class FileTable {
     }
 
     /**
-     * Adds those that are new. What no record can be read of at either end doesn't count yet.
+     * Adds those that are new. What no record can be read of at either end does not count yet.
      *
      * @param present all that there are, the oldest first.
      */
@@ -93,9 +93,7 @@ final class FileTable {
         return files.get(place).firstSequence() != UNKNOWN;
     }
 
-    /**
-     * The sequence of the first record; of the next one that can be read if the file's own can't.
-     */
+    /** The sequence of the first record; of the next one that can be read if the file's own cannot. */
     long firstSequence(final int place) {
         return isReadable(place) ? files.get(place).firstSequence() : firstSequence(place + 1);
     }

@@ -46,7 +46,7 @@ record JournalBegin(long sequence, long chain, boolean isEmpty) {
     }
 
     /**
-     * Sees to it that nothing is missing that was not deleted on purpose.
+     * Ensures that nothing is missing that was not deleted on purpose.
      *
      * @param first the first sequence there is; 0 if there is none.
      */

@@ -80,7 +80,7 @@ final class JournalIndex implements AutoCloseable {
     }
 
     /**
-     * Sees to it that each file goes on where the one before ends: one may have been deleted in between, or be a copy
+     * Ensures that each file continues where the one before ends: one may have been deleted in between, or be a copy
      * from another time.
      */
     void requireNoGap() {

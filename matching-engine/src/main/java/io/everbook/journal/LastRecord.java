@@ -48,7 +48,7 @@ final class LastRecord {
         }
     }
 
-    /** A killed writer may have left a record that the header doesn't tell of. */
+    /** A killed writer may have left a record that the header does not tell of. */
     private long index(final int cycle) {
         final long headerPosition = headerPosition(cycle);
         requireFileReaches(headerPosition);
@@ -65,7 +65,7 @@ final class LastRecord {
 
     /**
      * Of the record that the header tells of, by the sequence in it. The queue's own count walks to the very end, for
-     * as long as a writer stays ahead of it: that is asked only where header and record don't agree.
+     * as long as a writer stays ahead of it: that is asked only where header and record do not agree.
      */
     private long indexAt(final int cycle, final long headerPosition) {
         final long record = BitUtil.align(headerPosition, Integer.BYTES) + Integer.BYTES;

@@ -42,10 +42,10 @@ final class PageToucher implements AutoCloseable {
     private long advisedEnd;
 
     /**
-     * Sees to it that some of what follows is touched soon.
+     * Ensures that some of what follows is touched soon.
      *
      * @param address of the page to be written next.
-     * @param end     of the mapping.
+     * @param end of the mapping.
      */
     void follow(final long address, final long end) {
         if (end != mappingEnd) {

@@ -47,7 +47,7 @@ final class PreparedSpace implements AutoCloseable {
     }
 
     /**
-     * Sees to it that everything up to a position is prepared, and what follows it.
+     * Ensures that everything up to a position is prepared, and what follows it.
      *
      * @param position behind what is about to be appended.
      * @return whether there was anything to do.

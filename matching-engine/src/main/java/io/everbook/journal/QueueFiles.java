@@ -124,9 +124,7 @@ final class QueueFiles {
         }
     }
 
-    /**
-     * Makes a directory, and those above it that aren't there, and has them on the disk.
-     */
+    /** Makes a directory, and those above it that are not there, and has them on the disk. */
     static void createDirectory(final Path directory) {
         try {
             final List<Path> parents = new ArrayList<>();

@@ -35,10 +35,10 @@ final class TornFile {
     /**
      * Reads a file from a record on.
      *
-     * @param file   to be mended.
-     * @param first  sequence of its first record.
-     * @param onDisk of the last record that can't be torn.
-     * @return null where the file doesn't tell where that lies, so that it must be read whole.
+     * @param file to be repaired.
+     * @param first sequence of its first record.
+     * @param onDisk of the last record that cannot be torn.
+     * @return null where the file does not tell where that lies, so that it must be read whole.
      */
     static TornFile read(final Path file, final long first, final long onDisk) throws IOException {
         if (first < 1 || onDisk < first) {
@@ -103,7 +103,7 @@ final class TornFile {
         return new ChainCheck(check.sequence(), check.chain(), true);
     }
 
-    /** Whether the journal may go on in the next file. */
+    /** Whether the journal may continue in the next file. */
     boolean isWhole() {
         return isWhole;
     }
@@ -119,7 +119,7 @@ final class TornFile {
     }
 
     /**
-     * Cuts off what isn't whole, and keeps it.
+     * Cuts off what is not whole, and keeps it.
      *
      * @param aside a file to be made, which holds that where it lay.
      */

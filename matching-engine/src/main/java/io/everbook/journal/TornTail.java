@@ -50,9 +50,9 @@ final class TornTail {
     }
 
     /**
-     * Mends it.
+     * Repairs the journal.
      *
-     * @return the last sequence that there is then.
+     * @return the last sequence after the repair.
      */
     long mend() {
         try {
@@ -134,9 +134,7 @@ final class TornTail {
         }
     }
 
-    /**
-     * Marks the end of a file that another one follows, without which no reader goes on to that.
-     */
+    /** Marks the end of a file that another one follows, without which no reader continues to that. */
     private void endFormer() throws IOException {
         if (former != null) {
             final ByteBuffer mark = ByteBuffer.allocate(Integer.BYTES).order(ByteOrder.LITTLE_ENDIAN);
@@ -148,7 +146,8 @@ final class TornTail {
     }
 
     /**
-     * @return whether the journal may go on in the next file.
+     *
+     * @return whether the journal may continue in the next file.
      */
     private boolean writeAnew(final Path file) throws IOException {
         final Path folder = directory.resolve(ASIDE);

@@ -39,9 +39,7 @@ final class WriterRun implements AutoCloseable {
         return new WriterRun(config);
     }
 
-    /**
-     * Whether the machine stopped under the last writer, with whatever it had not forced.
-     */
+    /** Whether the machine stopped under the last writer, with whatever it had not synced. */
     boolean lostPower() {
         try {
             return bootId != 0 && Files.exists(file) && !Files.readString(file).equals(Long.toHexString(bootId));
@@ -50,15 +48,13 @@ final class WriterRun implements AutoCloseable {
         }
     }
 
-    /**
-     * Whether the last writer closed the journal, with everything forced.
-     */
+    /** Whether the last writer closed the journal, with everything synced. */
     boolean isEnded() {
         return !Files.exists(file);
     }
 
     /**
-     * The newest sequence that is known to have been forced.
+     * The newest sequence that is known to have been synced.
      *
      * @return 0 if none is.
      */
@@ -74,7 +70,7 @@ final class WriterRun implements AutoCloseable {
     }
 
     /**
-     * Sees to it that what was forced is there.
+     * Ensures that what was synced is there.
      *
      * @param readable the last sequence that can be read.
      */
@@ -115,14 +111,14 @@ final class WriterRun implements AutoCloseable {
     }
 
     /**
-     * Puts on the disk what is known to have been forced: it stays true if the disk has an older one, but then more is
-     * to be mended.
+     * Puts on the disk what is known to have been synced: it stays true if the disk has an older one, but then more is
+     * to be repaired.
      */
     void persist() throws IOException {
         FileSyncer.forcePath(directory.resolve(FORCED));
     }
 
-    /** To be called when everything was forced. */
+    /** To be called when everything was synced. */
     void end() throws IOException {
         Files.deleteIfExists(file);
         FileSyncer.forcePath(directory);

@@ -108,7 +108,7 @@ final class OpenStore implements AutoCloseable {
         return entries;
     }
 
-    /** From where records are applied again, in words; null if it goes on where it was. */
+    /** From where records are applied again, in words; null if it continues where it was. */
     String beginsAgain() {
         if (copy.isRestored()) {
             return "resumes from its copy after sequence " + copy.sequence();

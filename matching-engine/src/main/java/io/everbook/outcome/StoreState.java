@@ -102,7 +102,7 @@ final class StoreState implements AutoCloseable {
         mapped.force();
     }
 
-    /** Before anything is written: what was on the disk won't be all there is. */
+    /** Before anything is written: what was on the disk will not be all there is. */
     void onMachine(final long boot) {
         if (buffer.getLong(BOOT_OFFSET) == ON_DISK) {
             buffer.putLong(BOOT_OFFSET, boot);
@@ -142,7 +142,7 @@ final class StoreState implements AutoCloseable {
         buffer.putLongVolatile(GENERATION_OFFSET, generation);
     }
 
-    /** Goes on where a copy was taken, with maps of another number. */
+    /** Continues where a copy was taken, with maps of another number. */
     void resume(final StoreState copy, final long generation, final long boot) {
         buffer.putBytes(APPLYING_OFFSET, copy.buffer, APPLYING_OFFSET, COMPLETE_FROM_OFFSET - APPLYING_OFFSET);
         buffer.putBytes(ENDED_HEAD_OFFSET, copy.buffer, ENDED_HEAD_OFFSET, LENGTH - ENDED_HEAD_OFFSET);

@@ -61,7 +61,7 @@ final class SyncedCopy implements AutoCloseable {
     /**
      * Puts the newest copy that is of a journal in the place of a store's files.
      *
-     * @param state   of the store, which goes on where the copy's was.
+     * @param state of the store, which continues where the copy's was.
      * @param journal moved behind the copy's last record.
      * @return the maps; null if there is no such copy.
      */
@@ -186,7 +186,7 @@ final class SyncedCopy implements AutoCloseable {
         }
     }
 
-    /** The journal can't wait for what may never come, nor the disk's room. */
+    /** The journal cannot wait for what may never come, nor the disk's room. */
     private void failed(final Throwable reason) {
         delete();
         config.messages().accept("the outcome store in " + config.directory() + " has no copy, so after a power cut it"
@@ -202,7 +202,7 @@ final class SyncedCopy implements AutoCloseable {
         return sequence;
     }
 
-    /** For a store that begins anew, or failed behind its copy. */
+    /** For a store that begins again, or failed behind its copy. */
     void delete() {
         IoUtil.delete(unfinished.toFile(), true);
         IoUtil.delete(finished.toFile(), true);

@@ -36,7 +36,7 @@ public final class Access {
         return keys;
     }
 
-    /** {@return what takes two persons} */
+    /** {@return the dual-control settings and proposals} */
     public Approvals approvals() {
         return approvals;
     }
@@ -88,7 +88,7 @@ public final class Access {
         return place != IdIndex.MISSING && terms.get(place).isConfiguredRevoked();
     }
 
-    /** Has it open nothing, for good. */
+    /** Permanently revokes a participant's configured credentials. */
     public void revokeConfigured(final int participant) {
         put(new Terms(participant, true, quota(participant)));
     }

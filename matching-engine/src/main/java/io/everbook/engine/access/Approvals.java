@@ -29,18 +29,21 @@ public final class Approvals {
     private record Proposal(int key, long untilNs, long[] content) {
     }
 
-    /** Whether any command takes two. */
+    /** Whether any command requires dual control. */
     public boolean isAnyRequired() {
         return count > 0;
     }
 
-    /** Whether a command takes two. Who could make keys or lift the rule alone would need nobody else. */
+    /**
+     * Whether a command requires dual control. Defining keys and lifting the rule must require it too, or one person
+     * could bypass it.
+     */
     public boolean isRequired(final int template) {
         return count > 0 && (required[template]
             || template == DefineKeyDecoder.TEMPLATE_ID || template == RequireApprovalDecoder.TEMPLATE_ID);
     }
 
-    /** {@return the templates that take two, in ascending order} */
+    /** {@return the templates that require dual control, in ascending order} */
     public List<Integer> required() {
         final List<Integer> templates = new ArrayList<>();
         for (int template = 0; template < TEMPLATES; template++) {
@@ -51,7 +54,7 @@ public final class Approvals {
         return List.copyOf(templates);
     }
 
-    /** Sets whether a command takes two. */
+    /** Sets whether a command requires dual control. */
     public void require(final int template, final boolean isRequired) {
         count += Boolean.compare(isRequired, required[template]);
         required[template] = isRequired;

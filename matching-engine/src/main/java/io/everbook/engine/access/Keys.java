@@ -95,7 +95,7 @@ public final class Keys {
         lastId = key.id();
     }
 
-    /** Removes one for good. */
+    /** Removes one permanently. */
     public void remove(final ParticipantKey key) {
         keys = keys.without(key.id());
         byProof.remove(hash(key.proof()), key.id());

@@ -17,7 +17,7 @@ public final class MasterKeys {
     private final Access access;
     private final Sessions sessions;
 
-    /** Looks at them anew with each question. */
+    /** Looks at them again with each question. */
     public MasterKeys(final Access access, final Sessions sessions) {
         this.access = access;
         this.sessions = sessions;

@@ -28,7 +28,7 @@ public final class AccountCommands {
     private final CloseAccountDecoder close = new CloseAccountDecoder();
     private final ChangeSessionDecoder session = new ChangeSessionDecoder();
 
-    /** Ends the orders of an account that is switched off through the withdrawals. */
+    /** Creates the handler. */
     public AccountCommands(
         final EngineState state, final BulkCancellations withdrawals, final AccountPublisher publisher) {
         this.state = state;
@@ -140,7 +140,7 @@ public final class AccountCommands {
         }
     }
 
-    /** Whether a firm's RISK can't undo what the command sets. */
+    /** Whether a firm's RISK cannot undo what the command sets. */
     private boolean isExchange(final IncomingCommand command) {
         return state.areRightsStrict() && command.session().hasAnyOf(Role.SYSTEM);
     }

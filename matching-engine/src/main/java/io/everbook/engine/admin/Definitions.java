@@ -21,7 +21,7 @@ public final class Definitions {
     private final DefineSessionDecoder session = new DefineSessionDecoder();
     private final DefineInstrumentDecoder instrument = new DefineInstrumentDecoder();
 
-    /** Answers each definition that is accepted; nothing here touches an order. */
+    /** Creates the handler. */
     public Definitions(final EngineState state, final DefinitionPublisher publisher) {
         this.state = state;
         this.publisher = publisher;

@@ -37,7 +37,7 @@ public final class InstrumentCommands {
     private final ChangeInstrumentRulesDecoder rules = new ChangeInstrumentRulesDecoder();
     private final ChangeInstrumentTermsDecoder terms = new ChangeInstrumentTermsDecoder();
 
-    /** Tells of filters through the definitions, of rules and removals through the events. */
+    /** Creates the handler. */
     public InstrumentCommands(
         final EngineState state,
         final StateTransitions calls,
@@ -148,7 +148,7 @@ public final class InstrumentCommands {
         return changed.fit(instrument.filters()) ? units.fault(instrument, changed) : Reason.INVALID_COMBINATION;
     }
 
-    /** Closes an instrument for good and withdraws all its orders. */
+    /** Closes an instrument permanently and withdraws all its orders. */
     public Reason remove(final IncomingCommand command) {
         final Instrument instrument = state.instruments().find(command.instrument());
         if (instrument == null) {

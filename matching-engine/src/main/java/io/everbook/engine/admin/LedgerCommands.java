@@ -32,7 +32,7 @@ public final class LedgerCommands {
     private final SetFeesDecoder fees = new SetFeesDecoder();
     private final BustTradeDecoder bust = new BustTradeDecoder();
 
-    /** Creates it. */
+    /** Creates the handler. */
     public LedgerCommands(
         final EngineState state,
         final ReduceOnlyOrders reductions,

@@ -22,7 +22,7 @@ public final class LimitCommands {
     private final SetOrderLimitsDecoder orderLimits = new SetOrderLimitsDecoder();
     private final SetBustWindowDecoder bustWindow = new SetBustWindowDecoder();
 
-    /** Answers through the publisher. */
+    /** Creates the handler. */
     public LimitCommands(final EngineState state, final AccessPublisher publisher) {
         this.state = state;
         this.publisher = publisher;

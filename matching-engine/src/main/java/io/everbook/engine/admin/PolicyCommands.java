@@ -36,7 +36,7 @@ public final class PolicyCommands {
     private final Scheduler scheduler;
     private final ChangePolicyDecoder change = new ChangePolicyDecoder();
 
-    /** Halts instruments through the calls; under another risk policy all is reserved anew. */
+    /** Creates the handler. */
     public PolicyCommands(
         final EngineState state,
         final Scheduler scheduler,

@@ -18,7 +18,7 @@ public final class SiteCommands {
     private final SiteReportDecoder report = new SiteReportDecoder();
     private final ChangeLogicVersionDecoder change = new ChangeLogicVersionDecoder();
 
-    /** Answers a change of the rules; reports have no answer. */
+    /** Creates the handler. */
     public SiteCommands(final EngineState state, final DefinitionPublisher publisher) {
         this.state = state;
         this.publisher = publisher;

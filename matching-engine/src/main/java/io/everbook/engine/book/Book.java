@@ -28,7 +28,7 @@ public final class Book {
     /**
      * The side that orders of a side rest on.
      *
-     * @param side as the schema numbers it.
+     * @param side as a raw schema value.
      * @return bids or asks.
      */
     public BookSide side(final int side) {
@@ -38,7 +38,7 @@ public final class Book {
     /**
      * The side that orders of a side trade with.
      *
-     * @param side as the schema numbers it.
+     * @param side as a raw schema value.
      * @return asks or bids.
      */
     public BookSide opposite(final int side) {
@@ -46,9 +46,9 @@ public final class Book {
     }
 
     /**
-     * The market orders of a side that wait for a call to end.
+     * The market orders of a side that wait for an auction to end.
      *
-     * @param side as the schema numbers it.
+     * @param side as a raw schema value.
      * @return the queue.
      */
     public OrderQueue market(final int side) {
@@ -110,7 +110,7 @@ public final class Book {
     /**
      * Parks an order off the book, behind all others.
      *
-     * @param order that isn't anywhere.
+     * @param order that is not anywhere.
      */
     public void park(final int order) {
         orders.set(order, OrderSlab.PARKED);

@@ -65,7 +65,7 @@ public final class BookSide {
     }
 
     /**
-     * Tells whether an aggressor with a limit would trade with this side.
+     * Returns whether an aggressor with a limit would trade with this side.
      *
      * @param limitKey the limit as a key of this side.
      * @return whether the best level is at the limit or better.
@@ -75,7 +75,7 @@ public final class BookSide {
     }
 
     /**
-     * The order that trades next, for a side that isn't empty.
+     * The order that trades next, for a side that is not empty.
      *
      * @return the first order of the best level.
      */
@@ -84,7 +84,7 @@ public final class BookSide {
     }
 
     /**
-     * The best price, for a side that isn't empty.
+     * The best price, for a side that is not empty.
      *
      * @return in price units.
      */

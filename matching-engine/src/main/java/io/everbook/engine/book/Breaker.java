@@ -83,12 +83,12 @@ public final class Breaker {
     }
 
     /**
-     * Tells whether a trade would breach.
+     * Returns whether a trade would breach.
      *
-     * @param rules   of the instrument.
-     * @param lowest  of the window.
+     * @param rules of the instrument.
+     * @param lowest of the window.
      * @param highest of the window.
-     * @param price   of the trade.
+     * @param price of the trade.
      * @return whether it is further from either than the band.
      */
     public static boolean isBreach(

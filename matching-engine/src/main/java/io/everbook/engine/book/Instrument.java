@@ -54,17 +54,17 @@ public final class Instrument {
     /**
      * The filters an instrument is defined with.
      *
-     * @param tickSize    of which every price is a whole number, above 0.
-     * @param lotSize     of which every quantity is a whole number, above 0.
-     * @param minPrice    inclusive.
-     * @param maxPrice    inclusive.
+     * @param tickSize of which every price is a multiple, above 0.
+     * @param lotSize of which every quantity is a multiple, above 0.
+     * @param minPrice inclusive.
+     * @param maxPrice inclusive.
      * @param minQuantity inclusive, above 0.
      * @param maxQuantity inclusive.
      */
     public record Filters(
         long tickSize, long lotSize, long minPrice, long maxPrice, long minQuantity, long maxQuantity) {
         /**
-         * Tells whether the filters make sense.
+         * Returns whether the filters make sense.
          *
          * @return whether each is in its range and none excludes everything.
          */
@@ -169,7 +169,7 @@ public final class Instrument {
     }
 
     /**
-     * Its stops by what elects them.
+     * Its stops by what triggers them.
      *
      * @return the stops.
      */
@@ -187,7 +187,7 @@ public final class Instrument {
     }
 
     /**
-     * Tells whether it is no more.
+     * Returns whether it is no more.
      *
      * @return whether it was removed; its slot and id stay taken.
      */
@@ -323,7 +323,7 @@ public final class Instrument {
     }
 
     /**
-     * Tells whether it collects orders for a call.
+     * Returns whether it collects orders for an auction.
      *
      * @return whether its state is PRE_OPEN or an auction.
      */
@@ -332,7 +332,7 @@ public final class Instrument {
     }
 
     /**
-     * Tells whether a state collects orders for a call.
+     * Returns whether a state collects orders for an auction.
      *
      * @param state any.
      * @return whether it is PRE_OPEN or an auction.
@@ -344,7 +344,7 @@ public final class Instrument {
     }
 
     /**
-     * Tells whether orders may trade as they come.
+     * Returns whether orders may trade as they come.
      *
      * @return whether its state is CONTINUOUS, LIMIT_ONLY or POST_ONLY.
      */
@@ -382,7 +382,7 @@ public final class Instrument {
     }
 
     /**
-     * Holds a price against the tick.
+     * Checks a price against the tick.
      *
      * @param price in price units.
      * @return NONE if it is on the tick.
@@ -416,9 +416,9 @@ public final class Instrument {
     }
 
     /**
-     * {@return the tick that an order of a side, as the schema numbers it, rests on if it may go up to a price}
+     * {@return the tick that an order of a side, as a raw schema value, rests on if it may go up to a price}
      *
-     * @param side  of the order.
+     * @param side of the order.
      * @param price in price units.
      */
     public long passive(final int side, final long price) {
@@ -437,7 +437,7 @@ public final class Instrument {
     }
 
     /**
-     * Holds a quantity against the lot.
+     * Checks a quantity against the lot.
      *
      * @param quantity in quantity units.
      * @return NONE if it is whole lots.
@@ -447,7 +447,7 @@ public final class Instrument {
     }
 
     /**
-     * Holds a price against the range.
+     * Checks a price against the range.
      *
      * @param price in price units.
      * @return NONE if it is within.
@@ -460,7 +460,7 @@ public final class Instrument {
     }
 
     /**
-     * Holds a quantity against the range.
+     * Checks a quantity against the range.
      *
      * @param quantity in quantity units.
      * @return NONE if it is within.
@@ -473,9 +473,9 @@ public final class Instrument {
     }
 
     /**
-     * Tells whether the notional of an order fits.
+     * Returns whether the notional of an order fits.
      *
-     * @param price    in price units.
+     * @param price in price units.
      * @param quantity in quantity units.
      * @return NONE if what it moves of either asset fits 63 bits and a sign.
      */

@@ -48,7 +48,7 @@ public record InstrumentRules(
     private static final int DEFAULT_ELECTIONS = 1_000;
 
     /**
-     * Tells whether the rules make sense.
+     * Returns whether the rules make sense.
      *
      * @return whether each is in its range.
      */
@@ -61,7 +61,7 @@ public record InstrumentRules(
     }
 
     /**
-     * Tells whether an instrument that has these rules can be given others: what it trades, once told, stays, since
+     * Returns whether an instrument that has these rules can be given others: what it trades, once told, stays, since
      * orders, fees and busted trades go by it.
      *
      * @param changed valid rules.
@@ -73,7 +73,7 @@ public record InstrumentRules(
     }
 
     /**
-     * How many stops a command may elect.
+     * How many stops a command may trigger.
      *
      * @return the cap.
      */

@@ -78,7 +78,7 @@ public record InstrumentTerms(Ratio base, Ratio quote, TickTable ticks, CallPric
     /**
      * Writes them for hash and snapshot.
      *
-     * @param out takes it word by word.
+     * @param out receives the words.
      */
     public void write(final LongConsumer out) {
         write(base, out);
@@ -99,7 +99,7 @@ public record InstrumentTerms(Ratio base, Ratio quote, TickTable ticks, CallPric
     /**
      * {@return what was written}
      *
-     * @param in gives it word by word.
+     * @param in supplies the words.
      */
     public static InstrumentTerms read(final LongSupplier in) {
         return new InstrumentTerms(ratio(in), ratio(in), new TickTable(row -> in.getAsLong(), row -> in.getAsLong()),

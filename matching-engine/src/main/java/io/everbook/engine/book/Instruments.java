@@ -47,7 +47,7 @@ public final class Instruments {
     }
 
     /**
-     * Tells whether the bound is reached.
+     * Returns whether the bound is reached.
      *
      * @return whether no more can be added.
      */
@@ -78,7 +78,7 @@ public final class Instruments {
     }
 
     /**
-     * Tells whether an id was ever given.
+     * Returns whether an id was ever given.
      *
      * @param id of an instrument.
      * @return whether it was, also where the instrument is removed.
@@ -98,11 +98,11 @@ public final class Instruments {
     }
 
     /**
-     * Adds an instrument that isn't there yet, with an empty book.
+     * Adds an instrument that is not there yet, with an empty book.
      *
-     * @param id      of the instrument.
+     * @param id of the instrument.
      * @param filters its orders must keep to.
-     * @param state   it starts in.
+     * @param state it starts in.
      * @return the instrument.
      */
     public Instrument add(final int id, final Instrument.Filters filters, final InstrumentState state) {

@@ -103,7 +103,7 @@ final class LevelSlab extends CacheLineTable {
         return (int) get(level, NEIGHBOURS);
     }
 
-    /** Links a level with its neighbours, which don't learn of it. */
+    /** Links a level with its neighbours, which do not learn of it. */
     void neighbours(final int level, final int better, final int worse) {
         put(level, NEIGHBOURS, (long) better << 32 | worse & LOW_32);
     }

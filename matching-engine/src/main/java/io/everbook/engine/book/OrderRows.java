@@ -33,7 +33,7 @@ public abstract class OrderRows extends CacheLineTable {
     public static final long WITHDRAWN = 1L << 61;
     /** Trait: it is parked off its instrument's book. */
     public static final long PARKED = 1L << 62;
-    /** Trait: it is among the stops that the next trade may elect. */
+    /** Trait: it is among the stops that the next trade may trigger. */
     public static final long ARMED = 1L << 63;
 
     private static final int PRICE = 0;
@@ -59,7 +59,7 @@ public abstract class OrderRows extends CacheLineTable {
     }
 
     /**
-     * Tells whether a slot holds an order.
+     * Returns whether a slot holds an order.
      *
      * @param slot below {@link OrderSlab#used()}.
      * @return whether it does.
@@ -121,10 +121,10 @@ public abstract class OrderRows extends CacheLineTable {
     /**
      * Sets side, time in force and traits of an order.
      *
-     * @param slot        of the order, just allocated.
-     * @param side        as the schema numbers it.
-     * @param timeInForce as the schema numbers it.
-     * @param traits      of the constants of this class, combined.
+     * @param slot of the order, just allocated.
+     * @param side as a raw schema value.
+     * @param timeInForce as a raw schema value.
+     * @param traits of the constants of this class, combined.
      */
     public final void traits(final int slot, final int side, final int timeInForce, final long traits) {
         put(slot, TRAITS, get(slot, TRAITS) | (long) side << SIDE_SHIFT | (long) timeInForce << TIF_SHIFT | traits);
@@ -151,9 +151,9 @@ public abstract class OrderRows extends CacheLineTable {
     }
 
     /**
-     * Tells whether an order has at least one of some traits.
+     * Returns whether an order has at least one of some traits.
      *
-     * @param slot   of the order.
+     * @param slot of the order.
      * @param traits of the constants of this class, combined.
      * @return whether it has.
      */
@@ -184,8 +184,8 @@ public abstract class OrderRows extends CacheLineTable {
     /**
      * Changes the time in force of an order.
      *
-     * @param slot        of the order.
-     * @param timeInForce as the schema numbers it.
+     * @param slot of the order.
+     * @param timeInForce as a raw schema value.
      */
     public final void timeInForce(final int slot, final int timeInForce) {
         put(slot, TRAITS, get(slot, TRAITS) & ~(15L << TIF_SHIFT) | (long) timeInForce << TIF_SHIFT);
@@ -295,7 +295,7 @@ public abstract class OrderRows extends CacheLineTable {
      * The side of an order.
      *
      * @param slot of the order.
-     * @return as the schema numbers it.
+     * @return as a raw schema value.
      */
     public final int side(final int slot) {
         return (int) (get(slot, TRAITS) >>> SIDE_SHIFT) & 3;
@@ -305,14 +305,14 @@ public abstract class OrderRows extends CacheLineTable {
      * The time in force of an order.
      *
      * @param slot of the order.
-     * @return as the schema numbers it.
+     * @return as a raw schema value.
      */
     public final int timeInForce(final int slot) {
         return (int) (get(slot, TRAITS) >>> TIF_SHIFT) & 15;
     }
 
     /**
-     * Tells whether an order is post-only.
+     * Returns whether an order is post-only.
      *
      * @param slot of the order.
      * @return whether it must not trade at entry.
@@ -322,7 +322,7 @@ public abstract class OrderRows extends CacheLineTable {
     }
 
     /**
-     * Tells whether an order has no limit.
+     * Returns whether an order has no limit.
      *
      * @param slot of the order.
      * @return whether it is a market order.

@@ -40,7 +40,7 @@ public final class OrderSlab extends OrderRows {
     }
 
     /**
-     * Tells whether a slot can be allocated.
+     * Returns whether a slot can be allocated.
      *
      * @return whether there is a free one, or a fresh one within the bound.
      */
@@ -49,7 +49,7 @@ public final class OrderSlab extends OrderRows {
     }
 
     /**
-     * Tells whether several slots can be allocated.
+     * Returns whether several slots can be allocated.
      *
      * @param count how many.
      * @return whether there are as many free ones, and fresh ones within the bound.

@@ -51,7 +51,7 @@ public final class Orders {
      * How much of a resting order can trade before it loses its place.
      *
      * @param order its slot.
-     * @return the tip of an iceberg, else the whole open quantity.
+     * @return the peak of an iceberg, else the whole open quantity.
      */
     public long tip(final int order) {
         return slab.isAnyOf(order, OrderSlab.SPECIAL) && specials.get(order, SpecialTerms.DISPLAY) > 0
@@ -215,13 +215,13 @@ public final class Orders {
     }
 
     /**
-     * Selects a session's orders that are not withdrawn. The account, the instrument and the side may each be {@link
-     * OrderSelection#ANY}. The account key 0 selects nothing.
+     * Selects a session's orders that are not withdrawn. The account, the instrument and the side may each be
+     * {@link OrderSelection#ANY}. The account key 0 selects nothing.
      *
-     * @param session    the session's slot.
+     * @param session the session's slot.
      * @param accountKey the account's key.
      * @param instrument the instrument's slot.
-     * @param side       as the schema numbers it.
+     * @param side as a raw schema value.
      * @return the selection, which the next call reuses.
      */
     public OrderSelection select(final int session, final int accountKey, final int instrument, final int side) {

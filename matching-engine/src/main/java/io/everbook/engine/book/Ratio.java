@@ -21,7 +21,7 @@ public record Ratio(int decimals, long multiplier, long divisor) {
     }
 
     /**
-     * {@return the whole units that a × b is, toward zero; the largest number of its sign where they don't fit}
+     * {@return the whole units that a × b is, toward zero; the largest number of its sign where they do not fit}
      *
      * @param a one factor.
      * @param b the other.

@@ -10,7 +10,7 @@ import io.everbook.protocol.Side;
  * found by order slot and are reused. The table allocates only when it grows by a page.
  */
 public final class SpecialTerms {
-    /** Word: the price that elects it, or, of a trailing stop, from which it follows; {@link #NONE}: none. */
+    /** Word: the price that triggers it, or, of a trailing stop, from which it follows; {@link #NONE}: none. */
     public static final int STOP_PRICE = 0;
     /** Word: how much shows at a time; {@link #NONE}: everything. */
     public static final int DISPLAY = 1;
@@ -20,15 +20,15 @@ public final class SpecialTerms {
     public static final int MIN_QUANTITY = 3;
     /** Word: when it expires, inclusive; 0: never. */
     public static final int EXPIRE_TIME = 4;
-    /** Word: what it was to spend; {@link #NONE}: it wasn't entered by amount. */
+    /** Word: what it was to spend; {@link #NONE}: it was not entered by amount. */
     public static final int QUOTE_AMOUNT = 5;
     /** Word: how far from the touch it may trade; {@link #NONE}: as far as the band. */
     public static final int PROTECTION = 6;
-    /** Word: the best price since a trailing stop began to follow; {@link #NONE}: it doesn't yet. */
+    /** Word: the best price since a trailing stop began to follow; {@link #NONE}: it does not yet. */
     public static final int EXTREME = 7;
     /** Word: when it was entered among stops, followers and orders that reduce. */
     public static final int ENTRY = 8;
-    /** Word: its order type, as the schema numbers it. */
+    /** Word: its order type, as a raw schema value. */
     public static final int TYPE = 9;
     /** Word: basis points of a trailing stop. */
     public static final int TRAILING = 10;
@@ -44,7 +44,7 @@ public final class SpecialTerms {
     public static final int WORDS = 15;
     /** Word: of the flags below, combined. */
     public static final int FLAGS = 15;
-    /** Word: which price it follows, as the schema numbers it. */
+    /** Word: which price it follows, as a raw schema value. */
     public static final int PEG_PRICE = 16;
     /** Word: what is added to that price. */
     public static final int PEG_OFFSET = 17;
@@ -137,10 +137,10 @@ public final class SpecialTerms {
     }
 
     /**
-     * Writes a word of a special order. A stop must leave {@link Stops} before the terms that elect it change.
+     * Writes a word of a special order. A stop must leave {@link Stops} before the terms that trigger it change.
      *
      * @param order its slot.
-     * @param word  of the constants of this class.
+     * @param word of the constants of this class.
      * @param value to write.
      */
     public void set(final int order, final int word, final long value) {

@@ -38,9 +38,9 @@ public final class Stops {
     }
 
     /**
-     * Tells whether there is none.
+     * Returns whether there is none.
      *
-     * @return whether no trade can elect anything.
+     * @return whether no trade can trigger anything.
      */
     public boolean isEmpty() {
         return count == 0;
@@ -61,9 +61,9 @@ public final class Stops {
     }
 
     /**
-     * Has a trailing stop that is new go by the market before it (TRL-2); a price that there isn't is NONE.
+     * Has a trailing stop that is new go by the market before it (TRL-2); a price that there is not is NONE.
      *
-     * @param order     its slot.
+     * @param order its slot.
      * @param lastPrice of the instrument's last trade.
      * @param reference that price, or else the static one.
      */
@@ -77,7 +77,7 @@ public final class Stops {
     }
 
     /**
-     * Takes a stop out; quiet if it isn't there.
+     * Takes a stop out; quiet if it is not there.
      *
      * @param order its slot, its terms as they were when it was added.
      */
@@ -90,7 +90,7 @@ public final class Stops {
     }
 
     /**
-     * Disarms one stop with a fixed price that a price elects.
+     * Disarms one stop with a fixed price that a price triggers.
      *
      * @param price the price of the trade or auction.
      * @return its slot, or {@link OrderSlab#NONE}.
@@ -126,9 +126,9 @@ public final class Stops {
     }
 
     /**
-     * Disarms one trailing stop that the price just followed elects.
+     * Disarms one trailing stop that the price just followed triggers.
      *
-     * @param price  the price of the trade or auction.
+     * @param price the price of the trade or auction.
      * @param bySize whether distances are measured against the absolute value of a price.
      * @return its slot, or {@link OrderSlab#NONE}.
      */
@@ -138,12 +138,12 @@ public final class Stops {
     }
 
     /**
-     * Tells whether a price elects a stop that doesn't trail.
+     * Returns whether a price triggers a stop that does not trail.
      *
-     * @param type      of the order, as the schema numbers it.
-     * @param side      of the order, as the schema numbers it.
+     * @param type of the order, as a raw schema value.
+     * @param side of the order, as a raw schema value.
      * @param stopPrice of the order.
-     * @param price     of a trade.
+     * @param price of a trade.
      * @return whether it is at the stop price or beyond.
      */
     public static boolean fires(final int type, final int side, final long stopPrice, final long price) {
@@ -151,9 +151,9 @@ public final class Stops {
     }
 
     /**
-     * Tells whether an order type is a trailing stop.
+     * Returns whether an order type is a trailing stop.
      *
-     * @param type as the schema numbers it.
+     * @param type as a raw schema value.
      * @return whether it is.
      */
     public static boolean isTrailing(final int type) {

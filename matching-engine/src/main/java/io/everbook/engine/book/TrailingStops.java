@@ -16,10 +16,10 @@ final class TrailingStops extends SlotTrees {
     private static final long NO_PRICE = Long.MIN_VALUE;
 
     private static final int PENDING = 0;
-    /** The highest price that elects a stop of the subtree. */
+    /** The highest price that triggers a stop of the subtree. */
     private static final int TRIGGER = 1;
     private static final int LEAST_DISTANCE = 2;
-    /** Never negated. Before logic version 4, every trade elects the stops whose extreme is not positive. */
+    /** Never negated. Before logic version 4, every trade triggers the stops whose extreme is not positive. */
     private static final int LOWEST_EXTREME = 3;
     private static final int WORDS = 4;
 
@@ -56,7 +56,7 @@ final class TrailingStops extends SlotTrees {
         raise(root, sign * price);
     }
 
-    /** Returns the first order that the price just followed elects, or NONE. */
+    /** Returns the first order that the price just followed triggers, or NONE. */
     int firstElected(final int root, final long price, final boolean bySize) {
         int node = root;
         while (electsAny(node, price, bySize)) {

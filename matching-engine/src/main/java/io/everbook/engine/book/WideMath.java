@@ -8,7 +8,7 @@ public final class WideMath {
     }
 
     /**
-     * {@return a product, or the largest number of its sign where it doesn't fit}
+     * {@return a product, or the largest number of its sign where it does not fit}
      *
      * @param a one factor.
      * @param b the other.
@@ -18,7 +18,7 @@ public final class WideMath {
     }
 
     /**
-     * {@return floor(a × b / c) of numbers that aren't negative, or Long.MAX_VALUE where that is more}
+     * {@return floor(a × b / c) of numbers that are not negative, or Long.MAX_VALUE where that is more}
      *
      * @param a one factor.
      * @param b the other.
@@ -30,7 +30,7 @@ public final class WideMath {
     }
 
     /**
-     * {@return floor(a × b / c) of numbers that aren't negative, where it is known to fit}
+     * {@return floor(a × b / c) of numbers that are not negative, where it is known to fit}
      *
      * @param a one factor.
      * @param b the other.

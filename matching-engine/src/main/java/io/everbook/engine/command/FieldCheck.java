@@ -71,12 +71,12 @@ public final class FieldCheck {
     private final ConnectionClosedDecoder connectionClosed = new ConnectionClosedDecoder();
     private final BooleanSupplier hasVenueRules;
 
-    /** To the rules before logic version 4 the values that came with it are unknown, as they are to older binaries. */
+    /** To the rules before logic version 4 the values that came with it are unknown, as they are to older builds. */
     public FieldCheck(final BooleanSupplier hasVenueRules) {
         this.hasVenueRules = hasVenueRules;
     }
 
-    /** {@return INVALID_FIELD where an enum or a set has a value that the schema doesn't name, else NONE} */
+    /** {@return INVALID_FIELD where an enum or a set has a value that the schema does not name, else NONE} */
     public Reason fault(final IncomingCommand command) {
         final boolean valid = switch (command.templateId()) {
             case NewOrderDecoder.TEMPLATE_ID -> isValidOrder(command);

@@ -90,7 +90,7 @@ public final class IncomingCommand {
         orderId = 0;
     }
 
-    /** Leaves the headers out, which can't be read. */
+    /** Leaves the headers out, which cannot be read. */
     public void skipHeader() {
         templateId = 0;
         sessionId = 0;
@@ -148,12 +148,12 @@ public final class IncomingCommand {
         return connection;
     }
 
-    /** {@return its template; 0 where the headers can't be read} */
+    /** {@return its template; 0 where the headers cannot be read} */
     public int templateId() {
         return templateId;
     }
 
-    /** {@return the session that it names, which may not exist; 0 where the headers can't be read} */
+    /** {@return the session that it names, which may not exist; 0 where the headers cannot be read} */
     public int sessionId() {
         return sessionId;
     }

@@ -237,7 +237,7 @@ public final class OrderTerms {
         return isOneOf(LASTING, timeInForce);
     }
 
-    /** The sum of two prices, or the price furthest away where it doesn't fit. */
+    /** The sum of two prices, or the price furthest away where it does not fit. */
     public static long sum(final long a, final long b) {
         final long sum = a + b;
         if (((a ^ sum) & (b ^ sum)) < 0) {

@@ -223,7 +223,7 @@ public final class Templates {
         return isKnown(templateId) && FROM_SITE[templateId];
     }
 
-    /** Unknown ones are in the session's count too, so that a newer client can go on after the reject. */
+    /** Unknown ones are in the session's count too, so that a newer client can continue after the reject. */
     public static boolean isCounted(final int templateId) {
         return templateId >= COUNT || !UNCOUNTED[templateId];
     }

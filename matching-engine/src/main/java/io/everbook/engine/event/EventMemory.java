@@ -23,7 +23,7 @@ public final class EventMemory {
     private int lastEventOffset;
     private int count;
 
-    /** {@return the memory: the same object for good, at an address that a later event may change} */
+    /** {@return the memory: the same object permanently, at an address that a later event may change} */
     public MutableDirectBuffer buffer() {
         return buffer;
     }

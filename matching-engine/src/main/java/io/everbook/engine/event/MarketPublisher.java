@@ -120,7 +120,7 @@ public final class MarketPublisher {
         frame.response(removed.header(), command.session());
     }
 
-    /** Uncrossed, to the operator: the price of a call, before its trades. */
+    /** Uncrossed, to the operator: the price of an auction, before its trades. */
     public void uncrossed(final Instrument instrument, final AuctionPrice price) {
         uncrossed.wrapAndApplyHeader(frame.buffer(), frame.claim(UncrossedEncoder.BLOCK_LENGTH), messageHeader)
             .price(price.price())
@@ -131,7 +131,7 @@ public final class MarketPublisher {
         tellOperator(uncrossed.header());
     }
 
-    /** IndicativePrice, to the operator: what a call would trade at now (AUC-3). */
+    /** IndicativePrice, to the operator: what an auction would trade at now (AUC-3). */
     public void indicative(final Instrument instrument, final AuctionPrice price) {
         indicative.wrapAndApplyHeader(frame.buffer(), frame.claim(IndicativePriceEncoder.BLOCK_LENGTH), messageHeader)
             .price(price.price())

@@ -33,7 +33,7 @@ public final class AbsentSessions {
     private final Consumer<Session> onTimedOut = session -> unbind(session, true);
     private final Consumer<Session> onReopened = this::restartGrace;
 
-    /** Ends orders through the withdrawals, a session's all at once. */
+    /** Creates the handler. */
     public AbsentSessions(
         final EngineState state, final BulkCancellations withdrawals, final AccountPublisher publisher) {
         this.state = state;
@@ -96,7 +96,7 @@ public final class AbsentSessions {
         }
     }
 
-    /** Trading is about to begin again: who is still away loses its orders, or begins its grace anew (COD-1). */
+    /** Trading is about to begin again: who is still away loses its orders, or begins its grace again (COD-1). */
     public void reopened() {
         state.sessions().forEachInGrace(onReopened);
         withdrawals.tell();
@@ -119,14 +119,14 @@ public final class AbsentSessions {
         state.timers().set(Timer.GRACE.of(session.id()), untilNs == 0 ? DueTimes.NEVER : untilNs);
     }
 
-    /** The session hasn't come back in time: its orders end (COD-1). */
+    /** The session has not come back in time: its orders end (COD-1). */
     public void graceEnded(final Session session) {
         wait(session, 0);
         withdrawals.sweep(session, EndReason.DISCONNECTED);
         withdrawals.tell();
     }
 
-    /** Begins the countdown anew, or ends it with a timeout of 0 (DMS-1). */
+    /** Begins the countdown again, or ends it with a timeout of 0 (DMS-1). */
     public Reason setDeadMansSwitch(final IncomingCommand command) {
         decoder.wrap(command.buffer(), command.bodyOffset(), SetDeadMansSwitchDecoder.BLOCK_LENGTH, command.version());
         final long timeoutNs = decoder.timeoutNs();
@@ -165,7 +165,7 @@ public final class AbsentSessions {
         state.timers().set(Timer.DEAD_MANS_SWITCH.of(session.id()), untilNs == 0 ? DueTimes.NEVER : untilNs);
     }
 
-    /** The switch wasn't set again in time: the session's orders end (DMS-1). */
+    /** The switch was not set again in time: the session's orders end (DMS-1). */
     public void countdownEnded(final Session session) {
         countDown(session, 0);
         withdrawals.sweep(session, EndReason.DEAD_MANS_SWITCH);

@@ -35,7 +35,7 @@ public class CommandGate {
     private final FieldCheck fields;
     private final EventPublisher publisher;
 
-    /** Answers through the publisher what doesn't pass. */
+    /** Answers through the publisher what does not pass. */
     public CommandGate(final EngineState state, final EventPublisher publisher) {
         this.state = state;
         this.partition = state.bounds().partition();
@@ -145,7 +145,7 @@ public class CommandGate {
         return false;
     }
 
-    /** What older rules don't know is in the count, whoever may send it later. */
+    /** What older rules do not know is in the count, whoever may send it later. */
     private boolean isCounted(final IncomingCommand command) {
         return Templates.isCounted(command.templateId()) || state.awaitsItsRules(command.templateId());
     }
@@ -179,13 +179,13 @@ public class CommandGate {
             && Memos.isMemo(command.buffer(), command.bodyOffset() + block, behind);
     }
 
-    /** To older rules, and where it has no use, a later command is unknown, as it is to older binaries. */
+    /** To older rules, and where it has no use, a later command is unknown, as it is to older builds. */
     private boolean isUnknownYet(final IncomingCommand command) {
         return command.templateId() >= ChangePolicyDecoder.TEMPLATE_ID && !isKnownByNow(command.templateId())
             && !isPromotion(command);
     }
 
-    /** No older binary is ever given one, and a disaster doesn't wait for an upgrade. */
+    /** No older binary is ever given one, and a disaster does not wait for an upgrade. */
     private static boolean isPromotion(final IncomingCommand command) {
         return command.templateId() == GenerationStartedDecoder.TEMPLATE_ID && command.connection() == 0;
     }

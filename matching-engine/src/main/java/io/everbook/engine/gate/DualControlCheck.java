@@ -28,7 +28,7 @@ public final class DualControlCheck {
         this.publisher = publisher;
     }
 
-    /** {@return why a command isn't carried out: the fault found before, or that it lacks a person; else NONE} */
+    /** {@return why a command is not carried out: the fault found before, or that it lacks a person; else NONE} */
     public Reason judge(final IncomingCommand command, final Reason fault) {
         final ParticipantKey key = keys.find(state.connections().keyOf(command.connection()));
         final boolean takesTwo = fault == Reason.NONE && approvals.isRequired(command.templateId())

@@ -42,7 +42,7 @@ public final class KeyCommands {
     private final SetQuotaDecoder quota = new SetQuotaDecoder();
     private final RequireApprovalDecoder approval = new RequireApprovalDecoder();
 
-    /** Ends connections through the absent sessions, who know what becomes of their orders. */
+    /** Creates the handler. */
     public KeyCommands(final EngineState state, final AbsentSessions absent, final AccessPublisher publisher) {
         this.state = state;
         this.access = state.access();
@@ -166,7 +166,7 @@ public final class KeyCommands {
         return changed(command);
     }
 
-    /** Sets whether a command takes two persons, if there are two. */
+    /** Sets whether a command requires dual control, provided that two persons hold master keys. */
     public Reason requireApproval(final IncomingCommand command) {
         approval.wrap(command.buffer(), command.bodyOffset(), RequireApprovalDecoder.BLOCK_LENGTH, command.version());
         final int template = approval.commandTemplate();

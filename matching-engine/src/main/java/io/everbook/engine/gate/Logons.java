@@ -30,7 +30,7 @@ public final class Logons {
     private final CommandHeaderDecoder header = new CommandHeaderDecoder();
     private final TermStartedDecoder term = new TermStartedDecoder();
 
-    /** Tells the absent sessions who comes and who goes. */
+    /** Creates the handler. */
     public Logons(
         final EngineState state,
         final CommandGate gate,

@@ -20,23 +20,23 @@ public interface Executions {
     void executed(Instrument instrument, long tradeId, int aggressor, int maker, long price, long quantity);
 
     /**
-     * What a trade brings about where one of its orders is special or a quote: a new tip, the end of another order. A
+     * What a trade brings about where one of its orders is special or a quote: a new peak, the end of another order. A
      * maker that has filled has left the book by then.
      *
      * @param instrument traded.
-     * @param aggressor  slot of the order that came.
-     * @param maker      slot of the order that rested.
-     * @param quantity   of the trade.
-     * @param showsNext  whether an iceberg whose tip is gone shows the next at once.
-     * @return whether the aggressor may go on; false: it has ended.
+     * @param aggressor slot of the order that came.
+     * @param maker slot of the order that rested.
+     * @param quantity of the trade.
+     * @param showsNext whether an iceberg whose peak is gone shows the next at once.
+     * @return whether the aggressor may continue; false: it has ended.
      */
     boolean followed(Instrument instrument, int aggressor, int maker, long quantity, boolean showsNext);
 
     /**
-     * Shows the next tip of an iceberg whose last one is gone, behind all others of its price.
+     * Shows the next peak of an iceberg whose last one is gone, behind all others of its price.
      *
      * @param instrument of the order.
-     * @param maker      its slot; nothing happens where it still shows something, or has nothing left.
+     * @param maker its slot; nothing happens where it still shows something, or has nothing left.
      */
     void showNext(Instrument instrument, int maker);
 

@@ -19,16 +19,16 @@ public interface Guard {
     }
 
     /**
-     * Tells whether a match would be prevented: a self-trade, or one that the risk policy refuses.
+     * Returns whether a match would be prevented: a self-trade, or one that the risk policy refuses.
      *
      * @param aggressor slot of the order that came.
-     * @param maker     slot of the order that rests.
+     * @param maker slot of the order that rests.
      * @return whether it would.
      */
     boolean isPrevented(int aggressor, int maker);
 
     /**
-     * Tells whether the oldest order of the best price trades before the others share (ALC-3).
+     * Returns whether the oldest order of the best price trades before the others share (ALC-3).
      *
      * @param maker its slot.
      * @return whether it is TOP.
@@ -38,11 +38,11 @@ public interface Guard {
     }
 
     /**
-     * Judges a match; what it prevents it carries out.
+     * Checks a match; what it prevents it carries out.
      *
      * @param instrument to be traded.
-     * @param aggressor  slot of the order that came.
-     * @param maker      slot of the order that rests.
+     * @param aggressor slot of the order that came.
+     * @param maker slot of the order that rests.
      * @return what follows.
      */
     Verdict judge(Instrument instrument, int aggressor, int maker);

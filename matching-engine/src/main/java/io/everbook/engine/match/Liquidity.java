@@ -20,7 +20,7 @@ public final class Liquidity {
         COUNT,
         /** They count, though no trade comes of them. */
         DECREMENT,
-        /** They are passed over. */
+        /** They are skipped. */
         SKIP,
         /** Nothing counts from the first of them on. */
         END
@@ -78,11 +78,11 @@ public final class Liquidity {
      * Begins before the best price.
      *
      * @param instrument of the aggressor.
-     * @param side       of the aggressor, as the schema numbers it.
-     * @param limitKey   how far it may go, as a key of the opposite side.
-     * @param owner      of the aggressor.
-     * @param own        what is to be made of the owner's orders.
-     * @param timeNs     engine time.
+     * @param side of the aggressor, as a raw schema value.
+     * @param limitKey how far it may go, as a key of the opposite side.
+     * @param owner of the aggressor.
+     * @param own what is to be made of the owner's orders.
+     * @param timeNs engine time.
      * @return this.
      */
     public Liquidity begin(
@@ -197,7 +197,7 @@ public final class Liquidity {
     }
 
     /**
-     * Tells whether at least a quantity would trade; goes through the prices that are left.
+     * Returns whether at least a quantity would trade; goes through the prices that are left.
      *
      * @param wanted above 0.
      * @return whether it would.
@@ -222,7 +222,7 @@ public final class Liquidity {
         return order != OrderSlab.NONE;
     }
 
-    /** In the order in which they would trade: tips, then reserves, then what is hidden. */
+    /** In the order in which they would trade: peaks, then reserves, then what is hidden. */
     private long quantityOneByOne(final long needed) {
         final boolean isFifo = instrument.rules().allocation() == Allocation.FIFO;
         long tips = 0;

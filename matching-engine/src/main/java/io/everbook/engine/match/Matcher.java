@@ -44,11 +44,11 @@ public final class Matcher {
     /**
      * Creates a matcher that stops between two matches when a budget is spent.
      *
-     * @param orders     the live orders.
+     * @param orders the live orders.
      * @param executions receives every trade.
-     * @param guard      judges the matches of a guarded taker.
-     * @param proRata    shares a price among its orders, or null for proportional shares.
-     * @param budget     the record's budget.
+     * @param guard checks the matches of a guarded taker.
+     * @param proRata shares a price among its orders, or null for proportional shares.
+     * @param budget the record's budget.
      */
     public Matcher(
         final Orders orders,
@@ -65,11 +65,11 @@ public final class Matcher {
     }
 
     /**
-     * Tells whether an order at a limit would trade, with what doesn't show too.
+     * Returns whether an order at a limit would trade, with what does not show too.
      *
      * @param instrument of the order.
-     * @param side       of the order, as the schema numbers it.
-     * @param price      its limit.
+     * @param side of the order, as a raw schema value.
+     * @param price its limit.
      * @return whether the best opposite price is at the limit or better.
      */
     public boolean wouldTrade(final Instrument instrument, final int side, final long price) {
@@ -81,9 +81,9 @@ public final class Matcher {
      * Trades an order as far as its limit, its open quantity and the budget go. The caller deals with the rest.
      *
      * @param instrument of the order.
-     * @param aggressor  its slot; it doesn't rest.
-     * @param limitKey   how far it may go, as a key of the opposite side.
-     * @param guarded    whether each match is to be judged.
+     * @param aggressor its slot; it does not rest.
+     * @param limitKey how far it may go, as a key of the opposite side.
+     * @param guarded whether each match is to be checked.
      * @return whether it is still there; false: it has ended on the way, though it had not filled.
      */
     public boolean match(
@@ -104,11 +104,11 @@ public final class Matcher {
     /**
      * Continues a match, given what {@link #reached()} and {@link #isShared()} returned when it stopped.
      *
-     * @param instrument    the instrument.
-     * @param aggressor     the taker's slot.
-     * @param limitKey      how far it may go, as a key of the opposite side.
-     * @param guarded       whether each match is judged.
-     * @param reachedPrice  the last price that it reached.
+     * @param instrument the instrument.
+     * @param aggressor the taker's slot.
+     * @param limitKey how far it may go, as a key of the opposite side.
+     * @param guarded whether each match is checked.
+     * @param reachedPrice the last price that it reached.
      * @param isPriceShared whether that price is shared.
      * @return false if the taker has ended without filling.
      */
@@ -141,8 +141,8 @@ public final class Matcher {
     }
 
     /**
-     * As above, but what an aggressor leaves of a price is shared among all that show there (ALC-1, ALC-2): judged when
-     * it comes to the price, and again once its own orders there are dealt with.
+     * As above, but what an aggressor leaves of a price is shared among all that show there (ALC-1, ALC-2): checked
+     * when it comes to the price, and again once its own orders there are dealt with.
      */
     private boolean matchShared(
         final Instrument instrument, final int aggressor, final long limitKey, final boolean guarded) {

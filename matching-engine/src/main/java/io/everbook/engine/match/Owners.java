@@ -14,9 +14,9 @@ public interface Owners {
     long ownerOf(int order);
 
     /**
-     * Tells whether the aggressor whose way is looked at may trade with an order.
+     * Returns whether the aggressor whose way is looked at may trade with an order.
      *
-     * @param maker    slot of the order that rests.
+     * @param maker slot of the order that rests.
      * @param quantity to be traded.
      * @return whether it may.
      */

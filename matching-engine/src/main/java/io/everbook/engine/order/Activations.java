@@ -49,7 +49,7 @@ public final class Activations {
     private final PreTradeRiskCheck cover;
     private final ReduceOnlyOrders reductions;
 
-    /** Has what was elected run like any other order. */
+    /** Has what was triggered run like any other order. */
     public Activations(
         final EngineState state,
         final Scheduler scheduler,
@@ -74,7 +74,7 @@ public final class Activations {
     }
 
     /**
-     * Ends a command's run: reduce-only orders are cut to their positions, and what the run elected and released goes
+     * Ends a command's run: reduce-only orders are cut to their positions, and what the run triggered and released goes
      * live. The instrument may be frozen afterwards.
      */
     public void finish(final Instrument instrument) {
@@ -102,7 +102,7 @@ public final class Activations {
         }
     }
 
-    /** Starts one trailing stop, or elects one stop, or finds that the oldest untested trade does neither. */
+    /** Starts one trailing stop, or triggers one stop, or finds that the oldest untested trade does neither. */
     private void testTrade(final Stops stops, final TriggeredOrderQueue elections) {
         final long price = elections.untestedPrice();
         state.budget().spend(Budget.EVENT);
@@ -184,7 +184,7 @@ public final class Activations {
         }
     }
 
-    /** A stop that the price of a call elects joins the call. */
+    /** A stop that the price of an auction triggers joins the call. */
     public void join(final Instrument instrument, final int order, final long price) {
         if (slab.isAnyOf(order, OrderSlab.PARKED)) {
             limitAtProtection(instrument, order, price);

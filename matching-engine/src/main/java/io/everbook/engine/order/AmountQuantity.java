@@ -23,7 +23,7 @@ public final class AmountQuantity {
     private final MatchGuard guard;
     private final Liquidity liquidity;
 
-    /** The liquidity is the run's own, which each question begins anew. */
+    /** The liquidity is the run's own, which each question begins again. */
     public AmountQuantity(final EngineState state, final MatchGuard guard, final Liquidity liquidity) {
         this.state = state;
         this.guard = guard;

@@ -191,7 +191,7 @@ public final class EntryCheck {
         return reason;
     }
 
-    /** Rounds where the sender can't know the tick that it will come to. */
+    /** Rounds where the sender cannot know the tick that it will come to. */
     private Reason peg(final Instrument instrument, final OrderTerms terms) {
         pegs.look(instrument, terms.follows());
         terms.pegLimit = terms.price;

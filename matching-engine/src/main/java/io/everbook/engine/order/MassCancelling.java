@@ -28,7 +28,7 @@ public final class MassCancelling {
     private final DefinitionPublisher totals;
     private final MassCancelDecoder decoder = new MassCancelDecoder();
 
-    /** Tells of each order through the ending, and at last of the totals. */
+    /** Creates the handler. */
     public MassCancelling(final EngineState state, final OrderCloser ending, final DefinitionPublisher totals) {
         this.state = state;
         this.ending = ending;

@@ -42,7 +42,7 @@ public final class OrderAmend {
     private final AmendSpecialOrderDecoder special = new AmendSpecialOrderDecoder();
     private final Amendment to;
 
-    /** Holds amends against the same cover as new orders. */
+    /** Creates the handler. */
     public OrderAmend(
         final EngineState state,
         final OrderFinder finder,
@@ -81,7 +81,7 @@ public final class OrderAmend {
         return amend(command, order);
     }
 
-    /** Changes stop, tip, expiry, type and time in force as well. */
+    /** Changes stop, peak, expiry, type and time in force as well. */
     public Reason amendSpecial(final IncomingCommand command) {
         final int order = finder.find(command);
         final Reason reason = finder.fault(command, order);

@@ -12,7 +12,7 @@ public final class OrderCancel {
     private final OrderFinder finder;
     private final OrderCloser ending;
 
-    /** Cancels what the finder finds, by either id. */
+    /** Creates the handler. */
     public OrderCancel(final OrderFinder finder, final OrderCloser ending) {
         this.finder = finder;
         this.ending = ending;

@@ -35,7 +35,7 @@ public final class OrderEntry {
     private final OrderTerms plain = OrderTerms.plain();
     private final OrderTerms terms = new OrderTerms();
 
-    /** Runs each order, and then has its trades' elections finished. */
+    /** Creates the handler. */
     public OrderEntry(
         final EngineState state,
         final EntryCheck check,
@@ -179,7 +179,7 @@ public final class OrderEntry {
         }
     }
 
-    /** An accepted order waits for a trade, joins a call, or runs. */
+    /** An accepted order waits for a trade, joins an auction, or runs. */
     void begin(final Instrument instrument, final int order) {
         if (isStop(order)) {
             arm(instrument, order);

@@ -29,7 +29,7 @@ public final class OrderReplace {
     private final NewSpecialOrderDecoder order = new NewSpecialOrderDecoder();
     private final OrderTerms terms = new OrderTerms();
 
-    /** Takes the ways of a cancel and of a new order. */
+    /** Creates the handler. */
     public OrderReplace(
         final EngineState state,
         final OrderFinder finder,

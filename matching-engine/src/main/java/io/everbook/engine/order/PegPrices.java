@@ -28,7 +28,7 @@ final class PegPrices {
         specials = orders.specials();
     }
 
-    /** Takes the best prices; for orders that follow those that show and don't follow themselves. */
+    /** Takes the best prices; for orders that follow those that show and do not follow themselves. */
     void look(final Instrument at, final boolean forFollowers) {
         instrument = at;
         bid = best(at.book().side(BUY), forFollowers);

@@ -139,7 +139,7 @@ public final class Pegs {
         }
     }
 
-    /** Tells whether it has met the opposite side. */
+    /** Returns whether it has met the opposite side. */
     private boolean stepForward(final Instrument instrument, final int order, final boolean mayTrade) {
         if (!rests(order)) {
             return false;

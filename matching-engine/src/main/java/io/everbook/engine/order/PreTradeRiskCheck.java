@@ -38,7 +38,7 @@ public final class PreTradeRiskCheck {
     private final AmountQuantity amounts;
     private final Exposure exposure;
     private final PolicyFaults faults;
-    /** Whether the book was too deep to price the order that was judged last (WRK-3). */
+    /** Whether the book was too deep to price the order that was checked last (WRK-3). */
     private boolean isUnpriced;
 
     /** The liquidity is the run's own, from which it reads what an order would cost. */
@@ -68,7 +68,7 @@ public final class PreTradeRiskCheck {
         return reserves;
     }
 
-    /** Judges a new order; what waits for another, and a quote, is held against what is available only later. */
+    /** Checks a new order; what waits for another, and a quote, is checked against what is available only later. */
     Reason entryFault(final Session session, final Instrument instrument, final OrderTerms terms) {
         final int raised = faults.raised();
         isUnpriced = false;
@@ -101,7 +101,7 @@ public final class PreTradeRiskCheck {
             : OrderTerms.sum(opposite.bestPrice(), terms.side == BUY ? terms.protection : -terms.protection);
     }
 
-    /** Judges what an order is to become. */
+    /** Checks what an order is to become. */
     Reason amendFault(final Instrument instrument, final int order, final Amendment to) {
         final int raised = faults.raised();
         final Reason reason = judgeAmendment(instrument, order, to);
@@ -207,7 +207,7 @@ public final class PreTradeRiskCheck {
         return needed <= held || needed - held <= available ? Reason.NONE : Reason.INSUFFICIENT_BALANCE;
     }
 
-    /** What the order exposed last, NONE while it isn't entered, costs at the prices that it will meet. */
+    /** What the order exposed last, NONE while it is not entered, costs at the prices that it will meet. */
     private long cost(
         final Instrument instrument, final int order, final long worst, final long owner, final int mode) {
         final int side = exposure.side().value();

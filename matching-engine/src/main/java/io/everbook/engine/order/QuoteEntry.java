@@ -42,7 +42,7 @@ public final class QuoteEntry {
     private final int[] named = new int[MOST];
     private int count;
 
-    /** Takes the quotes before away as the protection does. */
+    /** Creates the handler. */
     public QuoteEntry(
         final EngineState state,
         final EntryCheck check,
@@ -185,7 +185,7 @@ public final class QuoteEntry {
         publisher.accepted(command, decoder.quoteId(), entered, count - entered);
     }
 
-    /** Tells whether the protection lets more follow; one triggered before only has its quotes taken away. */
+    /** Returns whether the protection lets more follow; one triggered before only has its quotes taken away. */
     private boolean replace(final IncomingCommand command, final Instrument instrument) {
         final Quote present = state.quotes().of(command.session().slot(), instrument.slot());
         final boolean triggeredBefore = present.isTriggered();

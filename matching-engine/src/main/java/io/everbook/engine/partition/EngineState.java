@@ -34,7 +34,7 @@ import java.util.Arrays;
  * The complete state of the engine: everything on which the events of the next command depend.
  */
 public class EngineState {
-    /** The newest version of the rules that this binary knows. */
+    /** The newest version of the rules that this build knows. */
     public static final int LOGIC_VERSION = 7;
 
     /** As hash and snapshot count it, whatever version an exchange began with. */
@@ -136,7 +136,7 @@ public class EngineState {
         return limits;
     }
 
-    /** Until they are, hash and snapshot say nothing of them, as those of older binaries. */
+    /** Until they are, hash and snapshot say nothing of them, as those of older builds. */
     public boolean areLimitsRaised() {
         return areLimitsRaised;
     }
@@ -203,7 +203,7 @@ public class EngineState {
         return policies;
     }
 
-    /** {@return the fee policy: one object for good, whichever policy it asks} */
+    /** {@return the fee policy: always the same object, whichever policy it asks} */
     public FeePolicy fees() {
         return policies.fees();
     }
@@ -238,7 +238,7 @@ public class EngineState {
         return access;
     }
 
-    /** {@return the heir, and the ends of generations} */
+    /** {@return the designated standby and the ends of generations} */
     public GenerationHistory succession() {
         return succession;
     }
@@ -310,23 +310,23 @@ public class EngineState {
         return lastEntryNumber;
     }
 
-    /** The id under which the next tip of an iceberg shows: no order id has its topmost bit (ICE-1). */
+    /** The id under which the next peak of an iceberg shows: no order id has its topmost bit (ICE-1). */
     public long takeDisplayId() {
         return Long.MIN_VALUE | (long) partition << 48 | ++lastDisplayNumber;
     }
 
-    /** {@return how many tips have shown under an id of their own} */
+    /** {@return how many peaks have shown under an id of their own} */
     public long lastDisplayNumber() {
         return lastDisplayNumber;
     }
 
-    /** Goes on from a snapshot's last numbers of parked orders and of tips. */
+    /** Continues from a snapshot's last numbers of parked orders and of peaks. */
     public void restoreCounters(final long entryNumber, final long displayNumber) {
         lastEntryNumber = entryNumber;
         lastDisplayNumber = displayNumber;
     }
 
-    /** {@return the newest rules that this binary knows} */
+    /** {@return the newest rules that this build knows} */
     public int maxLogicVersion() {
         return maxLogicVersion;
     }
@@ -341,7 +341,7 @@ public class EngineState {
         return logicVersion >= STRICT_RIGHTS;
     }
 
-    /** Whether a call trades the most, and so leaves no crossed book, even where that is beyond 63 bits. */
+    /** Whether an auction trades the most, and so leaves no crossed book, even where that is beyond 63 bits. */
     public boolean areCallsExact() {
         return logicVersion >= EXACT_CALLS;
     }
@@ -454,7 +454,7 @@ public class EngineState {
         return termSequence;
     }
 
-    /** Goes on from a snapshot's. */
+    /** Continues from a snapshot's. */
     public void termSequence(final long raisedAt) {
         termSequence = raisedAt;
     }
@@ -488,7 +488,7 @@ public class EngineState {
         return nextExecutionId++;
     }
 
-    /** Goes on from a snapshot's counters and times. */
+    /** Continues from a snapshot's counters and times. */
     public void restore(final long sequence, final long timeNs, final long epoch, final long nextExecutionId) {
         this.sequence = sequence;
         this.timeNs = timeNs;

@@ -40,7 +40,7 @@ public record Reopening(List<Step> plan, int step, long dueNs) {
             return state == InstrumentState.OPENING_AUCTION;
         }
 
-        /** Whether a call that it follows ends in an uncross. */
+        /** Whether an auction that it follows ends in an uncross. */
         public boolean matches() {
             return state == InstrumentState.CONTINUOUS || state == InstrumentState.LIMIT_ONLY
                 || state == InstrumentState.POST_ONLY;
@@ -58,7 +58,7 @@ public record Reopening(List<Step> plan, int step, long dueNs) {
         return last.matches() && last.durationNs == 0 && last.participants == 0;
     }
 
-    /** Whether its step is a call. */
+    /** Whether its step is an auction. */
     public boolean isInCall() {
         return step != OUTAGE && plan.get(step).isCall();
     }

@@ -6,15 +6,15 @@ package io.everbook.engine.partition;
 public enum Timer {
     /** A session's orders end, since its connection is gone for too long (COD-1). */
     GRACE,
-    /** A session's orders end, since it didn't say otherwise in time (DMS-1). */
+    /** A session's orders end, since it did not say otherwise in time (DMS-1). */
     DEAD_MANS_SWITCH,
     /** An instrument moves to its scheduled state (STA-2). */
     SCHEDULE,
-    /** A call tells its indicative price (AUC-3). */
+    /** An auction tells its indicative price (AUC-3). */
     INDICATIVE,
     /** A key expires, and its connections end. */
     KEY,
-    /** A step of a re-opening ends, if its conditions hold (REO-2). */
+    /** A step of a reopening ends, if its conditions hold (REO-2). */
     REOPENING;
 
     private static final Timer[] ALL = values();

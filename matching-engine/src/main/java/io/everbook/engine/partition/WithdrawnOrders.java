@@ -18,7 +18,7 @@ public final class WithdrawnOrders {
     private int head;
     private int count;
 
-    /** Appends an order by its id; the reason as the schema numbers it. */
+    /** Appends an order by its id; the reason as a raw schema value. */
     public void add(final long orderId, final int reason) {
         if (head == 0) {
             frontEnd++;
@@ -62,7 +62,7 @@ public final class WithdrawnOrders {
         return table(place).get(index(place));
     }
 
-    /** {@return the reason at a place, as the schema numbers it} */
+    /** {@return the reason at a place, as a raw schema value} */
     public int reasonAt(final int place) {
         return (int) table(place).get(index(place) + 1);
     }

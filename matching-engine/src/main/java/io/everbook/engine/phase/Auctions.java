@@ -78,8 +78,8 @@ public final class Auctions {
     }
 
     /**
-     * Advances the search for the price, and lets the stops join that a price elects. Returns true once a price elects
-     * no more. The caller must then use {@link #price} at once, because a snapshot does not hold it.
+     * Advances the search for the price, and lets the stops join that a price triggers. Returns true once a price
+     * triggers no more. The caller must then use {@link #price} at once, because a snapshot does not hold it.
      */
     boolean prepare(final Instrument instrument, final Frame frame) {
         final RowHeap joining = work.task().joiningStops();

@@ -19,7 +19,7 @@ public final class Generations {
     private final ReopeningCommands reopening;
     private final EventFrame frame;
 
-    /** Nothing answers either. */
+    /** Creates the handler. */
     public Generations(final EngineState state, final ReopeningCommands reopening, final EventFrame frame) {
         this.frame = frame;
         this.state = state;
@@ -64,7 +64,7 @@ public final class Generations {
         }
     }
 
-    /** A decree that comes late, or twice, finds the right named anew. */
+    /** A decree that comes late, or twice, finds the right named again. */
     private void name(final boolean may) {
         if (may && decree.namedAt() == succession.namedAt()) {
             succession.name(decree.target(), state.sequence());

@@ -75,7 +75,7 @@ public final class ReopeningCommands {
         return steering.concernsAny(Action.PLAN_HALTED, first, last) ? Action.PLAN_HALTED : Action.PLAN_CLOSED;
     }
 
-    /** Empty if it can't be read. */
+    /** Empty if it cannot be read. */
     private List<Reopening.Step> plan() {
         final List<Reopening.Step> plan = new ArrayList<>();
         for (int i = 0; i < reopen.steps(); i++) {

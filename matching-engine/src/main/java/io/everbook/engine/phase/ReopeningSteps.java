@@ -93,7 +93,9 @@ public final class ReopeningSteps {
         }
     }
 
-    /** Goes on, through an uncross where a call ends; the instrument's own band may keep that from happening yet. */
+    /**
+     * Continues, through an uncross where an auction ends; the instrument's own band may keep that from happening yet.
+     */
     void next(final Instrument instrument) {
         final Reopening now = state.reopening(instrument);
         final Reopening next = timed(now.plan(), now.step() + 1);
@@ -156,7 +158,7 @@ public final class ReopeningSteps {
         state.reopening(instrument, now.until(now.step() == Reopening.OUTAGE ? Reopening.HELD : later(RETRY_NS)));
     }
 
-    /** A book that a call left crossed may be in no state that leads to trading without an uncross: it halts. */
+    /** A book that an auction left crossed may be in no state that leads to trading without an uncross: it halts. */
     private void move(final Instrument instrument, final Reopening to) {
         final InstrumentState wanted =
             to.step() == Reopening.OUTAGE ? InstrumentState.HALTED : to.plan().get(to.step()).state();

@@ -43,7 +43,7 @@ public final class CheckedRisk implements RiskPolicy {
     /**
      * Another policy decides from now on, with the state of this one.
      *
-     * @return false: it couldn't read that, and this one stays.
+     * @return false: it could not read that, and this one stays.
      */
     boolean takeOver(final Function<Balances, RiskPolicy> factory) {
         balances.watch();

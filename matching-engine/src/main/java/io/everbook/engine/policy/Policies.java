@@ -47,7 +47,7 @@ public final class Policies {
         return risk;
     }
 
-    /** {@return the fee policy: one object for good, whichever policy it asks} */
+    /** {@return the fee policy: always the same object, whichever policy it asks} */
     public FeePolicy fees() {
         return fees;
     }
@@ -77,7 +77,7 @@ public final class Policies {
     /**
      * Puts a registered policy in the place of the one before, whose state it takes over.
      *
-     * @return false: there is none of that name, or it couldn't; the one before stays.
+     * @return false: there is none of that name, or it could not; the one before stays.
      */
     public boolean change(final PolicyKind kind, final String name) {
         if (!registered.of(kind).has(name) || kind == PolicyKind.RISK && !risk.takeOver(registered.risk().find(name))) {

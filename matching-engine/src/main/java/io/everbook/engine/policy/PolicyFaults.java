@@ -24,7 +24,7 @@ public final class PolicyFaults {
     private boolean handled;
     private Exception cause;
 
-    /** From version 2 on, a failure is handled and doesn't end the engine. */
+    /** From version 2 on, a failure is handled and does not end the engine. */
     public void logicVersion(final int version) {
         handled = version >= LOGIC_VERSION;
     }
@@ -43,7 +43,7 @@ public final class PolicyFaults {
         return matching;
     }
 
-    /** A policy threw, or answered what can't be. */
+    /** A policy threw, or answered what cannot be. */
     public void raise(final PolicyKind policy, final int instrument, final Exception why) {
         mark(instrument, 1 << policy.value());
         cause = cause == null ? why : cause;
@@ -55,7 +55,7 @@ public final class PolicyFaults {
         return raised;
     }
 
-    /** The instrument can't go on: something was told that could not be settled. */
+    /** The instrument cannot continue: something was told that could not be settled. */
     public void halt(final int instrument) {
         mark(instrument, HALTS);
     }
@@ -75,7 +75,7 @@ public final class PolicyFaults {
         return (bits[row] & 1 << policy.value()) != 0;
     }
 
-    /** Whether the row's instrument can't go on. */
+    /** Whether the row's instrument cannot continue. */
     public boolean halts(final int row) {
         return (bits[row] & HALTS) != 0;
     }

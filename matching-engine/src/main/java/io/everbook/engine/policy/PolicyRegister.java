@@ -37,7 +37,7 @@ public record PolicyRegister(
         };
     }
 
-    /** Throws, naming those that are registered, where the named one isn't. */
+    /** Throws, naming those that are registered, where the named one is not. */
     public void require(final PolicyKind kind, final String name) {
         final RegisteredPolicies<?> registered = of(kind);
         if (!registered.has(name)) {

@@ -20,11 +20,11 @@ public final class FeeRates {
     }
 
     /**
-     * Tells whether rates make sense.
+     * Returns whether rates make sense.
      *
      * @param maker rate in millionths.
      * @param taker rate in millionths.
-     * @return whether each is in its range and both together aren't a rebate.
+     * @return whether each is in its range and both together are not a rebate.
      */
     public static boolean isValid(final int maker, final int taker) {
         return Math.abs((long) maker) <= WHOLE && Math.abs((long) taker) <= WHOLE && maker + taker >= 0;

@@ -109,7 +109,7 @@ public final class Ledger {
     }
 
     /**
-     * Tells whether orders have funds: there are fees, or a risk policy.
+     * Returns whether orders have funds: there are fees, or a risk policy.
      *
      * @return false: they cost nothing.
      */
@@ -142,7 +142,7 @@ public final class Ledger {
     /**
      * Writes balances, rates, positions and the policy's own state, for hash and snapshot.
      *
-     * @param out takes it word by word.
+     * @param out receives the words.
      */
     public void write(final LongConsumer out) {
         balances.write(out);
@@ -156,9 +156,9 @@ public final class Ledger {
     }
 
     /**
-     * Takes back what was written, into an empty ledger.
+     * Reads what was written, into an empty ledger.
      *
-     * @param in gives it word by word.
+     * @param in supplies the words.
      */
     public void read(final LongSupplier in) {
         balances.read(in);

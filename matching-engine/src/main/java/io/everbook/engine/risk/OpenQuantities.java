@@ -24,11 +24,11 @@ public final class OpenQuantities {
     /**
      * Counts an order, in place of what it had open before.
      *
-     * @param order      its slot.
-     * @param account    its account's id.
+     * @param order its slot.
+     * @param account its account's id.
      * @param instrument its instrument's id.
-     * @param side       as the schema numbers it.
-     * @param open       of it.
+     * @param side as a raw schema value.
+     * @param open of it.
      */
     public void count(final int order, final int account, final int instrument, final int side, final long open) {
         if (open != counted.get(order)) {
@@ -51,9 +51,9 @@ public final class OpenQuantities {
     /**
      * What an account has open.
      *
-     * @param account    its id.
+     * @param account its id.
      * @param instrument its id.
-     * @param side       as the schema numbers it.
+     * @param side as a raw schema value.
      * @return the sum.
      */
     public long sum(final int account, final int instrument, final int side) {
@@ -63,10 +63,10 @@ public final class OpenQuantities {
     /**
      * {@return what an account has open, less a part of it}
      *
-     * @param account    the account's id.
+     * @param account the account's id.
      * @param instrument the instrument's id.
-     * @param side       as the schema numbers it.
-     * @param part       a quantity that is counted in the sum.
+     * @param side as a raw schema value.
+     * @param part a quantity that is counted in the sum.
      */
     public long sumLess(final int account, final int instrument, final int side, final long part) {
         final int row = rows.find(AccountRows.key(account, instrument));

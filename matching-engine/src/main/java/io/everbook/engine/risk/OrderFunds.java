@@ -71,7 +71,7 @@ public final class OrderFunds {
      * Writes an order's row, for hash and snapshot.
      *
      * @param order its slot.
-     * @param out   takes it word by word.
+     * @param out receives the words.
      */
     public void write(final int order, final LongConsumer out) {
         for (int word = 0; word < WORDS; word++) {
@@ -80,10 +80,10 @@ public final class OrderFunds {
     }
 
     /**
-     * Takes back what was written.
+     * Reads what was written.
      *
      * @param order its slot.
-     * @param in    gives it word by word.
+     * @param in supplies the words.
      */
     public void read(final int order, final LongSupplier in) {
         enter(order, 0);

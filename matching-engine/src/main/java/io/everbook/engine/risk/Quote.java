@@ -66,7 +66,7 @@ public final class Quote {
     }
 
     /**
-     * Tells whether the protection refuses quotes.
+     * Returns whether the protection refuses quotes.
      *
      * @return whether it has triggered since it was set.
      */
@@ -75,9 +75,9 @@ public final class Quote {
     }
 
     /**
-     * Sets the protection anew, its window empty.
+     * Sets the protection again, its window empty.
      *
-     * @param ofNs      length of the window.
+     * @param ofNs length of the window.
      * @param ofQuantity that triggers it; 0: no protection.
      */
     public void protect(final long ofNs, final long ofQuantity) {

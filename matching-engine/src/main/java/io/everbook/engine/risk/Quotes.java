@@ -59,7 +59,7 @@ public final class Quotes {
     /**
      * Writes everything of them, for hash and snapshot.
      *
-     * @param out takes it word by word.
+     * @param out receives the words.
      */
     public void write(final LongConsumer out) {
         out.accept(quotes.size());
@@ -69,10 +69,10 @@ public final class Quotes {
     }
 
     /**
-     * Takes back what was written, into an empty set.
+     * Reads what was written, into an empty set.
      *
-     * @param in          gives it word by word.
-     * @param sessions    how many there are.
+     * @param in supplies the words.
+     * @param sessions how many there are.
      * @param instruments how many there are.
      */
     public void read(final LongSupplier in, final int sessions, final int instruments) {

@@ -22,7 +22,7 @@ public final class SpotRisk implements RiskPolicy {
         this.balances = balances;
     }
 
-    /** A price that isn't above 0 would pay the buyer; a buy whose cost nobody knows can't be covered. */
+    /** A price that is not above 0 would pay the buyer; a buy whose cost nobody knows cannot be covered. */
     @Override
     public Reason judge(final RiskOrder order) {
         final boolean hasAssets = order.baseAsset() != 0 && order.quoteAsset() != 0;

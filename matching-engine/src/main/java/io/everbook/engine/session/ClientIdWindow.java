@@ -23,7 +23,7 @@ public final class ClientIdWindow {
     public static final int INSTRUMENT = 3;
     /** Word: how much of it had traded. */
     public static final int EXECUTED = 4;
-    /** Word: why it ended, as the schema numbers it. */
+    /** Word: why it ended, as a raw schema value. */
     public static final int END_REASON = 5;
 
     private static final int HIGH = 0;
@@ -131,7 +131,7 @@ public final class ClientIdWindow {
     /**
      * Writes its size and its rows, the oldest first, for hash and snapshot.
      *
-     * @param out takes it word by word.
+     * @param out receives the words.
      */
     public void write(final LongConsumer out) {
         out.accept(size());
@@ -146,7 +146,7 @@ public final class ClientIdWindow {
     /**
      * Takes back the rows that were written behind the size.
      *
-     * @param in gives it word by word.
+     * @param in supplies the words.
      */
     public void readRows(final LongSupplier in) {
         for (int left = Words.within("the ids of a window", in, 0, size()); left > 0; left--) {

@@ -52,7 +52,7 @@ public final class Connections {
     }
 
     /**
-     * Tells whether the bound is reached.
+     * Returns whether the bound is reached.
      *
      * @return whether no more can be opened.
      */
@@ -105,7 +105,7 @@ public final class Connections {
      * The key that a connection showed.
      *
      * @param id of the connection.
-     * @return the key's id; 0: one of the configuration, or the connection isn't open.
+     * @return the key's id; 0: one of the configuration, or the connection is not open.
      */
     public int keyOf(final long id) {
         final int place = index.find(id);
@@ -113,7 +113,7 @@ public final class Connections {
     }
 
     /**
-     * Tells whether a connection is open.
+     * Returns whether a connection is open.
      *
      * @param id of the connection.
      * @return whether it is.
@@ -123,10 +123,10 @@ public final class Connections {
     }
 
     /**
-     * Tells whether a connection is open and authenticated as a participant.
+     * Returns whether a connection is open and authenticated as a participant.
      *
-     * @param id          of the connection.
-     * @param participant to be held against its own.
+     * @param id of the connection.
+     * @param participant to be checked against its own.
      * @return whether both are so.
      */
     public boolean isOpenAs(final long id, final int participant) {
@@ -135,11 +135,11 @@ public final class Connections {
     }
 
     /**
-     * Opens a connection, if it isn't open and the bound leaves room.
+     * Opens a connection, if it is not open and the bound leaves room.
      *
-     * @param id          of the connection.
+     * @param id of the connection.
      * @param participant it authenticated as.
-     * @param key         that it showed; 0: one of the configuration.
+     * @param key that it showed; 0: one of the configuration.
      */
     public void open(final long id, final int participant, final int key) {
         if (!isFull() && !isOpen(id)) {

@@ -36,7 +36,7 @@ public final class DecidedWindow {
     }
 
     /**
-     * Tells whether a window may have this size.
+     * Returns whether a window may have this size.
      *
      * @param size wanted.
      * @return whether it is a power of two in 1 to {@link #MAX_SIZE}.

@@ -40,7 +40,7 @@ public final class Participants {
     }
 
     /**
-     * Tells whether the bound is reached.
+     * Returns whether the bound is reached.
      *
      * @return whether no more can be added.
      */
@@ -49,7 +49,7 @@ public final class Participants {
     }
 
     /**
-     * Tells whether a participant is defined.
+     * Returns whether a participant is defined.
      *
      * @param id of the participant.
      * @return whether it is.
@@ -69,7 +69,7 @@ public final class Participants {
     }
 
     /**
-     * Adds a participant that isn't there yet.
+     * Adds a participant that is not there yet.
      *
      * @param id of the participant.
      */

@@ -96,7 +96,7 @@ public final class Session {
     }
 
     /**
-     * Tells whether it has at least one of the given roles.
+     * Returns whether it has at least one of the given roles.
      *
      * @param wanted bits, of which any suffices.
      * @return whether it has.
@@ -151,7 +151,7 @@ public final class Session {
     }
 
     /**
-     * Tells whether it is logged on from this connection. It never is from 0, the log.
+     * Returns whether it is logged on from this connection. It never is from 0, the log.
      *
      * @param other the connection.
      * @return whether it is.
@@ -163,7 +163,7 @@ public final class Session {
     /**
      * What happens where one of its orders would trade with its owner's, unless the order says otherwise (SMP-1).
      *
-     * @return the mode as the schema numbers it; 0, none, until it is set.
+     * @return the mode as a raw schema value; 0, none, until it is set.
      */
     public int selfTradePrevention() {
         return selfTradePrevention;
@@ -172,7 +172,7 @@ public final class Session {
     /**
      * Sets what happens at self-trades.
      *
-     * @param mode as the schema numbers it.
+     * @param mode as a raw schema value.
      */
     public void selfTradePrevention(final int mode) {
         selfTradePrevention = mode;
@@ -207,7 +207,7 @@ public final class Session {
     }
 
     /**
-     * What the exchange has set, and its participant can't widen.
+     * What the exchange has set, and its participant cannot widen.
      *
      * @return null: nothing; always so before logic version 2.
      */
@@ -216,7 +216,7 @@ public final class Session {
     }
 
     /**
-     * Tells whether anything bounds its new orders.
+     * Returns whether anything bounds its new orders.
      *
      * @return whether there is a {@link #throttle()}.
      */
@@ -226,7 +226,7 @@ public final class Session {
 
     /**
      * Counts a new order, if there is room for it. The exchange's bound counts beside a narrower one, so that changing
-     * that doesn't begin the exchange's window anew.
+     * that does not begin the exchange's window again.
      *
      * @param timeNs engine time.
      * @return whether there was, while it {@link #isThrottled()}.
@@ -239,9 +239,9 @@ public final class Session {
     }
 
     /**
-     * Sets what bounds its new orders. The same bound goes on with what it has counted.
+     * Sets what bounds its new orders. The same bound continues with what it has counted.
      *
-     * @param limit    how many within the window; 0: as many as the exchange allows.
+     * @param limit how many within the window; 0: as many as the exchange allows.
      * @param windowNs the window.
      */
     public void throttle(final int limit, final long windowNs) {
@@ -275,7 +275,7 @@ public final class Session {
     }
 
     /**
-     * How long its orders outlast its connection, where they don't stay.
+     * How long its orders outlast its connection, where they do not stay.
      *
      * @return in nanoseconds.
      */
@@ -297,7 +297,7 @@ public final class Session {
     /**
      * When its orders end unless it logs on before.
      *
-     * @return engine time; 0: they don't.
+     * @return engine time; 0: they do not.
      */
     public long graceEndNs() {
         return graceEndNs;
@@ -306,7 +306,7 @@ public final class Session {
     /**
      * Sets when its orders end unless it logs on before.
      *
-     * @param timeNs engine time; 0: they don't.
+     * @param timeNs engine time; 0: they do not.
      */
     public void graceEndNs(final long timeNs) {
         index.onGrace(this, graceEndNs, timeNs);
@@ -316,7 +316,7 @@ public final class Session {
     /**
      * When its orders end unless it says otherwise before (DMS-1).
      *
-     * @return engine time; 0: they don't.
+     * @return engine time; 0: they do not.
      */
     public long deadMansSwitchNs() {
         return deadMansSwitchNs;
@@ -325,7 +325,7 @@ public final class Session {
     /**
      * Sets when its orders end unless it says otherwise before.
      *
-     * @param timeNs engine time; 0: they don't.
+     * @param timeNs engine time; 0: they do not.
      */
     public void deadMansSwitchNs(final long timeNs) {
         deadMansSwitchNs = timeNs;
@@ -350,7 +350,7 @@ public final class Session {
     }
 
     /**
-     * Tells whether it has said anything of late: a logon, or a command that was decided.
+     * Returns whether it has said anything of late: a logon, or a command that was decided.
      *
      * @param sequence to look back to.
      * @return whether it has, after that sequence.
@@ -435,7 +435,7 @@ public final class Session {
     /**
      * Writes what governs it, for hash and snapshot.
      *
-     * @param out takes it word by word.
+     * @param out receives the words.
      */
     public void writePolicies(final LongConsumer out) {
         out.accept(account);
@@ -463,7 +463,7 @@ public final class Session {
     /**
      * Takes back what {@link #writePolicies(LongConsumer)} wrote.
      *
-     * @param in       gives it word by word.
+     * @param in supplies the words.
      * @param accounts how many there are.
      */
     public void readPolicies(final LongSupplier in, final int accounts) {

@@ -62,7 +62,7 @@ public final class Sessions {
     }
 
     /**
-     * Tells whether the bound is reached.
+     * Returns whether the bound is reached.
      *
      * @return whether no more can be added.
      */
@@ -92,12 +92,12 @@ public final class Sessions {
     }
 
     /**
-     * Adds a session that isn't there yet.
+     * Adds a session that is not there yet.
      *
-     * @param id          of the session.
+     * @param id of the session.
      * @param participant whose it is.
-     * @param roles       bits as the schema's set has them.
-     * @param window      how many decided commands it remembers.
+     * @param roles bits as the schema's set has them.
+     * @param window how many decided commands it remembers.
      * @return the session.
      */
     public Session add(final int id, final int participant, final int roles, final int window) {

@@ -31,7 +31,7 @@ public final class SitePolicies {
     /**
      * Keeps that a site has a policy.
      *
-     * @param member its id; one that is out of {@link SiteVersions#BOUND} is passed over.
+     * @param member its id; one that is out of {@link SiteVersions#BOUND} is skipped.
      * @param policy the hash; 0: it told of none.
      */
     public void put(final int member, final int policy) {

@@ -7,7 +7,7 @@ import io.everbook.engine.state.Hasher;
  * version change is decided from these reports, so all sites reach the same result.
  */
 public final class SiteVersions {
-    /** How many members are kept; reports of further ones are passed over. */
+    /** How many members are kept; reports of further ones are skipped. */
     public static final int BOUND = 64;
 
     private final int[] members = new int[BOUND];
@@ -92,7 +92,7 @@ public final class SiteVersions {
     }
 
     /**
-     * Tells whether every voting site has told that it knows a version.
+     * Returns whether every voting site has told that it knows a version.
      *
      * @param version asked for.
      * @return false too while fewer sites have told anything than vote.

@@ -25,7 +25,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  * Writes the state as SBE records, in the order that the schema gives; equal states give equal bytes.
  */
 public final class SnapshotWriter {
-    /** Stands with the logic version, so that a binary that can't read the names refuses the snapshot for that. */
+    /** Stands with the logic version, so that a binary that cannot read the names refuses the snapshot for that. */
     static final int POLICIES_NAMED = 1 << 16;
     /** The same for those that sites have. */
     static final int POLICIES_TOLD = 1 << 17;

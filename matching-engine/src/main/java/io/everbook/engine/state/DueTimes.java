@@ -23,9 +23,9 @@ public final class DueTimes {
     /**
      * The time a while after another.
      *
-     * @param timeNs  the one, 0 or above.
+     * @param timeNs the one, 0 or above.
      * @param whileNs 0 or above.
-     * @return engine time in nanoseconds, {@link #NEVER} where it doesn't fit.
+     * @return engine time in nanoseconds, {@link #NEVER} where it does not fit.
      */
     public static long after(final long timeNs, final long whileNs) {
         final long sum = timeNs + whileNs;
@@ -65,7 +65,7 @@ public final class DueTimes {
     }
 
     /**
-     * Takes something out; quiet if it isn't there.
+     * Takes something out; quiet if it is not there.
      *
      * @param key of the thing.
      */

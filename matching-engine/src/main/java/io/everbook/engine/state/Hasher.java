@@ -19,7 +19,7 @@ public final class Hasher {
     }
 
     /**
-     * Begins anew.
+     * Begins again.
      *
      * @param seed that tells one kind of hash from another.
      * @return this.

@@ -38,10 +38,10 @@ public final class Invariant {
     /**
      * Holds a condition.
      *
-     * @param holds  whether it does.
-     * @param what   is false otherwise.
-     * @param value  that shows it.
-     * @throws IllegalStateException naming it, if it doesn't hold.
+     * @param holds whether it does.
+     * @param what is false otherwise.
+     * @param value that shows it.
+     * @throws IllegalStateException naming it, if it does not hold.
      */
     public static void that(final boolean holds, final String what, final long value) {
         if (!holds) {

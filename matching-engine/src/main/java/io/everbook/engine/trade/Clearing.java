@@ -73,7 +73,7 @@ public final class Clearing {
         }
     }
 
-    /** A trade in a call, where there is no aggressor: the buyer is told first. */
+    /** A trade in an auction, where there is no aggressor: the buyer is told first. */
     public void auctioned(
         final Instrument instrument,
         final long tradeId,
@@ -198,7 +198,7 @@ public final class Clearing {
         return -Math.floorDiv(credit, quote.divisor());
     }
 
-    /** Maker's and taker's notional are summed up apart; a call counts as taking. */
+    /** Maker's and taker's notional are summed up apart; an auction counts as taking. */
     private long fee(
         final Instrument instrument, final int order, final int rate, final long notional, final boolean made) {
         final int word = made ? OrderFunds.MAKER_NOTIONAL : OrderFunds.TAKER_NOTIONAL;

@@ -24,7 +24,7 @@ public final class ClientIds {
     private final AccessPublisher answers;
     private final SetClientIdWindowDecoder decoder = new SetClientIdWindowDecoder();
 
-    /** Tells of repeats through the events, of a new window through the answers. */
+    /** Creates the handler. */
     public ClientIds(final EngineState state, final SpecialPublisher events, final AccessPublisher answers) {
         this.state = state;
         this.slab = state.slab();

@@ -62,7 +62,7 @@ public final class MatchGuard implements Guard, Owners {
         trade = new Exposure(state.fees(), state.open());
     }
 
-    /** Whether an aggressor's matches must be judged one by one. */
+    /** Whether an aggressor's matches must be checked one by one. */
     boolean isNeeded(final Instrument instrument) {
         return instrument.rules().breakerBand() > 0 || takerMode != NONE || judgesTrades();
     }
@@ -72,7 +72,7 @@ public final class MatchGuard implements Guard, Owners {
     }
 
     /**
-     * Starts or resumes a run. What the taker must fill at once was judged before, so the policy is asked only from
+     * Starts or resumes a run. What the taker must fill at once was checked before, so the policy is asked only from
      * that open quantity on. The self-trade mode stays the same for the whole run.
      */
     void begin(final long mustFillTo, final int mode) {
@@ -88,7 +88,7 @@ public final class MatchGuard implements Guard, Owners {
         return takerMode;
     }
 
-    /** Has what an aggressor would meet judged as well; the order is NONE while it isn't entered. */
+    /** Has what an aggressor would meet checked as well; the order is NONE while it is not entered. */
     public Liquidity judged(
         final Liquidity liquidity,
         final Instrument instrument,
@@ -106,7 +106,7 @@ public final class MatchGuard implements Guard, Owners {
         return liquidity.judged(most);
     }
 
-    /** {@return the order's own self-trade mode, or else its session's, as the schema numbers it} */
+    /** {@return the order's own self-trade mode, or else its session's, as a raw schema value} */
     public int mode(final int order) {
         if (slab.isAnyOf(order, OrderSlab.SPECIAL)) {
             final long own = orders.specials().get(order, SpecialTerms.SELF_TRADE);

@@ -95,7 +95,7 @@ public final class OrderCloser {
         }
     }
 
-    /** Ends an order's client order id alone: it goes on under another. */
+    /** Ends an order's client order id alone: it continues under another. */
     public void rename(final int order, final long high, final long low) {
         if (high != slab.clientIdHigh(order) || low != slab.clientIdLow(order)) {
             clientIds.keep(order, EndReason.NULL_VAL);
@@ -129,7 +129,7 @@ public final class OrderCloser {
         }
     }
 
-    /** Those left in the ring, in the order of their legs; a working order doesn't depend on its pending ones. */
+    /** Those left in the ring, in the order of their legs; a working order does not depend on its pending ones. */
     private void endDependants(final int first, final int role) {
         int order = first;
         while (order != OrderSlab.NONE) {

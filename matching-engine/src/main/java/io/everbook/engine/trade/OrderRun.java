@@ -50,7 +50,7 @@ public final class OrderRun {
     private final PolicyFaults faults;
     private CostHolder costs;
 
-    /** Makes the matcher, which asks the guard before trades and tells the desk of them. */
+    /** Creates the matcher, which consults the guard before each trade and calls the trade handler after it. */
     public OrderRun(
         final EngineState state,
         final MatchGuard guard,
@@ -85,7 +85,7 @@ public final class OrderRun {
         return matcher;
     }
 
-    /** {@return what an order would meet, begun anew with each question} */
+    /** {@return what an order would meet, begun again with each question} */
     public Liquidity liquidity() {
         return liquidity;
     }

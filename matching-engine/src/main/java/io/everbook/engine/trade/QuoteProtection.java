@@ -22,7 +22,7 @@ public final class QuoteProtection {
     private boolean holding;
     private final SetMarketMakerProtectionDecoder decoder = new SetMarketMakerProtectionDecoder();
 
-    /** Tells that it has triggered, and then cancels through the ending. */
+    /** Creates the handler. */
     public QuoteProtection(final EngineState state, final OrderCloser ending, final QuotePublisher publisher) {
         this.state = state;
         this.slab = state.slab();

@@ -39,12 +39,12 @@ public final class ReduceOnlyOrders {
     private final TradeHandler desk;
     private final OrderCloser ending;
     private final SpecialPublisher events;
-    /** The legs of a list are judged before any of them counts. */
+    /** The legs of a list are checked before any of them counts. */
     private final int[] sorted = new int[MOST + 2];
     /** For each sorted order, the quantity of the ordinary orders between it and the one before. */
     private final long[] between = new long[sorted.length + 1];
 
-    /** Tells owners of cuts through the events, and cancels through the ending. */
+    /** Creates the handler. */
     public ReduceOnlyOrders(
         final EngineState state,
         final Reserves reserves,
@@ -61,7 +61,7 @@ public final class ReduceOnlyOrders {
         this.events = events;
     }
 
-    /** Judges a new order; one that waits off the book may wait for its position too. */
+    /** Checks a new order; one that waits off the book may wait for its position too. */
     public Reason fault(final Instrument instrument, final OrderTerms terms) {
         if (positions == null) {
             return Reason.WOULD_NOT_REDUCE;
@@ -84,7 +84,7 @@ public final class ReduceOnlyOrders {
             && (position.reducing() > 0 || terms.isReduceOnly());
     }
 
-    /** Cuts an order that is about to run, if it is one of these; tells whether it is still there. */
+    /** Cuts an order that is about to run, if it is one of these; returns whether it is still there. */
     boolean admit(final int order) {
         return !specials.has(order, SpecialTerms.REDUCES)
             || cut(order, held(reserves.position(order), slab.side(order))) > 0;

@@ -40,7 +40,7 @@ public final class Reserves {
     private final OpenQuantities open;
     private final Positions positions;
 
-    /** Counts anew what accounts have open, where a policy asks for it. */
+    /** Counts again what accounts have open, where a policy asks for it. */
     public Reserves(final EngineState state) {
         this.state = state;
         this.slab = state.slab();
@@ -111,7 +111,7 @@ public final class Reserves {
         }
     }
 
-    /** Whether it is a market order of a call, which keeps its reserve's price whatever becomes of the band. */
+    /** Whether it is a market order of an auction, which keeps its reserve's price whatever becomes of the band. */
     private boolean isCalled(final int order) {
         return slab.isMarket(order) && !waits(order);
     }

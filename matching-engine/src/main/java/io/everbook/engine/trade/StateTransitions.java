@@ -25,7 +25,7 @@ public final class StateTransitions {
         this.events = events;
     }
 
-    /** Stops continuous trading for a call, which ends by itself where the rules say how long it lasts. */
+    /** Stops continuous trading for an auction, which ends by itself where the rules say how long it lasts. */
     public void open(final Instrument instrument, final StateReason reason) {
         enter(instrument, InstrumentState.OPENING_AUCTION);
         if (instrument.rules().callNs() > 0) {
@@ -34,13 +34,13 @@ public final class StateTransitions {
         events.stateChanged(instrument, reason, null);
     }
 
-    /** Lets a call go on whose price is outside the band, and has it tried again. */
+    /** Lets an auction continue whose price is outside the band, and has it tried again. */
     public void extend(final Instrument instrument, final InstrumentState next, final IncomingCommand command) {
         schedule(instrument, later(Math.max(instrument.rules().callNs(), SHORTEST_EXTENSION_NS)), next);
         events.stateChanged(instrument, StateReason.BAND, command);
     }
 
-    /** What was scheduled is no more, nor a re-opening; a call begins to tell its indicative price. */
+    /** What was scheduled is no more, nor a reopening; an auction begins to tell its indicative price. */
     public void enter(final Instrument instrument, final InstrumentState next) {
         instrument.state(next);
         state.work().moved(instrument);
@@ -55,7 +55,7 @@ public final class StateTransitions {
         state.timers().set(Timer.SCHEDULE.of(instrument.id()), atNs == 0 ? DueTimes.NEVER : atNs);
     }
 
-    /** Plans when a call tells its price next; outside calls never, in a re-opening whatever the rules say. */
+    /** Plans when an auction tells its price next; outside calls never, in a reopening whatever the rules say. */
     public void planIndicative(final Instrument instrument) {
         final long ofRules = instrument.rules().indicativeIntervalNs();
         final long intervalNs = ofRules == 0 && state.reopening(instrument) != null ? REOPENING_INDICATIVE_NS : ofRules;

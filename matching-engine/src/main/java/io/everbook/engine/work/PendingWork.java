@@ -182,8 +182,8 @@ public final class PendingWork {
      * Has a frozen order withdrawn at the end of its instrument's task. The first reason given counts.
      *
      * @param instrument the instrument.
-     * @param orderId    the order's id.
-     * @param reason     the end reason, as the schema numbers it.
+     * @param orderId the order's id.
+     * @param reason the end reason, as a raw schema value.
      */
     public void defer(final Instrument instrument, final long orderId, final int reason) {
         if (!isDeferred(orderId)) {
@@ -234,7 +234,7 @@ public final class PendingWork {
         pending--;
     }
 
-    /** {@return the encoded plan of a pending re-opening job, of which there is at most one} */
+    /** {@return the encoded plan of a pending reopening job, of which there is at most one} */
     public LongQueue plan() {
         return plan;
     }

@@ -4,7 +4,7 @@ package io.everbook.engine.work;
 public enum Step {
     /** A taker trades against the book. */
     MATCH,
-    /** Elected stops and released legs go live. */
+    /** Triggered stops and released legs go live. */
     ACTIVATE,
     /** Pegged orders follow the market. */
     MOVE_PEGS,
@@ -14,9 +14,9 @@ public enum Step {
     UNCROSS,
     /** An indicative price is computed and published. */
     INDICATE,
-    /** The price band of a re-opening step is checked. */
+    /** The price band of a reopening step is checked. */
     CHECK_REOPENING,
-    /** The auction of a re-opening ends. */
+    /** The auction of a reopening ends. */
     REOPEN,
     /** Some or all orders of a book are withdrawn. */
     SWEEP_BOOK,
@@ -34,6 +34,6 @@ public enum Step {
     SWEEP_ACCOUNT,
     /** A job: all reserves are computed by a new risk policy. */
     UPDATE_RESERVES,
-    /** A job: a range of instruments enters an outage or moves through a re-opening. */
+    /** A job: a range of instruments enters an outage or moves through a reopening. */
     STEER_INSTRUMENTS
 }

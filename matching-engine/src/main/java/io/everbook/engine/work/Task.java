@@ -96,7 +96,7 @@ public final class Task {
         return elections;
     }
 
-    /** {@return the entry numbers and ids of the stops that an auction price has elected} */
+    /** {@return the entry numbers and ids of the stops that an auction price has triggered} */
     public RowHeap joiningStops() {
         return joiningStops;
     }

@@ -29,10 +29,10 @@ public final class TriggeredOrderQueue {
     }
 
     /**
-     * Notes a trade. A second trade at the same price cannot elect anything that the first does not.
+     * Notes a trade. A second trade at the same price cannot trigger anything that the first does not.
      *
      * @param previousPrice the reference price before the trade.
-     * @param price         the trade's price.
+     * @param price the trade's price.
      */
     public void traded(final long previousPrice, final long price) {
         if (untested.isEmpty() || untested.get(untested.size() - 1) != price) {
@@ -61,11 +61,11 @@ public final class TriggeredOrderQueue {
     }
 
     /**
-     * Queues a stop that the oldest untested trade elects.
+     * Queues a stop that the oldest untested trade triggers.
      *
-     * @param orderId   the order's id.
+     * @param orderId the order's id.
      * @param stopPrice the price from which its distance is measured.
-     * @param entry     its entry number.
+     * @param entry its entry number.
      */
     public void elect(final long orderId, final long stopPrice, final long entry) {
         final long previous = untested.get(0);
@@ -90,7 +90,7 @@ public final class TriggeredOrderQueue {
         return !queue.isEmpty();
     }
 
-    /** {@return the price that elected the next order, or NONE if it was released} */
+    /** {@return the price that triggered the next order, or NONE if it was released} */
     public long nextPrice() {
         return queue.get(0, PRICE);
     }
