@@ -16,8 +16,8 @@ import org.agrona.concurrent.UnsafeBuffer;
 import java.nio.ByteBuffer;
 
 /**
- * In place of the sites: accepts what a session sends within the same thread, so that only the client's own work takes
- * time.
+ * Replaces the cluster in the client benchmark. It acknowledges each command on the calling thread, so that only the
+ * client's work is measured.
  */
 final class Loopback implements ClusterLink, InquiryLink {
     static final int SESSION = 2;
@@ -99,7 +99,7 @@ final class Loopback implements ClusterLink, InquiryLink {
 
     @Override
     public void keepAlive() {
-        // Nobody counts the time.
+        // The loopback has no timeout.
     }
 
     @Override
@@ -124,7 +124,7 @@ final class Loopback implements ClusterLink, InquiryLink {
 
     @Override
     public boolean send(final int site, final DirectBuffer buffer, final int offset, final int length) {
-        throw new IllegalStateException("no event is ever missed here");
+        throw new IllegalStateException("the loopback never drops events");
     }
 
     @Override

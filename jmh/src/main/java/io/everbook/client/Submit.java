@@ -9,8 +9,8 @@ import org.openjdk.jmh.annotations.Level;
 import org.openjdk.jmh.annotations.Setup;
 
 /**
- * Orders a second that a client encodes, keeps until they are answered, sends, and hears of. The network and the sites
- * are left out.
+ * Measures how many orders per second a client can encode, retain, send and match with their responses, without a
+ * network or sites.
  */
 public class Submit extends Defaults {
     private final NewOrder order = new NewOrder().instrument(7).side(Side.BUY).limit(100).quantity(1);

@@ -12,8 +12,8 @@ import org.openjdk.jmh.annotations.Warmup;
 import java.util.concurrent.TimeUnit;
 
 /**
- * What all benchmarks have in common: operations a second of one thread, in a process of its own with the flags that
- * the libraries below need, which JMH doesn't hand on from a jar's manifest.
+ * The common settings of the benchmarks: single-threaded throughput in a forked JVM. The JVM options that the libraries
+ * need are listed here, because JMH does not read them from the jar's manifest.
  */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.Throughput)

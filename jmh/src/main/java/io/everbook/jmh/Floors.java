@@ -14,13 +14,13 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * What each build is held to: runs benchmarks for a short while, and ends with 1 if ours allocate, or are slower than a
- * part of what they stand beside in the same run. The parts leave room for a busy machine.
+ * A performance regression check. It runs some benchmarks briefly, and exits with 1 if one allocates memory or falls
+ * below a fraction of its baseline in the same run. The fractions allow for a busy machine.
  */
 public final class Floors {
     private static final String PEER = "Orders.messages exchange-core";
     private static final String QUEUE = "Records.queue";
-    /** Ours, what each stands beside, and the least part of its rate. */
+    /** The baseline and the minimum throughput ratio of each checked benchmark. */
     private static final Map<String, Floor> FLOORS = Map.of(
         "Orders.messages core", new Floor(PEER, 1),
         "Orders.messages front-door", new Floor(PEER, 0.3),
@@ -75,13 +75,14 @@ public final class Floors {
         bytes.forEach((name, allocated) -> {
             final double most = name.startsWith("Records") ? MOST_BYTES_OF_FILES : MOST_BYTES;
             if (!name.equals(PEER) && !(allocated <= most)) {
-                faults.add(name + " allocates " + allocated + " bytes an operation, " + most + " at most are right");
+                faults.add(name + " allocates " + allocated + " bytes per operation; the limit is " + most);
             }
         });
         FLOORS.forEach((name, floor) -> {
             final double part = rates.get(name) / rates.get(floor.peer());
             if (!(part >= floor.part())) {
-                faults.add(name + " has " + part + " of the rate of " + floor.peer() + ", not " + floor.part());
+                faults.add(name + " has " + part + " of the throughput of " + floor.peer() + "; the minimum is "
+                    + floor.part());
             }
         });
         return faults;

@@ -1,4 +1,4 @@
 /**
- * Benchmarks of JMH: {@code java -jar jmh/target/benchmarks.jar} lists and runs them.
+ * The JMH benchmarks, which {@code java -jar jmh/target/benchmarks.jar} lists and runs.
  */
 package io.everbook.jmh;

@@ -1,7 +1,8 @@
 package io.everbook.jmh.engine;
 
 /**
- * A book called directly, with values and not bytes, or as many books as the flow has instruments.
+ * An order book that is called directly with decoded values. An implementation keeps one book for each instrument of
+ * the flow.
  */
 abstract class BareBook {
     final Flow flow;

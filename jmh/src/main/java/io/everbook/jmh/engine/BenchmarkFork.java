@@ -14,8 +14,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * One contender on one flow, in a process that sees no other: {@code bench engine} starts it, and reads the line of
- * JSON that it prints.
+ * Measures one engine on one flow in a JVM that runs no other engine. {@code bench engine} starts this process and
+ * reads the line of JSON that it prints.
  */
 public final class BenchmarkFork {
     private static final int STAGE_ROUNDS = 10;
@@ -37,10 +37,10 @@ public final class BenchmarkFork {
     }
 
     /**
-     * Runs it.
+     * Runs the measurement.
      *
-     * @param arguments the contender; the flow; how many rounds of half a million messages are timed, of which the
-     *                  first half warms up; and {@code stages}, if the stages of the front door are wanted.
+     * @param arguments the engine, the flow, the number of rounds of 500,000 messages (the first half are warm-up
+     *     rounds), and optionally {@code stages} to profile the full command path.
      */
     public static void main(final String... arguments) {
         final BenchmarkFork trial = new BenchmarkFork(EngineKind.of(arguments[0]), arguments[1]);

@@ -3,14 +3,13 @@ package io.everbook.jmh.engine;
 import io.everbook.testkit.replay.FlowReport;
 
 /**
- * An engine in the race. One thread.
+ * An engine under comparison. Not thread-safe.
  */
 interface BenchmarkedEngine {
     /**
-     * Plays the whole flow once and tells what came of it. Keeps what whoever sends the messages knows by then, such as
-     * the exchange's ids of the orders.
+     * Runs the whole flow once and keeps the information that a sender would have learned, such as exchange order ids.
      *
-     * @return the report.
+     * @return the report of the results.
      */
     FlowReport rehearse();
 
@@ -34,9 +33,9 @@ interface BenchmarkedEngine {
     }
 
     /**
-     * Takes a message of a flow that was played before, whose sender learns anew what the exchange calls its orders.
+     * Applies a message in a repetition of the flow, in which orders receive new exchange ids.
      *
-     * @param message its place in the flow, one after the other.
+     * @param message the index of the message; messages must be applied in order.
      */
     default void applyAgain(final int message) {
         apply(message);

@@ -14,7 +14,7 @@ import org.openjdk.jmh.annotations.Benchmark;
 import java.nio.ByteBuffer;
 
 /**
- * Commands that are encoded and events that are decoded, a second.
+ * Measures the throughput of command encoding and event decoding.
  */
 public class Codec extends Defaults implements EventListener {
     private static final int ROOM = 512;

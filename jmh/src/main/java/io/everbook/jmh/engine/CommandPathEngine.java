@@ -19,8 +19,8 @@ import org.agrona.concurrent.UnsafeBuffer;
 import java.nio.ByteBuffer;
 
 /**
- * An engine as a site has it, fed with encoded commands: its instruments, and traders who are logged on, each from a
- * connection of a participant of their own.
+ * An engine that receives encoded commands, as on a site. Its instruments are defined, and each trader is logged on as
+ * a separate participant with its own connection.
  */
 final class CommandPathEngine {
     static final int FIRST_INSTRUMENT = 7;

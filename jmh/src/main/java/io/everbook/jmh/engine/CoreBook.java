@@ -16,8 +16,8 @@ import io.everbook.protocol.Side;
 import io.everbook.protocol.TimeInForce;
 
 /**
- * The engine's own books and matcher, without the door: no sessions, no checks, no index of client order ids. Orders
- * are named by the exchange's ids, as their senders know them.
+ * Everbook's order books and matcher without sessions, checks or the client order id index. Messages refer to orders by
+ * their exchange ids.
  */
 final class CoreBook extends BareBook implements Executions, Guard {
     private static final int GTC = TimeInForce.GTC.value();

@@ -5,7 +5,7 @@ import io.everbook.testkit.replay.FlowReport;
 import java.util.function.BiFunction;
 
 /**
- * A bare book in the race, its events in a ring.
+ * Adapts a {@link BareBook} to the benchmark, and writes its events to a ring buffer.
  */
 final class DirectBook implements BenchmarkedEngine {
     private final Flow flow;

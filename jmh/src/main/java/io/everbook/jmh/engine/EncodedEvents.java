@@ -22,8 +22,8 @@ import org.agrona.concurrent.UnsafeBuffer;
 import java.nio.ByteBuffer;
 
 /**
- * Encodes a peer's events as the engine's are, with the flyweights that the schema generates: each for its session,
- * with its numbers.
+ * Encodes another engine's events in Everbook's format, with sessions and event numbers, using the generated SBE
+ * flyweights.
  */
 final class EncodedEvents implements Events {
     private final UnsafeBuffer buffer = new UnsafeBuffer(ByteBuffer.allocateDirect(1 << 20));

@@ -1,7 +1,7 @@
 package io.everbook.jmh.engine;
 
 /**
- * Who races.
+ * The engines that the benchmark compares.
  */
 enum EngineKind {
     /** The engine's own books, called directly. */
@@ -25,7 +25,7 @@ enum EngineKind {
             return new DirectBook(flow, ExchangeCoreBook::new);
         }
     },
-    /** The same book behind a door like ours. */
+    /** The exchange-core book with a command path like Everbook's. */
     EXCHANGE_CORE_DOOR("exchange-core-door") {
         @Override
         BenchmarkedEngine enter(final Flow flow) {
@@ -52,7 +52,7 @@ enum EngineKind {
                 return racer;
             }
         }
-        throw new IllegalArgumentException("nobody races as " + label);
+        throw new IllegalArgumentException("unknown engine: " + label);
     }
 
     abstract BenchmarkedEngine enter(Flow flow);

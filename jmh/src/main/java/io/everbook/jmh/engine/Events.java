@@ -1,7 +1,7 @@
 package io.everbook.jmh.engine;
 
 /**
- * Told by a book what comes of a message, of which it names the place in the flow.
+ * Receives the results of each message from an order book. Messages are identified by their index in the flow.
  */
 interface Events {
     /** A new order is acknowledged. */

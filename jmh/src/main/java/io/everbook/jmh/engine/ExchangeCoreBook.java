@@ -17,8 +17,8 @@ import exchange.core2.core.orderbook.OrderBookEventsHelper;
 import java.util.Arrays;
 
 /**
- * exchange-core's fast book, "direct", called as its own benchmarks call it. It moves an order's price but cannot raise
- * its quantity, so that a modify is a cancel and a new order.
+ * The "direct" order book of exchange-core, called as in that project's own benchmarks. It cannot increase an order's
+ * quantity, so a modification is a cancel followed by a new order.
  */
 final class ExchangeCoreBook extends BareBook {
     private static final int SYMBOL = 1;

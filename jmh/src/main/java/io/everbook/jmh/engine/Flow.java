@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The messages of a flow as arrays, one place a message, which cost every contender the same to read.
+ * The messages of a flow in parallel arrays, so that reading them costs every engine the same.
  */
 final class Flow {
     static final byte NEW = 0;
@@ -87,7 +87,7 @@ final class Flow {
         return flow;
     }
 
-    /** Adds a message; what is neither false nor 0 beside must be set before. */
+    /** Adds a message. Any other field that is not false or 0 must be set first. */
     void add(final byte type, final long id, final boolean buys, final long price, final long quantity) {
         types[size] = type;
         ids[size] = id;

@@ -3,7 +3,7 @@ package io.everbook.jmh.engine;
 import java.nio.file.Path;
 
 /**
- * Flows by name.
+ * Loads or generates a flow by name.
  */
 final class Flows {
     private static final String WIDE = "wide";

@@ -27,11 +27,12 @@ import java.util.Arrays;
 import java.util.SplittableRandom;
 
 /**
- * The engine as sites run it: bytes of commands in, bytes of events out, from {@value #SESSIONS} sessions that are
- * logged on, each with self-trade prevention.
+ * The engine as sites run it, with encoded commands and events and {@value #SESSIONS} logged-on sessions that use
+ * self-trade prevention.
  *
- * <p>Half of the cancels, by seed, name the exchange's order id, all others and the amends the client's; so do cancels
- * of orders that are gone, since the report shows that id.
+ *
+ * <p>A seeded half of the cancels use the exchange order id. The other cancels and all amends use the client order id.
+ * So do cancels of closed orders, because the report shows that id.
  */
 final class FullCommandPath implements BenchmarkedEngine, EventListener {
     static final int SESSIONS = 1_000;
@@ -109,7 +110,7 @@ final class FullCommandPath implements BenchmarkedEngine, EventListener {
             tell(this);
         }
         if (!events.surprises().isEmpty()) {
-            throw new EverbookException("the flow was not taken as it is: " + events.surprises());
+            throw new EverbookException("the flow caused unexpected events: " + events.surprises());
         }
         return events.report();
     }

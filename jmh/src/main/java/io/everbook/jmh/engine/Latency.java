@@ -7,9 +7,9 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
- * How long a message takes: its service, timed one by one, and its response where messages come at a fixed rate, from
- * the moment at which it was due. Whoever falls behind is not waited for, so that a response counts its time in the
- * queue. The clock's own time is included, which {@code timerNs} tells.
+ * Measures the service time of each message, and the response time at a fixed arrival rate. The load is open loop:
+ * response time is measured from the intended arrival time and includes queueing. Both include the cost of reading the
+ * clock, which is reported as {@code timerNs}.
  */
 final class Latency {
     private static final int[] RATES = {500_000, 1_000_000, 2_000_000};
@@ -24,7 +24,7 @@ final class Latency {
         this.contender = contender;
     }
 
-    /** Measures, and adds the figures to a result. */
+    /** Runs the measurements and adds them to a result. */
     void addTo(final Map<String, Object> result) {
         final Histogram timer = new Histogram(MAX_NS, 3);
         result.putAll(percentiles(service(timer)));
@@ -76,7 +76,7 @@ final class Latency {
         return response;
     }
 
-    /** Fills the book, and tells where to stop: half a million messages are enough. */
+    /** Fills the book and returns the index at which to stop, after at most 500,000 messages. */
     private int begin() {
         contender.begin();
         for (int message = 0; message < flow.unmeasured(); message++) {

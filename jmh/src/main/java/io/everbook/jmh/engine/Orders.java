@@ -12,15 +12,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * Messages a second of a recorded flow or a wide book: the engine's own books beside those of its peers, all called
- * directly, and the engine as sites run it.
+ * Measures messages per second on a recorded flow or a wide book. It compares Everbook's order books with those of
+ * other engines, all called directly, and with the full command path.
  */
 public class Orders extends Defaults {
     /** A recorded flow has some more. */
     private static final int MESSAGES = 400_000;
     private static final String FRONT_DOOR = "front-door";
 
-    /** Who takes the messages. */
+    /** The engine to measure. */
     @Param({"core", FRONT_DOOR, "exchange-core", "exchange-core-door", "parity"})
     private String engine;
 
@@ -37,9 +37,7 @@ public class Orders extends Defaults {
     public Orders() {
     }
 
-    /**
-     * Plays the flow once, so that whoever sends it knows the exchange's answers.
-     */
+    /** Runs the flow once, so that the sender knows the exchange's responses. */
     @Setup(Level.Trial)
     public void rehearse() {
         messages = Flows.of("wide".equals(flow) ? flow : recorded().toString());
@@ -55,7 +53,7 @@ public class Orders extends Defaults {
         final Path file = Path.of(data, "flow", flow + ".csv.gz");
         if (!Files.isReadable(file)) {
             throw new EverbookException("there is no recorded flow " + file.toAbsolutePath().normalize()
-                + "; name the folder of the flows in EVERBOOK_DATA, or run -p flow=wide");
+                + "; set EVERBOOK_DATA to the data directory, or use -p flow=wide");
         }
         return file;
     }

@@ -7,7 +7,8 @@ import com.paritytrading.parity.match.Side;
 import java.util.Arrays;
 
 /**
- * Parity's book. It knows limit orders alone: an immediate one is entered, and what rests of it cancelled at once.
+ * Parity's order book. It supports only limit orders, so an immediate-or-cancel order is entered and its remainder is
+ * then cancelled.
  */
 final class ParityBook extends BareBook implements OrderBookListener {
     private final OrderBook[] books;

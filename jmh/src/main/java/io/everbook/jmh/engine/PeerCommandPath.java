@@ -18,12 +18,13 @@ import io.everbook.testkit.replay.FlowReport;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * exchange-core's book behind a door as a venue would build it: the same commands as bytes, from as many sessions, with
- * their numbers, digests and decided commands, and the same events as bytes, the makers' too. Sessions and digests are
- * the engine's own; bytes are read and written by the flyweights that the schema generates.
+ * The exchange-core book with a command path such as a venue would add. It handles the same encoded commands, sessions,
+ * command numbers, digests and decided commands as Everbook, and produces the same encoded events. It reuses Everbook's
+ * session and digest classes and the generated SBE flyweights.
  *
- * <p>It is spared, to its favour, self-trade prevention, order ids of its own (client order ids serve) and what its
- * book does not tell of a maker: the quantities so far.
+ *
+ * <p>The comparison favours it, because it omits self-trade prevention, exchange order ids, and the cumulative
+ * quantities of makers, which its book does not report.
  */
 final class PeerCommandPath implements BenchmarkedEngine {
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
@@ -89,7 +90,7 @@ final class PeerCommandPath implements BenchmarkedEngine {
         final Session session = sessions.find(senderOf(commands, offset));
         if (!valid || !session.isBoundTo(encoded.senders[message])
             || numberOf(commands, offset) != session.lastCommandNumber() + 1) {
-            throw new IllegalStateException("the flow has only commands in their order");
+            throw new IllegalStateException("the flow contains a command that is out of order");
         }
         events.begin(message, sequence, session, sessions);
         book.apply(message);

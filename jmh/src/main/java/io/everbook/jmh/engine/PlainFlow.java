@@ -14,8 +14,8 @@ import java.util.List;
 import java.util.SplittableRandom;
 
 /**
- * Limit orders of one instrument around a price that wanders, about half of them cancelled by their client ids, from a
- * hundred sessions; encoded beforehand, the same every time.
+ * A deterministic, pre-encoded flow of limit orders around a drifting price, from 100 sessions in one instrument. About
+ * half of the orders are cancelled by client order id.
  */
 final class PlainFlow {
     static final int COMMANDS = 200_000;

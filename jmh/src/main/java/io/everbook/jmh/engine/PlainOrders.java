@@ -7,8 +7,8 @@ import org.openjdk.jmh.annotations.OperationsPerInvocation;
 import org.openjdk.jmh.annotations.Setup;
 
 /**
- * What the engine decides a second of plain limit orders and their cancels, bytes in and bytes out: what no feature may
- * make slower that they don't use.
+ * Measures plain limit orders and cancels on the full command path, to show whether a feature slows down orders that do
+ * not use it.
  */
 public class PlainOrders extends Defaults {
     private PlainFlow flow;

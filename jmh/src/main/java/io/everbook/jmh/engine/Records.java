@@ -20,8 +20,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * Records a second that a journal takes, beside a bare Chronicle Queue that takes as many bytes. Each begins in an
- * empty directory, in {@code java.io.tmpdir}, which holds a few gigabytes for the time.
+ * Compares the append rate of the journal with that of a bare Chronicle Queue for equal record sizes. Each starts in an
+ * empty directory under {@code java.io.tmpdir}, which needs a few gigabytes of free space.
  */
 public class Records extends Defaults {
     private static final int COMMAND = 96;

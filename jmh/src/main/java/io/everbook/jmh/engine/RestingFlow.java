@@ -3,7 +3,7 @@ package io.everbook.jmh.engine;
 import java.util.SplittableRandom;
 
 /**
- * A flow for a book of a given size: so many orders first, then by turns a new one that rests and the cancel of any.
+ * A flow that builds a book of a given size, and then alternately adds a resting order and cancels a random one.
  */
 final class RestingFlow {
     private static final int ORDERS_OF_A_LEVEL = 10;

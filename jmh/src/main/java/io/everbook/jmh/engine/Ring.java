@@ -4,7 +4,7 @@ import io.everbook.testkit.replay.FlowReport;
 import io.everbook.testkit.replay.FlowReport.Line;
 
 /**
- * Where a bare book's events go, eight longs each, the newest over the oldest:
+ * A ring buffer for the events of a bare book, in which new events overwrite the oldest. Each event is eight longs:
  * {@code kind | message | up to four columns of the report | 0 | 0}.
  */
 final class Ring implements Events {

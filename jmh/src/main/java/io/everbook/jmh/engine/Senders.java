@@ -11,8 +11,8 @@ import java.util.Map;
 import java.util.SplittableRandom;
 
 /**
- * Which session sends which order: drawn uniformly by seed, and drawn again where an order would meet one of the same
- * session. So self-trade prevention looks at every match, and changes none.
+ * Assigns orders to sessions uniformly at random, and reassigns any order that would match its own session. Self-trade
+ * prevention therefore checks every match but changes none.
  */
 final class Senders implements EventListener {
     private final Map<Long, List<Long>> partners = new HashMap<>();
@@ -49,7 +49,7 @@ final class Senders implements EventListener {
         }
     }
 
-    /** Draws again for whoever met an order of its own. */
+    /** Reassigns the orders that matched an order of the same session. */
     void part() {
         for (int message = 0; message < flow.size(); message++) {
             final List<Long> met = flow.types[message] == Flow.NEW ? partners.get(flow.ids[message]) : null;

@@ -14,7 +14,7 @@ import org.openjdk.jmh.annotations.OperationsPerInvocation;
 import org.openjdk.jmh.annotations.Setup;
 
 /**
- * Orders a second that are written to a snapshot, and read from one into a new engine.
+ * Measures how many orders per second are written to a snapshot and restored into a new engine.
  */
 public class Snapshots extends Defaults {
     private static final int ORDERS = 100_000;

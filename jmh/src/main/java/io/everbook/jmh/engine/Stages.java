@@ -14,8 +14,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * How the time of a message through the front door is spent, from samples of the flight recorder: each counts for the
- * stage whose class is the innermost on the stack.
+ * Attributes the time of the full command path to its stages, using Java Flight Recorder samples. Each sample counts
+ * for the innermost stage on its stack.
  */
 final class Stages {
     private static final String SAMPLE = "jdk.ExecutionSample";
@@ -60,7 +60,7 @@ final class Stages {
                 Files.delete(file);
             }
         } catch (final IOException e) {
-            throw new IllegalStateException("the flight recording can't be read", e);
+            throw new IllegalStateException("cannot read the flight recording", e);
         }
         final double all = samples.values().stream().mapToInt(Integer::intValue).sum();
         final Map<String, Double> shares = new LinkedHashMap<>();

@@ -7,9 +7,10 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 
 /**
- * A flow for a wide book: 10,000 orders on about 1,000 levels first, then by seed 50 % passive limits (30 % of them at
- * an exponential distance of 40 ticks on average from the touch, 70 % uniformly over 500 ticks), 35 % cancels of a live
- * order, 10 % reductions, 5 % immediate orders of about 3.6 fills. A plain book of its own tells what is live.
+ * A seeded flow for a wide book, which starts with 10,000 orders on about 1,000 levels. It continues with 50 % passive
+ * limit orders, 35 % cancels of live orders, 10 % reductions, and 5 % immediate orders with about 3.6 fills each. Of
+ * the passive orders, 30 % are at an exponentially distributed distance from the touch with a mean of 40 ticks, and 70
+ * % are spread uniformly over 500 ticks. A simple internal book tracks the live orders.
  */
 final class WideFlow {
     private static final int PREFILLED = 10_000;

@@ -1,5 +1,5 @@
 /**
- * The matching engine raced with its peers: every contender in a process of its own, on the same messages, and its
- * answers verified before a figure counts.
+ * Benchmarks of the matching engine and of other engines. Each runs in its own JVM on the same messages, and its output
+ * is verified before its results are used.
  */
 package io.everbook.jmh.engine;

@@ -6,7 +6,7 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * Bars in groups, as SVG: a group a name, in it a bar for each series, its value on top.
+ * Draws a grouped bar chart as SVG, with one bar per series in each group and the value above each bar.
  */
 final class BarChart {
     private static final String[] COLOURS = {"#1b6ca8", "#4fb0e5", "#b3541e", "#e39a6d", "#8a8a8a"};

@@ -11,7 +11,7 @@ import picocli.CommandLine.Spec;
  */
 @Command(
     name = "bench",
-    description = "Measures, beside what it is to be compared with.",
+    description = "Run benchmarks against their baselines.",
     subcommands = {
         EngineBenchCommand.class, FailoverCommand.class, GatewayBenchCommand.class, JournalBenchCommand.class,
         OpeningBenchCommand.class, ReplicationCommand.class, ScaleCommand.class, SnapshotCommand.class})
@@ -27,6 +27,6 @@ public final class BenchCommand implements Runnable {
 
     @Override
     public void run() {
-        throw new ParameterException(spec.commandLine(), "Name a benchmark.");
+        throw new ParameterException(spec.commandLine(), "Specify the benchmark to run.");
     }
 }

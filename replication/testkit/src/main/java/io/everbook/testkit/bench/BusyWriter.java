@@ -11,8 +11,8 @@ import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * A process that appends to a journal as fast as it can, as an exchange does beside those who read it. Ends with its
- * standard input.
+ * A process that appends to a journal at full speed, so that readers can be measured against an active writer. It exits
+ * when its standard input closes.
  */
 public final class BusyWriter {
     private static final int PIECE = 1_000;

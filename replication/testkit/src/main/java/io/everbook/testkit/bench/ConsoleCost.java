@@ -14,7 +14,9 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.DoubleSupplier;
 import java.util.function.Supplier;
 
-/** The throughput of the same three sites with a console that is scraped each second, and without one, in turns. */
+/**
+ * Measures the throughput of three sites alternately with and without a console that is scraped every second.
+ */
 final class ConsoleCost {
     private final ReplicationSettings settings;
     private final Report report;
@@ -65,7 +67,7 @@ final class ConsoleCost {
                 Consoles.get(console.port(), "/metrics").startsWith("200 ") ? 1 : 0), 0, 1, TimeUnit.SECONDS);
             final double result = work.getAsDouble();
             scraping.cancel(false);
-            CompletableFuture.runAsync(() -> { }, scraper).join(); // behind a scrape that is under way
+            CompletableFuture.runAsync(() -> { }, scraper).join(); // Wait for a scrape in progress.
             return result;
         } finally {
             scraper.shutdownNow();

@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.function.Supplier;
 
 /**
- * Processor time of some processes, or of a site's threads, between two instants.
+ * Measures the CPU time that processes, or the threads of a site, use during an interval.
  */
 final class CpuMeter {
     private static final double NS_PER_US = 1_000;

@@ -7,8 +7,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * How long a thread was ready to run and had no processor, as Linux counts it: on a machine with two of them that is
- * most of what a short call takes at worst.
+ * Reads from Linux how long a thread has been runnable but waiting for a CPU. On a small machine, this wait dominates
+ * the worst-case time of a short call.
  */
 final class CpuWait {
     private static final Path COUNTS = Path.of("/proc/thread-self/schedstat");
@@ -21,7 +21,7 @@ final class CpuWait {
         try {
             return Long.parseLong(Files.readString(COUNTS).split(" ")[1]);
         } catch (final IOException ex) {
-            throw new EverbookException("the kernel doesn't tell how long a thread waits for a processor: " + ex, ex);
+            throw new EverbookException("cannot read the thread's CPU wait time from the kernel: " + ex, ex);
         }
     }
 }

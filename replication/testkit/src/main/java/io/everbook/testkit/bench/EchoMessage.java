@@ -6,8 +6,8 @@ import org.agrona.MutableDirectBuffer;
 import java.nio.ByteOrder;
 
 /**
- * A message of the echo, as long as the command in whose place it stands, and its answer:
- *
+ * The layout of a request to the echo baseline and of its response. A request has the same length as the command that
+ * it replaces.
  * <pre>
  *   0    int32  length of the answer        (a command has its message header here)
  *   16   int64  counter, given back         (a command has its number here)

@@ -4,7 +4,7 @@ import io.everbook.api.EverbookException;
 import org.agrona.DirectBuffer;
 
 /**
- * The answers of the echo: one message each, in the order of their counters.
+ * Counts the responses of the echo baseline, which arrive as one message each in counter order.
  */
 final class EchoResponses implements ResponseCounter {
     private long next;
@@ -13,7 +13,7 @@ final class EchoResponses implements ResponseCounter {
     public int completed(final DirectBuffer buffer, final int offset, final int length) {
         final long counter = EchoMessage.counter(buffer, offset);
         if (counter != next) {
-            throw new EverbookException("the echo's answer " + next + " was dropped, " + counter + " came");
+            throw new EverbookException("echo response " + next + " was dropped; received " + counter);
         }
         next++;
         return 1;

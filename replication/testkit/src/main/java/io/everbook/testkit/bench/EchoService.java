@@ -15,8 +15,8 @@ import org.agrona.concurrent.UnsafeBuffer;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Answers every message with as many bytes as it asks for, in one message, and does nothing else. Like the exchange, it
- * waits for nobody: an answer that can't be sent is dropped.
+ * The baseline clustered service, which responds to each message with the requested number of bytes. Like the exchange,
+ * it never waits for a client and drops a response that it cannot send.
  */
 final class EchoService implements ClusteredService {
     private final UnsafeBuffer answer =
@@ -27,7 +27,7 @@ final class EchoService implements ClusteredService {
     /**
      * Creates the service.
      *
-     * @param onTerm told of every new term, on the service's thread.
+     * @param onTerm called on the service thread for each new leadership term.
      */
     EchoService(final Runnable onTerm) {
         this.onTerm = onTerm;

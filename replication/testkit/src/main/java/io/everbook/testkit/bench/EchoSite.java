@@ -10,8 +10,8 @@ import java.io.OutputStream;
 import java.nio.file.Path;
 
 /**
- * A process that stands where a site's would, with an echo in the exchange's place. It says of itself what a site says,
- * and ends when its standard input does.
+ * A cluster member that runs {@link EchoService} instead of the exchange. It prints the same status lines as a site,
+ * and exits when its standard input closes.
  */
 public final class EchoSite {
     private final SiteConfig config;

@@ -3,7 +3,7 @@ package io.everbook.testkit.bench;
 import io.everbook.api.EverbookException;
 
 /**
- * The member that led at the start of a measurement leads no more, and the measurement is worth nothing.
+ * Thrown when a leader change invalidates a measurement.
  */
 final class ElectionException extends EverbookException {
     private static final long serialVersionUID = 1L;
@@ -14,6 +14,6 @@ final class ElectionException extends EverbookException {
      * @param what was seen of it.
      */
     ElectionException(final String what) {
-        super("an election in mid-measurement: " + what);
+        super("an election interrupted the measurement: " + what);
     }
 }

@@ -21,17 +21,18 @@ import java.util.concurrent.Callable;
 import java.util.regex.Pattern;
 
 /**
- * {@code everbook bench engine}: the matching engine beside exchange-core and Parity on the same messages, each in a
- * process of its own with the same flags, one after the other, again and again. No figure counts unless all gave the
- * same answers.
+ * Implements {@code everbook bench engine}, which compares the matching engine with exchange-core and Parity. The
+ * engines process the same messages in turn, each in its own JVM with the same options. The results are valid only if
+ * all engines produce the same output.
  *
- * <p>The <em>core</em> is the engine's own books called directly, as the peers are; the <em>front door</em> is what
- * sites run: encoded commands in, encoded events out, from 1,000 sessions, with every check.
+ *
+ * <p>{@code core} is the engine's order books called directly, as the other engines are. {@code front-door} is the full
+ * command path that sites run: encoded commands and events, 1,000 sessions and all checks.
  */
 @Command(
     name = "engine",
-    description = "Races the engine with exchange-core and Parity on recorded flows and a wide book. Exit 1 if their "
-        + "answers differ, if the engine allocates, or if it is slower than --floor.")
+    description = "Compare the engine with exchange-core and Parity on recorded flows and a wide book. Exits with 1 if"
+        + " their outputs differ, or if the engine allocates memory or is slower than --floor.")
 public final class EngineBenchCommand implements Callable<Integer> {
     private static final Pattern MADE_HERE = Pattern.compile("wide|(resting|levels|instruments)-[1-9]\\d{0,6}");
     /** Tables that grow take a few bytes a message, an object for each would take 16 and more. */
@@ -45,27 +46,30 @@ public final class EngineBenchCommand implements Callable<Integer> {
 
     @Option(names = "--flows", split = ",", paramLabel = "NAME",
         defaultValue = "normal,static,swing-25,swing-40,flash-crash,wide",
-        description = "Recorded flows; or wide, a book of many levels; or resting-N, N orders at rest; or levels-N or "
-            + "instruments-N, 100,000 orders on N levels a side or in N books (${DEFAULT-VALUE}).")
+        description = "Flows to run: the name of a recorded flow, wide (many price levels), resting-N (N resting"
+            + " orders), levels-N (100,000 orders on N levels per side) or instruments-N (100,000 orders in N books)."
+            + " Default: ${DEFAULT-VALUE}.")
     private List<String> flows;
 
     @Option(names = "--data", paramLabel = "DIR", defaultValue = "${env:EVERBOOK_DATA:-../shared/data}",
-        description = "Where the recorded flows lie, in the folder flow (${DEFAULT-VALUE}).")
+        description = "Directory whose subdirectory 'flow' contains the recorded flows (default: ${DEFAULT-VALUE}).")
     private Path data;
 
-    @Option(names = "--forks", defaultValue = "1", description = "Processes of each (${DEFAULT-VALUE}).")
+    @Option(names = "--forks", defaultValue = "1",
+        description = "Number of JVM forks per engine (default: ${DEFAULT-VALUE}).")
     private int forks;
 
     @Option(names = "--rounds", defaultValue = "8",
-        description = "How often each process plays a flow; the first half warms up (${DEFAULT-VALUE}).")
+        description = "Rounds per fork; the first half are warm-up rounds (default: ${DEFAULT-VALUE}).")
     private int rounds;
 
     @Option(names = "--floor", defaultValue = "0", paramLabel = "RATIO",
-        description = "The least rate of the front door, as a ratio to exchange-core's (${DEFAULT-VALUE}).")
+        description = "Minimum throughput of the full command path, as a ratio to exchange-core (default:"
+            + " ${DEFAULT-VALUE}).")
     private double floor;
 
     @Option(names = "--save", paramLabel = "DIR",
-        description = "For the results as JSON, and charts of them as SVG.")
+        description = "Directory in which to save the results as JSON and as SVG charts.")
     private Path results;
 
     private final Map<String, Map<String, Double>> rates = new LinkedHashMap<>();
@@ -84,7 +88,7 @@ public final class EngineBenchCommand implements Callable<Integer> {
         OptionRange.within(spec, 0, Integer.MAX_VALUE, "--floor");
         Machine.describe(report);
         report.field("flags", EngineBenchmark.FLAGS);
-        report.line("Each in a process of its own with %s", String.join(" ", EngineBenchmark.FLAGS));
+        report.line("Each engine runs in its own JVM with %s", String.join(" ", EngineBenchmark.FLAGS));
         final Map<String, Object> figures = new LinkedHashMap<>();
         boolean passed = true;
         try (Progress progress =
@@ -121,9 +125,9 @@ public final class EngineBenchCommand implements Callable<Integer> {
         told.put("flows", figures);
         Files.writeString(results.resolve("engine.json"), Report.toJson(told) + "\n");
         Files.writeString(results.resolve("engine-throughput.svg"), BarChart.draw(
-            "Million messages a second, one thread", rates, EngineBenchmark.ENTRANTS, "%.1f"));
+            "Million messages per second, one thread", rates, EngineBenchmark.ENTRANTS, "%.1f"));
         Files.writeString(results.resolve("engine-latency.svg"), BarChart.draw(
-            "Nanoseconds of service a message, flow " + flows.get(0), latencies, EngineBenchmark.ENTRANTS, "%.0f"));
+            "Service time per message in ns, flow " + flows.get(0), latencies, EngineBenchmark.ENTRANTS, "%.0f"));
     }
 
     private String place(final String flow) {
@@ -133,7 +137,7 @@ public final class EngineBenchCommand implements Callable<Integer> {
         final Path file = data.resolve("flow").resolve(flow + ".csv.gz");
         if (!Files.isReadable(file)) {
             throw new EverbookException("there is no recorded flow " + file.toAbsolutePath().normalize()
-                + "; name the folder with --data or EVERBOOK_DATA, or race on --flows wide");
+                + "; set the directory with --data or EVERBOOK_DATA, or use --flows wide");
         }
         return file.toString();
     }

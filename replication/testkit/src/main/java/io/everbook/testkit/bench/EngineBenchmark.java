@@ -18,14 +18,14 @@ import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 
 /**
- * The race of one flow: every entrant once a fork, in turn, each in a process of its own.
+ * Benchmarks all engines on one flow. In each fork the engines run in turn, each in its own JVM.
  */
 final class EngineBenchmark {
     static final String CORE = "core";
     static final String FRONT_DOOR = "front-door";
     static final String EXCHANGE_CORE = "exchange-core";
     static final List<String> ENTRANTS = List.of(CORE, FRONT_DOOR, EXCHANGE_CORE, "exchange-core-door", "parity");
-    /** The heap is touched before, or whoever allocates pays for it: half of its rate, for exchange-core. */
+    /** The heap is pre-touched, because page faults would otherwise penalise the engines that allocate. */
     static final List<String> FLAGS = List.of("-Xms3g", "-Xmx3g", "-Xmn1g", "-XX:+AlwaysPreTouch", "-XX:+UseSerialGC",
         "-XX:MarkSweepAlwaysCompactCount=1", "-XX:+UnlockDiagnosticVMOptions", "-XX:+DebugNonSafepoints");
 
@@ -76,7 +76,7 @@ final class EngineBenchmark {
             .map(trial -> trial.get("sha256").getAsString()).distinct().count() == 1;
     }
 
-    /** What the engine allocates for a message, in bytes: the larger of core and front door. */
+    /** Returns the bytes allocated per message by the core or the full command path, whichever is larger. */
     double ownBytes() {
         return Math.max(median(CORE, "bytesPerMessage"), median(FRONT_DOOR, "bytesPerMessage"));
     }
@@ -85,7 +85,7 @@ final class EngineBenchmark {
         return ratio(FRONT_DOOR);
     }
 
-    /** A figure of each entrant. */
+    /** Returns the median of one result field for each engine. */
     Map<String, Double> medians(final String field, final double unit) {
         final Map<String, Double> medians = new LinkedHashMap<>();
         ENTRANTS.forEach(entrant -> medians.put(entrant, median(entrant, field) / unit));
@@ -122,11 +122,11 @@ final class EngineBenchmark {
             median(entrant, "p50Ns"), median(entrant, "p99Ns"), median(entrant, "p999Ns"),
             any.has(BYTES_PER_ORDER) ? Math.round(median(entrant, BYTES_PER_ORDER)) : "-"));
         tellResponses(report);
-        report.line("The front door's ns by stage: %s", stages());
+        report.line("Time of the full command path by stage, ns: %s", stages());
     }
 
     private void tellResponses(final Report report) {
-        report.line("response, µs, where as many messages come a second: p50 / p99.9");
+        report.line("Response time in µs by arrival rate in messages per second: p50 / p99.9");
         ENTRANTS.forEach(entrant -> report.line("%-18s %s", entrant, messageRates().stream()
             .map(rate -> String.format(Locale.ROOT, "%,d: %,.1f / %,.0f", Integer.parseInt(rate),
                 response(entrant, rate, "p50Ns") / THOUSANDTHS, response(entrant, rate, "p999Ns") / THOUSANDTHS))

@@ -7,8 +7,8 @@ import org.agrona.DirectBuffer;
 import org.agrona.collections.Int2IntHashMap;
 
 /**
- * The answers of the exchange: events back to back, the last of each record marked. No session's event number may be
- * left out.
+ * Counts the responses of the exchange by the mark on the last event of each record, and checks that no session has a
+ * gap in its event numbers.
  */
 final class ExchangeResponses implements ResponseCounter {
     private final EventCursor events = new EventCursor();
@@ -32,7 +32,7 @@ final class ExchangeResponses implements ResponseCounter {
             final int place = place(header.session());
             if (number != ++lastNumbers[place]) {
                 throw new EverbookException("event " + lastNumbers[place] + " of session " + header.session()
-                    + " was dropped, " + number + " came");
+                    + " was dropped; received " + number);
             }
         }
     }

@@ -16,12 +16,12 @@ import java.util.Map;
 import java.util.concurrent.Callable;
 
 /**
- * {@code everbook bench failover}: how long the exchange is silent when its leader is killed outright, with the timers
- * of a profile and with those that Aeron Cluster has by default; or whether there are elections without a cause.
+ * Implements {@code everbook bench failover}. It measures the failover time with a timer profile and with Aeron
+ * Cluster's default timers, or checks for spurious elections under load.
  */
 @Command(
     name = "failover",
-    description = "Kills the leader of three sites again and again, and tells how long no command was answered.")
+    description = "Repeatedly kill the leader of three sites and measure the failover time.")
 public final class FailoverCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec;
@@ -29,32 +29,34 @@ public final class FailoverCommand implements Callable<Integer> {
     @Mixin
     private Report report;
 
-    @Option(names = "--kills", defaultValue = "50", description = "How often (${DEFAULT-VALUE}).")
+    @Option(names = "--kills", defaultValue = "50", description = "Number of leader kills (default: ${DEFAULT-VALUE}).")
     private int kills;
 
     @Option(names = "--default-kills", defaultValue = "1",
-        description = "How often with Aeron's default timers (${DEFAULT-VALUE}).")
+        description = "Number of leader kills with Aeron's default timers (default: ${DEFAULT-VALUE}).")
     private int defaultKills;
 
     @Option(names = "--moves", defaultValue = "10",
-        description = "How often the leadership is moved on purpose (${DEFAULT-VALUE}).")
+        description = "Number of planned switchovers (default: ${DEFAULT-VALUE}).")
     private int moves;
 
-    @Option(names = "--rate", defaultValue = "1000", description = "Commands a second (${DEFAULT-VALUE}).")
+    @Option(names = "--rate", defaultValue = "1000", description = "Commands per second (default: ${DEFAULT-VALUE}).")
     private int rate;
 
-    @Option(names = "--steady", description = "Milliseconds of flow before each kill (${DEFAULT-VALUE}).")
+    @Option(names = "--steady", description = "Milliseconds of trading before each kill (default: ${DEFAULT-VALUE}).")
     private long steadyMs = FailoverTable.STEADY_MS;
 
-    @Option(names = "--set", paramLabel = "KEY=VALUE", description = "A setting of every site, such as timers.profile.")
+    @Option(names = "--set", paramLabel = "KEY=VALUE",
+        description = "Set a configuration property, such as timers.profile, on every site.")
     private Map<String, String> settings = new HashMap<>();
 
     @Option(names = "--dir", paramLabel = "DIR",
-        description = "For the sites' files, which stay there; a temporary directory if not given.")
+        description = "Directory in which to keep the sites' files (default: a temporary directory).")
     private Path directory;
 
     @Option(names = "--calm", paramLabel = "MINUTES",
-        description = "Kills nothing, but keeps the sites under full load so long: fails if there is an election.")
+        description = "Instead of killing leaders, run at full load for this many minutes and fail if an election"
+            + " occurs.")
     private double calmMinutes;
 
     /**

@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Measures how long the exchange is silent when its leader is killed outright, with the sites' timers and with those
- * that Aeron Cluster has by default, and reports both.
+ * Measures and reports the failover time with the sites' timers and with Aeron Cluster's default timers, and the
+ * switchover time.
  */
 final class FailoverTable {
     private static final int MILLISECOND_DIGITS = 10;
@@ -29,11 +29,11 @@ final class FailoverTable {
     /**
      * Prepares the measurement.
      *
-     * @param report    to tell.
-     * @param rate      commands a second.
-     * @param steadyMs  of flow before each kill.
-     * @param settings  of every site, as in its properties file.
-     * @param directory for the sites' files, which stay there; null for a temporary one.
+     * @param report receives the results.
+     * @param rate commands per second.
+     * @param steadyMs the trading time before each kill.
+     * @param settings additional configuration properties for every site.
+     * @param directory where to keep the sites' files, or null for a temporary directory.
      */
     FailoverTable(
         final Report report,
@@ -60,9 +60,9 @@ final class FailoverTable {
         if (moves > 0) {
             final FailoverRun trial = new FailoverRun(rate, steadyMs, settings, directory);
             final double[] gaps = trial.move(moves);
-            tell("switchoverMs", "moves", "planned move of the leadership", trial.inDoubt(), gaps);
+            tell("switchoverMs", "moves", "planned switchover", trial.inDoubt(), gaps);
         }
-        measure("failoverDefaultsMs", "the same with Aeron's default timers", defaultKills, aeronDefaults());
+        measure("failoverDefaultsMs", "kill -9 with Aeron's default timers", defaultKills, aeronDefaults());
     }
 
     private void measure(final String key, final String words, final int count, final Map<String, String> with) {
@@ -85,7 +85,7 @@ final class FailoverTable {
         told.put("inDoubt", inDoubt);
         told.put("inTurn", inTurn);
         report.field(key, told);
-        report.line("%-36s %3d times   min %.0f   median %.0f   max %.0f ms, last to first answer   in doubt %d", words,
+        report.line("%-36s %3d times   min %.0f   median %.0f   max %.0f ms without responses   in doubt %d", words,
             gaps.length, gaps[0], FailoverRun.median(gaps), gaps[gaps.length - 1], inDoubt);
     }
 

@@ -8,8 +8,9 @@ import java.util.Map;
 import java.util.function.Function;
 
 /**
- * How three sites that have just started take their first orders, with their warm-up and without, beside sites that
- * have long been at work. Those come first, so that the load itself is compiled by then. Each figure has new sites.
+ * Measures the first orders on three newly started sites, with and without JIT warm-up, against sites in a steady
+ * state. The steady state is measured first, so that the load generator is already compiled. Each measurement uses new
+ * sites.
  */
 final class FirstOrders {
     private static final double AT_WORK_SECONDS = 25;
@@ -34,7 +35,7 @@ final class FirstOrders {
             final FirstOrders trial = new FirstOrders(driver, report);
             final Figures later = trial.later();
             report.field("later", Map.of("perSecond", Math.round(later.perSecond), "p99Us", Math.round(later.p99Us)));
-            report.line("sites at work: %.0f commands/s; p99 %.0f µs at %d/s", later.perSecond, later.p99Us, RATE);
+            report.line("steady state: %.0f commands/s; p99 %.0f µs at %d/s", later.perSecond, later.p99Us, RATE);
             trial.tell("cold", trial.first(0), later);
             trial.tell("warmedUp", trial.first(warmUpMs), later);
         }

@@ -11,9 +11,8 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
 /**
- * Touches free memory before anything is measured. Many a virtual machine gets each page from its host when it is first
- * used, which takes longer than most of what is measured here (0.4 GB/s the first time on one, 5 GB/s the second), so
- * that whatever runs first would look slow.
+ * Touches free memory before a benchmark. Many virtual machines obtain each page from their host on first use, which
+ * would penalise whichever measurement runs first.
  */
 final class FreshMemory {
     private static final Path SHARED_MEMORY = Path.of("/dev/shm");

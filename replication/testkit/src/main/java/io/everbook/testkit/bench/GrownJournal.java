@@ -12,7 +12,8 @@ import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Records without an engine, as long as those of an order and its acceptance, and spread over files of an hour each.
+ * Writes synthetic journal records without an engine. Each has the size of an order and its acceptance, and the records
+ * are spread over hourly files.
  */
 final class GrownJournal {
     private static final long START_NS = 1_772_357_400_000_000_000L;
@@ -41,7 +42,7 @@ final class GrownJournal {
         header.wrap(record, 0).epoch(1).commandLength(COMMAND_LENGTH).eventsLength(EVENTS_LENGTH).eventCount(1);
     }
 
-    /** Goes on behind a number of records, and fills no further file. */
+    /** Continues after the given number of records, without starting another file. */
     static GrownJournal behind(final long records, final long recordsAFile) {
         return new GrownJournal(START_NS + records * (TimeUnit.HOURS.toNanos(1) / recordsAFile), 1);
     }

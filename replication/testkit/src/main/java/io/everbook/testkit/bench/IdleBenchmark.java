@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Three sites that have nothing to do for a while: what they cost, and how soon the first command after is answered.
+ * Measures the CPU usage of three idle sites, and the latency of the first command after the idle period.
  */
 final class IdleBenchmark {
     private static final double WARM_UP_SECONDS = 10;
@@ -43,7 +43,7 @@ final class IdleBenchmark {
         final double firstMs =
             Math.round(client.paced(1, 1).getMaxValue() * HUNDREDTHS / TimeUnit.MILLISECONDS.toNanos(1)) / HUNDREDTHS;
         report.field("quiet", Map.of("seconds", seconds, "cpuPercent", used, "firstAnswerMs", firstMs));
-        report.line("%.0f s without a command: %% of a core taken %s; the first after was answered in %.2f ms",
+        report.line("idle for %.0f s: CPU usage in %% of a core %s; the next command took %.2f ms",
             seconds, used, firstMs);
         return firstMs;
     }

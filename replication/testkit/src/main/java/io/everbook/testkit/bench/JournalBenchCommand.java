@@ -24,15 +24,14 @@ import java.util.concurrent.Callable;
 import java.util.function.DoubleSupplier;
 
 /**
- * {@code everbook bench journal}: the exchange with its journal, on one thread, beside a bare Chronicle Queue that
- * takes messages of the same lengths, and beside itself with a reader that stands still, in alternating rounds; then
- * seeks by sequence, and how long the disk takes; how fast an outcome store takes a journal and answers queries, and
- * how far it is behind an exchange at work; and how long matching pauses for a snapshot.
+ * Implements {@code everbook bench journal}. In alternating rounds, it compares the single-threaded journaled exchange
+ * with a bare Chronicle Queue that stores messages of the same sizes, and measures the effect of a paused reader. It
+ * then measures seeks, fsync, the outcome store and the pause for a snapshot.
  */
 @Command(
     name = "journal",
-    description = "Compares the journaled exchange with a bare Chronicle Queue, and itself beside a paused reader; "
-        + "times seeks, syncs, the outcome store and the pause for a snapshot.")
+    description = "Compare the journaled exchange with a bare Chronicle Queue. Also measure the effect of a paused"
+        + " reader, seeks, fsync, the outcome store and the pause for a snapshot.")
 public final class JournalBenchCommand implements Callable<Integer> {
     private static final List<String> SIDES = List.of("bareQueue", "exchange", "engine", "checksum");
 
@@ -43,18 +42,19 @@ public final class JournalBenchCommand implements Callable<Integer> {
     private Report report;
 
     @Option(names = "--rounds", defaultValue = "5",
-        description = "Rounds of all sides, after one that is not counted (${DEFAULT-VALUE}).")
+        description = "Measured rounds, after one warm-up round (default: ${DEFAULT-VALUE}).")
     private int rounds;
 
     @Option(names = "--records", defaultValue = "2000000",
-        description = "Records of each measurement (${DEFAULT-VALUE}).")
+        description = "Records per measurement (default: ${DEFAULT-VALUE}).")
     private long records;
 
-    @Option(names = "--seeks", defaultValue = "200000", description = "Seeks to time (${DEFAULT-VALUE}).")
+    @Option(names = "--seeks", defaultValue = "200000",
+        description = "Number of seeks to measure (default: ${DEFAULT-VALUE}).")
     private int seeks;
 
     @Option(names = "--syncs", defaultValue = "300",
-        description = "Syncs to time of each amount of records (${DEFAULT-VALUE}).")
+        description = "Number of syncs to measure for each batch size (default: ${DEFAULT-VALUE}).")
     private int syncs;
 
     @Mixin
@@ -63,7 +63,8 @@ public final class JournalBenchCommand implements Callable<Integer> {
     @Mixin
     private SnapshotOptions snapshot;
 
-    @Option(names = "--dir", paramLabel = "DIR", description = "On the disk to measure; a temporary one if not given.")
+    @Option(names = "--dir", paramLabel = "DIR",
+        description = "Directory on the disk to measure (default: a temporary directory).")
     private Path directory;
 
     private final Map<String, List<Double>> rates = new LinkedHashMap<>();
@@ -109,7 +110,7 @@ public final class JournalBenchCommand implements Callable<Integer> {
         conclude("ratio", "exchange", "bareQueue");
         tell("stagesNs", stages());
         sides.besidePausedReader(rounds, (beside, after) -> {
-            report.line("beside a paused reader %.0f/s, after one %.0f/s", beside, after);
+            report.line("with a paused reader %.0f/s, after the reader has exited %.0f/s", beside, after);
             note("exchangeBesidePausedReader", beside);
             note("exchangeAfterReader", after);
         });

@@ -23,7 +23,7 @@ import java.util.SplittableRandom;
 import java.util.function.BiConsumer;
 
 /**
- * What is measured of a journal, each in a directory of its own that is removed behind it.
+ * The individual journal measurements. Each uses its own directory and deletes it afterwards.
  */
 final class JournalBenchmarks {
     private static final int PRECISION = 3;
@@ -119,12 +119,11 @@ final class JournalBenchmarks {
     }
 
     /**
-     * Commands a second of the exchange beside a reader in another process that stands still, and after one that has
-     * ended, by turns and in one journal: a process that starts, and files that are deleted, change a machine's speed
-     * for a while, by more than any reader does.
+     * Measures commands per second alternately with a paused reader process and after that process has exited. Both use
+     * the same journal, because starting processes and deleting files affect the machine more than a reader does.
      *
-     * @param rounds of both.
-     * @param rates  is given each round's two, the one beside the reader first.
+     * @param rounds the number of rounds.
+     * @param rates receives the two rates of each round, the one with the reader first.
      */
     void besidePausedReader(final int rounds, final BiConsumer<Double, Double> rates) {
         final Path directory = make("read");
@@ -186,7 +185,7 @@ final class JournalBenchmarks {
             final boolean found = reader.next(record);
             histogram.recordValue(System.nanoTime() - startNs);
             if (!found || record.sequence() != sequence) {
-                throw new EverbookException("sought sequence " + sequence + ", found " + record.sequence());
+                throw new EverbookException("a seek to sequence " + sequence + " returned " + record.sequence());
             }
         }
         return histogram;
@@ -214,7 +213,7 @@ final class JournalBenchmarks {
         try {
             return Files.createDirectories(root.resolve(name));
         } catch (final IOException e) {
-            throw new EverbookException("cannot make " + root.resolve(name) + ": " + e, e);
+            throw new EverbookException("cannot create " + root.resolve(name) + ": " + e, e);
         }
     }
 

@@ -9,16 +9,15 @@ import java.io.IOException;
 import java.nio.file.Path;
 
 /**
- * A process that reads a site's journal as it grows, and verifies every record: the least that any reader beside a site
- * does. Ends when its standard input does.
- *
+ * A process that tails a journal and verifies every record, which is the minimum work of any reader. It exits when its
+ * standard input closes.
  * <pre>
  * READING sequence=n      printed once it has reached the end of what was there
  * READ sequence=n         printed for every line on its standard input: how far it has come
  * </pre>
  */
 public final class JournalFollower {
-    /** Long enough to find many records at once: who wakes for each one takes the processor from the sites. */
+    /** The pause lets records accumulate, because waking for each record would take CPU time from the sites. */
     private static final int IDLE_NS = 500_000;
     private static volatile long read;
 

@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * A process beside each site that follows its journal.
+ * Runs one journal reader process for each site.
  */
 final class JournalFollowers implements AutoCloseable {
     private static final long START_MS = 30_000;
@@ -23,10 +23,10 @@ final class JournalFollowers implements AutoCloseable {
     private final List<SiteProcess> sites;
 
     /**
-     * Starts them, and waits until they have come to the end of what the journals hold.
+     * Starts the readers and waits until they have reached the ends of the journals.
      *
-     * @param sites     to stand beside.
-     * @param workspace of the sites.
+     * @param sites the sites whose journals to read.
+     * @param workspace the directories of the sites.
      */
     JournalFollowers(final List<SiteProcess> sites, final Workspace workspace) {
         this.sites = sites;
@@ -55,7 +55,7 @@ final class JournalFollowers implements AutoCloseable {
             sites.forEach(SiteProcess::askState);
             processes.forEach(process -> process.say(""));
             return sites.stream().allMatch(site -> read.get(site.name()) >= site.state().sequence());
-        }, CATCH_UP_MS, () -> "the readers to come to the end of the journals: " + read);
+        }, CATCH_UP_MS, () -> "the readers to reach the ends of the journals: " + read);
     }
 
     @Override

@@ -9,11 +9,10 @@ import io.everbook.protocol.OrderAcceptedDecoder;
 import java.nio.file.Path;
 
 /**
- * The orders that a journal tells of: how many were accepted, and by which ids the newest of them are known. Not thread
- * safe.
+ * Counts the accepted orders in a journal and keeps the ids of the newest ones. Not thread-safe.
  */
 final class JournalOrders {
-    /** So many orders, fewer than an outcome store keeps past their end unless told otherwise. */
+    /** This is fewer than the number of closed orders that an outcome store retains by default. */
     private static final int KEPT = 1 << 17;
 
     private final long[] ids = new long[KEPT];

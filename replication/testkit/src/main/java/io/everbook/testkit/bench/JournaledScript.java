@@ -12,8 +12,8 @@ import org.agrona.concurrent.UnsafeBuffer;
 import java.nio.file.Path;
 
 /**
- * The script played through an engine into a journal, on one thread: the exchange without anything that carries
- * commands to it and events from it.
+ * Runs the benchmark script through an engine into a journal on one thread, without any transport for commands or
+ * events.
  */
 final class JournaledScript implements AutoCloseable {
     private static final long START_NS = 1_772_357_400_000_000_000L;
@@ -33,10 +33,10 @@ final class JournaledScript implements AutoCloseable {
     }
 
     /**
-     * Begins a journal, and takes the exchange to where the block can begin.
+     * Creates a journal and applies the commands that precede the repeated block.
      *
-     * @param directory  of the journal.
-     * @param stopPoints told before and after each append.
+     * @param directory the directory of the journal.
+     * @param stopPoints called before and after each append.
      */
     JournaledScript(final Path directory, final StopPoints stopPoints) {
         journal = JournalWriter.open(config(directory));

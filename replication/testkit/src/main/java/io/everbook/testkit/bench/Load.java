@@ -7,7 +7,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 import java.util.List;
 
 /**
- * The block of messages that one side is loaded with, repeated without end.
+ * The endlessly repeated block of messages that is sent to the exchange or to the echo baseline.
  */
 final class Load {
     private final UnsafeBuffer buffer;

@@ -19,10 +19,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * A bare connection to a cluster that sends a load and times its answers; the same for both sides. It keeps to one
- * leader and repairs nothing: what is dropped, and a change of leader, end the measurement with an exception.
+ * A raw cluster connection that sends a load and times the responses, for both the exchange and the echo baseline. It
+ * performs no recovery: a dropped message or a leader change ends the measurement with an exception.
  *
- * <p>It sends one message a command, unless {@link #together(boolean)} says otherwise. One thread.
+ *
+ * <p>It sends one message per command unless {@link #together(boolean)} enables batching. Not thread-safe.
  */
 final class LoadClient implements EgressListener, AutoCloseable {
     private static final long STALL_NS = TimeUnit.SECONDS.toNanos(10);
@@ -265,9 +266,9 @@ final class LoadClient implements EgressListener, AutoCloseable {
         } else if (idleSinceNs == 0) {
             idleSinceNs = System.nanoTime();
         } else if (cluster.isClosed()) {
-            throw new ElectionException("nobody led in time, and the connection is closed");
+            throw new ElectionException("no leader was elected in time, and the connection is closed");
         } else if (System.nanoTime() - idleSinceNs > STALL_NS) {
-            throw new EverbookException("no answer for 10 s, " + (sent - answered) + " are missing");
+            throw new EverbookException("no response for 10 s; " + (sent - answered) + " responses are missing");
         }
         idle.idle(work);
     }

@@ -10,7 +10,7 @@ import org.agrona.CloseHelper;
 import org.agrona.concurrent.BackoffIdleStrategy;
 
 /**
- * The media driver of the load, in this process, with the settings of a site's.
+ * The load generator's embedded media driver, which has the same settings as a site's driver.
  */
 final class LoadDriver implements AutoCloseable {
     private static final int TERM_LENGTH = 1 << 20;

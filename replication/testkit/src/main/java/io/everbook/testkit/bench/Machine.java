@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * What stands beside every figure: the machine, the JDK and the commit it was measured with.
+ * Describes the machine, the JDK and the commit, which every benchmark report includes.
  */
 final class Machine {
     private static final Path CPU_INFO = Path.of("/proc/cpuinfo");

@@ -19,7 +19,8 @@ import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 
 /**
- * One side of the comparison, started anew for each round: three processes, and the load on them.
+ * A cluster of three processes under load, running either the exchange or the echo baseline. Each round starts a new
+ * cluster.
  */
 abstract class MeasuredCluster {
     private static final String SECRET = "bench";
@@ -74,10 +75,10 @@ abstract class MeasuredCluster {
     }
 
     /**
-     * Starts it, measures, and ends it.
+     * Starts the cluster, measures it and stops it.
      *
-     * @return the figures.
-     * @throws ElectionException if the leader changed meanwhile.
+     * @return the results.
+     * @throws ElectionException if the leader changed during the measurement.
      */
     final RoundResult measure() {
         return started(this::measure);
@@ -150,7 +151,7 @@ abstract class MeasuredCluster {
         try {
             return new LoadClient(aeron, endpoints(sites.members()), participant, SECRET, answers());
         } catch (final TimeoutException ex) {
-            throw new ElectionException("no leader took a logon, " + ex.getMessage());
+            throw new ElectionException("no leader accepted the logon: " + ex.getMessage());
         }
     }
 

@@ -8,12 +8,11 @@ import java.nio.file.Path;
 import java.util.function.Consumer;
 
 /**
- * An outcome store with the settings that one has unless told otherwise, which must stay open for as long as it is
- * measured. Used by one thread.
+ * An outcome store with default settings, which must stay open throughout a measurement. Not thread-safe.
  */
 final class MeasuredStore implements AutoCloseable {
     private final OutcomeStore store;
-    private String said = "it has said nothing";
+    private String said = "no error was reported";
 
     /**
      * Creates it; it opens in its first turn.

@@ -30,15 +30,15 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * {@code everbook bench opening}: how three sites take their {@link FirstOrders}; and how long a journal takes to be
- * mended after a power cut, to be opened, and to tell its last sequence beside a writer at full speed, as it grows
- * tenfold and again, and with a thousand files.
+ * Implements {@code everbook bench opening}. It measures the {@link FirstOrders} on three sites. It also measures how
+ * long a journal takes to recover from a power cut, to open, and to return its last sequence during writes, at three
+ * sizes and with 1,000 files.
  */
 @Command(
     name = "opening",
-    description = "Times the first orders of three sites, with their warm-up and without. Then a journal's mending "
-        + "after a power cut, its opening, and the question for its last sequence, at a hundredth, a tenth and all of "
-        + "its records, and with a thousand files.")
+    description = "Measure the first orders on three sites, with and without warm-up. Then measure how long a journal"
+        + " takes to recover from a power cut, to open, and to return its last sequence: with a hundredth, a tenth and"
+        + " all of --records, and with 1,000 files.")
 public final class OpeningBenchCommand implements Callable<Integer> {
     private static final int[] PARTS = {100, 10, 1};
     private static final int FILES = 8;
@@ -57,21 +57,24 @@ public final class OpeningBenchCommand implements Callable<Integer> {
     @Mixin
     private Report report;
 
-    @Option(names = "--records", defaultValue = "50000000", description = "Records at last (${DEFAULT-VALUE}).")
+    @Option(names = "--records", defaultValue = "50000000",
+        description = "Records in the largest journal (default: ${DEFAULT-VALUE}).")
     private long records;
 
     @Option(names = "--torn", defaultValue = "300000",
-        description = "Records that were not forced when the power went (${DEFAULT-VALUE}).")
+        description = "Records that are not yet synced at the power cut (default: ${DEFAULT-VALUE}).")
     private long torn;
 
-    @Option(names = "--only", paramLabel = "PART", description = "${COMPLETION-CANDIDATES}; both if not given.")
+    @Option(names = "--only", paramLabel = "PART",
+        description = "Run only one part: ${COMPLETION-CANDIDATES} (default: both).")
     private Part only;
 
     @Option(names = "--warm-up", defaultValue = "3000",
-        description = "Milliseconds of the sites' site.warmUp (${DEFAULT-VALUE}).")
+        description = "Value of site.warmUp in milliseconds (default: ${DEFAULT-VALUE}).")
     private int warmUpMs;
 
-    @Option(names = "--dir", paramLabel = "DIR", description = "On the disk to measure; a temporary one if not given.")
+    @Option(names = "--dir", paramLabel = "DIR",
+        description = "Directory on the disk to measure (default: a temporary directory).")
     private Path directory;
 
     /**
@@ -122,7 +125,7 @@ public final class OpeningBenchCommand implements Callable<Integer> {
         try (ChildProcess writer = BusyWriter.start(journal, count, recordsAFile, workspace.logs())) {
             ask(journal, opened, asked, running);
             if (!writer.isAlive()) {
-                throw new EverbookException("the writer has ended beside which readers were to open");
+                throw new EverbookException("the writer exited while the readers were being measured");
             }
         }
         figures.put("openReader", Timed.described(opened));
@@ -130,7 +133,7 @@ public final class OpeningBenchCommand implements Callable<Integer> {
         figures.put("lastSequenceRunning", Timed.described(running));
         IoUtil.delete(journal.toFile(), false);
         report.field(name, figures);
-        report.line("%,11d records on %,d files: %s", count, files, figures);
+        report.line("%,11d records in %,d files: %s", count, files, figures);
     }
 
     private void write(final Path journal, final long count, final long recordsAFile) {
@@ -140,7 +143,7 @@ public final class OpeningBenchCommand implements Callable<Integer> {
             .toArray(String[]::new));
     }
 
-    /** On another run of the machine than the writer's. Tells how long it takes, and all that it allocates. */
+    /** Opens the journal under a new boot id, and records the time taken and the memory allocated. */
     private static void open(
         final String name, final Map<String, Object> figures, final Path journal, final long count) {
         final long allocated = THREADS.getCurrentThreadAllocatedBytes();
@@ -150,7 +153,7 @@ public final class OpeningBenchCommand implements Callable<Integer> {
                 Timed.rounded((System.nanoTime() - startNs) / (double) TimeUnit.MILLISECONDS.toNanos(1)));
             figures.put(name + "AllocatedKb", (THREADS.getCurrentThreadAllocatedBytes() - allocated) >> KB_SHIFT);
             if (writer.lastSequence() != count) {
-                throw new EverbookException("of " + count + " records " + writer.lastSequence() + " are there");
+                throw new EverbookException("of " + count + " records, the journal contains " + writer.lastSequence());
             }
         }
     }

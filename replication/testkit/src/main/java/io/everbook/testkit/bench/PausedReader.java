@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * A process that reads a journal as it grows, stopped by the operating system in the middle of it.
+ * A journal reader process that is suspended while it tails the journal.
  */
 final class PausedReader implements AutoCloseable {
     private static final long START_MS = 30_000;
@@ -38,7 +38,7 @@ final class PausedReader implements AutoCloseable {
     /** Makes sure that it has not ended meanwhile. */
     void requireThere() {
         if (!process.isAlive()) {
-            throw new EverbookException("the paused reader has ended");
+            throw new EverbookException("the paused reader has exited");
         }
     }
 

@@ -12,7 +12,7 @@ import java.nio.ByteOrder;
 import java.util.Arrays;
 
 /**
- * The script's block without end. Every repetition gives its orders client order ids of their own.
+ * Repeats the script's command block endlessly, with new client order ids in each repetition.
  */
 final class RepeatedBlock {
     private final UnsafeBuffer[] block = Script.block().stream().map(RepeatedBlock::offHeap)

@@ -15,25 +15,26 @@ import java.util.Map;
 import java.util.concurrent.Callable;
 
 /**
- * {@code everbook bench replication}: three sites with matching and journal beside a bare Aeron Cluster echo with the
- * same settings and as many payload bytes both ways, in alternating rounds.
+ * Implements {@code everbook bench replication}. In alternating rounds, it compares three sites with a bare Aeron
+ * Cluster echo service that has the same settings and payload sizes.
  *
- * <p>The load is the same on both sides: one bare connection of Aeron's cluster client, which sends what was encoded
- * beforehand. Throughput is counted with a fixed number of commands in flight, round trips are timed at a steady rate
- * from the instant each command was due to its last event.
  *
- * <p>One thing differs, since it is the exchange's own: commands that may be sent at the same instant share a message,
- * as those of its client do with {@link io.everbook.client.ClientConfig#batching(boolean)}, and the events of several
- * commands do on the way back. The echo has one message a command both ways, as a user of Aeron Cluster has who builds
- * nothing of the kind. {@code throughputRatioOneByOne} is the ratio with one message a command to the exchange too.
+ * <p>Both receive pre-encoded messages over one raw cluster connection. Throughput is measured with a fixed number of
+ * commands in flight. Round trips are measured at a fixed rate, from the intended send time to the last event.
  *
- * <p>The readers of the last figure are a process beside each site that reads and verifies its journal as it grows.
- * Then the sites rest, which shows what they cost for nothing, and how soon the first command after is answered. At
- * last the leader is killed again and again, as {@code bench failover} does.
+ *
+ * <p>The exchange batches commands that are due together, as with
+ * {@link io.everbook.client.ClientConfig#batching(boolean)}, and batches their events. The echo never batches.
+ * {@code throughputRatioOneByOne} is the ratio when the exchange also receives one message per command.
+ *
+ *
+ * <p>Further measurements cover the throughput with a reader process on each journal, the cost and wake-up latency of
+ * idle sites, and the failover time as in {@code bench failover}.
  */
 @Command(
     name = "replication",
-    description = "Compares three sites with a bare Aeron Cluster echo of the same settings and payload.")
+    description = "Compare three sites with a bare Aeron Cluster echo service that has the same settings and payload"
+        + " sizes.")
 public final class ReplicationCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec;
@@ -41,38 +42,40 @@ public final class ReplicationCommand implements Callable<Integer> {
     @Mixin
     private Report report;
 
-    @Option(names = "--rounds", defaultValue = "5", description = "Rounds of both sides (${DEFAULT-VALUE}).")
+    @Option(names = "--rounds", defaultValue = "5",
+        description = "Number of rounds; each measures the exchange and the echo (default: ${DEFAULT-VALUE}).")
     private int rounds;
 
     @Option(names = "--warm-up", defaultValue = "30",
-        description = "Seconds of load before a measurement (${DEFAULT-VALUE}).")
+        description = "Seconds of warm-up load before a measurement (default: ${DEFAULT-VALUE}).")
     private double warmUpSeconds;
 
     @Option(names = "--seconds", defaultValue = "6",
-        description = "Seconds of each measurement, four times as many for round trips (${DEFAULT-VALUE}).")
+        description = "Seconds per throughput measurement; round trips are measured for four times as long (default:"
+            + " ${DEFAULT-VALUE}).")
     private double seconds;
 
     @Option(names = "--window", defaultValue = "256",
-        description = "Commands in flight, for the throughput (${DEFAULT-VALUE}).")
+        description = "Commands in flight while throughput is measured (default: ${DEFAULT-VALUE}).")
     private int window;
 
     @Option(names = "--rate", defaultValue = "1000",
-        description = "Commands a second, for the round trips (${DEFAULT-VALUE}).")
+        description = "Commands per second while round trips are measured (default: ${DEFAULT-VALUE}).")
     private int rate;
 
     @Option(names = "--quiet", defaultValue = "60",
-        description = "Seconds without a command, to see what sites at rest cost (${DEFAULT-VALUE}).")
+        description = "Seconds for which to measure the CPU usage of idle sites (default: ${DEFAULT-VALUE}).")
     private double quietSeconds;
 
     @Option(names = "--kills", defaultValue = "50",
-        description = "Kills of the leader, for the failover table (${DEFAULT-VALUE}).")
+        description = "Number of leader kills for the failover measurement (default: ${DEFAULT-VALUE}).")
     private int kills;
 
     @Option(names = "--default-kills", defaultValue = "1",
-        description = "The same with Aeron's default timers (${DEFAULT-VALUE}).")
+        description = "Number of leader kills with Aeron's default timers (default: ${DEFAULT-VALUE}).")
     private int defaultKills;
 
-    @Option(names = "--console", description = "In place of all that: the throughput with a console beside without.")
+    @Option(names = "--console", description = "Only compare the throughput with and without a console.")
     private boolean console;
 
     /**

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.function.ToDoubleBiFunction;
 
 /**
- * The rounds of a comparison: in each the exchange and the echo, the one that went first going second in the next.
+ * Runs and reports the rounds of the replication benchmark. The exchange and the echo take turns to go first.
  */
 final class ReplicationRounds {
     private static final double THOUSANDTHS = 1_000;
@@ -58,7 +58,7 @@ final class ReplicationRounds {
         }
     }
 
-    /** Measures anew where an election came between. */
+    /** Repeats a measurement that an election has interrupted. */
     private RoundResult measure(final MeasuredCluster side) {
         while (true) {
             try {
@@ -80,12 +80,12 @@ final class ReplicationRounds {
         flow.put("window", settings.window());
         flow.put("rate", settings.rate());
         report.field("flow", flow);
-        report.line("On both sides %s bytes a command and %s bytes of answer (%s events), on average",
+        report.line("Both sides average %s bytes per command and %s bytes per response (%s events)",
             flow.get("commandBytes"), flow.get("answerBytes"), flow.get("eventsPerCommand"));
-        report.line("The exchange gets what may be sent at the same instant in as few messages as hold it, as with");
-        report.line("ClientConfig.batching, and one message a command where it says one by one; the echo always does.");
+        report.line("The exchange receives commands that are due together in batches, as with ClientConfig.batching,");
+        report.line("except in the column 'unbatched'. The echo always receives one message per command.");
         report.line("%5s %23s %24s %17s %17s", "", "commands/s, " + settings.window() + " in flight",
-            "p50 at " + settings.rate() + "/s, µs", "one by one", "with readers");
+            "p50 at " + settings.rate() + "/s, µs", "unbatched", "with readers");
         report.line("%5s %8s %8s %6s %9s %8s %6s %10s %6s %10s %6s", "round", "echo", "exchange", "ratio", "echo",
             "exchange", "ratio", "exchange", "ratio", "exchange", "ratio");
     }
@@ -109,7 +109,7 @@ final class ReplicationRounds {
         report.line("%-28s %s", "leader, µs a command", exchanges.get(exchanges.size() - 1).stages());
         report.line("%-28s %s", "the echo's leader", echoes.get(echoes.size() - 1).stages());
         report.field("elections", elections);
-        report.line("%-28s %d (measured anew)", "elections without a fault", elections);
+        report.line("%-28s %d (measurements repeated)", "elections without a fault", elections);
         final List<Object> rounds = new ArrayList<>();
         for (int i = 0; i < echoes.size(); i++) {
             rounds.add(Map.of("echo", echoes.get(i).described(), "exchange", exchanges.get(i).described()));

@@ -3,14 +3,14 @@ package io.everbook.testkit.bench;
 import java.util.Map;
 
 /**
- * How a comparison of the exchange with the echo is made.
+ * The settings of a comparison between the exchange and the echo baseline.
  *
- * @param rounds         alternating, of both sides.
- * @param warmUpSeconds  of load before anything is measured, on each side of each round.
- * @param seconds        of each measurement.
- * @param window         unanswered commands of the throughput's load.
- * @param rate           commands a second of the latency's load.
- * @param sites          settings of every site, as in its properties file.
+ * @param rounds the number of rounds.
+ * @param warmUpSeconds the warm-up time of each side in each round.
+ * @param seconds the duration of each measurement.
+ * @param window the commands in flight while throughput is measured.
+ * @param rate commands per second while latency is measured.
+ * @param sites additional configuration properties for every site.
  */
 record ReplicationSettings(
     int rounds, double warmUpSeconds, double seconds, int window, int rate, Map<String, String> sites) {

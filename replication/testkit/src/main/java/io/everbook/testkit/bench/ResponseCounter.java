@@ -3,7 +3,7 @@ package io.everbook.testkit.bench;
 import org.agrona.DirectBuffer;
 
 /**
- * Counts the messages of a load that are answered in full.
+ * Counts the commands of a load whose responses have arrived completely.
  */
 interface ResponseCounter {
     /**

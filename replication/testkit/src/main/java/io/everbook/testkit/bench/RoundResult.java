@@ -7,14 +7,14 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
- * What was measured of one side in one round.
+ * The results of the exchange or the echo in one round.
  *
- * @param throughput  commands answered a second, with nothing beside the sites.
- * @param oneByOne    the same with one message a command where the first is measured with several; 0 of the echo.
- * @param withReaders the first with a reader of each journal; 0 of the echo.
- * @param latency     round trips at the steady rate, nanoseconds.
- * @param cpu         microseconds of processor time a command, by process.
- * @param stages      the leader's share of that, by thread.
+ * @param throughput commands per second, without journal readers.
+ * @param oneByOne the throughput without batching, or 0 for the echo.
+ * @param withReaders the throughput with a reader on each journal, or 0 for the echo.
+ * @param latency round-trip times at the fixed rate, in nanoseconds.
+ * @param cpu CPU microseconds per command, by process.
+ * @param stages the leader's CPU microseconds per command, by thread.
  */
 record RoundResult(
     double throughput,
@@ -35,11 +35,7 @@ record RoundResult(
         return us(99.9);
     }
 
-    /**
-     * The figures by name.
-     *
-     * @return commands a second, and microseconds.
-     */
+    /** {@return the results by name, in commands per second and microseconds} */
     Map<String, Object> described() {
         final Map<String, Object> figures = new LinkedHashMap<>();
         figures.put("throughput", Math.round(throughput));

@@ -30,9 +30,9 @@ import java.util.stream.Stream;
  */
 @Command(
     name = "scale",
-    description = "Runs large sweeps, auctions and tables at one size and at ten times that size, then measures the "
-        + "memory and the restart of a large venue. Exits with 1 if CPU time per unit of work rises more than 1.5 "
-        + "times, or a record takes more than 50 ms of CPU or 4 MiB.")
+    description = "Run large sweeps, auctions and tables at one size and at ten times that size, then measure the"
+        + " memory and the restart time of a large venue. Exits with 1 if CPU time per unit of work rises more than"
+        + " 1.5 times, or a record takes more than 50 ms of CPU or 4 MiB.")
 public final class ScaleCommand implements Callable<Integer> {
     private static final int FACTOR = 10;
     private static final long WARM_UP_CPU_NS = TimeUnit.SECONDS.toNanos(1);
@@ -45,16 +45,19 @@ public final class ScaleCommand implements Callable<Integer> {
     private Report report;
 
     @Option(names = "--only", split = ",", paramLabel = "CASE", completionCandidates = Names.class,
-        description = "The cases to run; all if not given: ${COMPLETION-CANDIDATES}.")
+        description = "Run only these cases: ${COMPLETION-CANDIDATES} (default: all).")
     private List<String> only;
 
-    @Option(names = "--rounds", defaultValue = "3", description = "Measured runs at each size (${DEFAULT-VALUE}).")
+    @Option(names = "--rounds", defaultValue = "3",
+        description = "Measured runs at each size (default: ${DEFAULT-VALUE}).")
     private int rounds;
 
-    @Option(names = "--scale", defaultValue = "1", description = "Multiplies every size (${DEFAULT-VALUE}).")
+    @Option(names = "--scale", defaultValue = "1",
+        description = "Factor by which to multiply every size (default: ${DEFAULT-VALUE}).")
     private double scale;
 
-    @Option(names = "--dir", paramLabel = "DIR", description = "For the journals; a temporary one if not given.")
+    @Option(names = "--dir", paramLabel = "DIR",
+        description = "Directory for the journals (default: a temporary directory).")
     private Path directory;
 
     private boolean passed = true;

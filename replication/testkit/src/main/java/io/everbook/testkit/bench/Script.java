@@ -17,9 +17,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What a load sends, encoded beforehand: the operator's definitions, the traders' logons, and a block of commands of
- * the generated flow, in turn from each session, that can be repeated without end, since it leaves every book empty as
- * it found it. Only the command numbers change from one repetition to the next.
+ * The pre-encoded commands of a benchmark: the operator's definitions, the traders' logons, and a block of generated
+ * commands from each session in turn. The block leaves every book empty, so it can be repeated endlessly with new
+ * command numbers.
  */
 final class Script {
     static final int PARTITION = 1;

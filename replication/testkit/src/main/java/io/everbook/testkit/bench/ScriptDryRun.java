@@ -11,8 +11,8 @@ import java.util.HexFormat;
 import java.util.List;
 
 /**
- * Plays the script through an engine of its own, to learn how many bytes of events each command of the block causes:
- * as many as the echo is to answer.
+ * Runs the script through a private engine to find the size of each command's events. The echo baseline responds with
+ * the same sizes.
  */
 final class ScriptDryRun {
     private static final int REPETITIONS = 2;
@@ -33,7 +33,7 @@ final class ScriptDryRun {
         final int[] first = play(block, 0);
         for (int i = 1; i < REPETITIONS; i++) {
             if (!Arrays.equals(first, play(block, i))) {
-                throw new EverbookException("the block's answers change from one repetition to the next");
+                throw new EverbookException("the responses to the block differ between repetitions");
             }
         }
         return first;
@@ -65,7 +65,7 @@ final class ScriptDryRun {
     private void requireOneAnswer(final byte... bytes) {
         final int count = answers.completed(events.buffer(), events.eventsOffset(), events.eventsLength());
         if (count != 1) {
-            throw new EverbookException("a command has " + count + " answers: "
+            throw new EverbookException("a command has " + count + " responses instead of one: "
                 + HexFormat.of().formatHex(bytes));
         }
     }

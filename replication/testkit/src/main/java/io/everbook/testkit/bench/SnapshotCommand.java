@@ -11,13 +11,13 @@ import java.nio.file.Path;
 import java.util.concurrent.Callable;
 
 /**
- * {@code everbook bench snapshot}: how long matching pauses for a snapshot of so many resting orders, and how
- * long clients of three sites wait for one.
+ * Implements {@code everbook bench snapshot}, which measures how long a snapshot pauses matching and how it affects the
+ * response times of three sites.
  */
 @Command(
     name = "snapshot",
-    description = "Tells how long matching pauses for a snapshot, beside one that the matching thread writes itself; "
-        + "and how long clients of three sites wait for one, beside one of Aeron Cluster's own.")
+    description = "Measure how long a snapshot pauses matching, compared with writing it on the matching thread. Then"
+        + " measure its effect on the response times of three sites, compared with a standard Aeron Cluster snapshot.")
 public final class SnapshotCommand implements Callable<Integer> {
     @Mixin
     private Report report;
@@ -26,7 +26,7 @@ public final class SnapshotCommand implements Callable<Integer> {
     private SnapshotOptions options;
 
     @Option(names = "--dir", paramLabel = "DIR",
-        description = "On the disk to be measured; a temporary one if not given.")
+        description = "Directory on the disk to measure (default: a temporary directory).")
     private Path parent;
 
     /**

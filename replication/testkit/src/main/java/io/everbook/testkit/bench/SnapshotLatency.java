@@ -12,9 +12,8 @@ import java.util.concurrent.locks.LockSupport;
 import static io.everbook.testkit.demo.FailoverRun.median;
 
 /**
- * How long clients of three sites wait for a snapshot: the slowest answer in the second in which the sites take one,
- * beside the slowest in a second without, and in one in which Aeron Cluster takes its own, as an operator's tool has
- * it do.
+ * Measures the slowest response from three sites within one second: with a background snapshot, without a snapshot, and
+ * with a standard Aeron Cluster snapshot.
  */
 final class SnapshotLatency {
     private static final long INTERVAL_MS = 10_000;
@@ -53,11 +52,7 @@ final class SnapshotLatency {
         return answers;
     }
 
-    /**
-     * The figures by name.
-     *
-     * @return medians of the slowest answers, milliseconds.
-     */
+    /** {@return the medians of the slowest responses in milliseconds, by name} */
     Map<String, Object> described() {
         final Map<String, Object> figures = new LinkedHashMap<>();
         figures.put("rate", RATE);
@@ -69,8 +64,8 @@ final class SnapshotLatency {
 
     @Override
     public String toString() {
-        return String.format("three sites at %,d commands/s: the slowest answer in a second with a snapshot takes %.1f"
-            + " ms, in one without %.1f, in one with a snapshot of Aeron's own %.1f (medians of %d)",
+        return String.format("three sites at %,d commands/s, slowest response within a second: %.1f ms with a"
+            + " snapshot, %.1f ms without, %.1f ms with a standard Aeron snapshot (medians of %d)",
             RATE, median(withMs), median(withoutMs), median(stoppedMs), withMs.length);
     }
 

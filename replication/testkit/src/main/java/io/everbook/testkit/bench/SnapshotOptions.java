@@ -16,17 +16,18 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
 /**
- * How many snapshots of how many orders are measured: options of a command.
+ * The command-line options that set the number and the size of the measured snapshots.
  */
 final class SnapshotOptions {
     @Spec(Spec.Target.MIXEE)
     private CommandSpec command;
 
     @Option(names = "--orders", defaultValue = "1000000",
-        description = "That rest while snapshots are taken (${DEFAULT-VALUE}).")
+        description = "Number of resting orders in each snapshot (default: ${DEFAULT-VALUE}).")
     private int orders;
 
-    @Option(names = "--snapshots", defaultValue = "5", description = "Snapshots to time (${DEFAULT-VALUE}).")
+    @Option(names = "--snapshots", defaultValue = "5",
+        description = "Number of snapshots to measure (default: ${DEFAULT-VALUE}).")
     private int snapshots;
 
     /** Refuses what cannot be measured. */

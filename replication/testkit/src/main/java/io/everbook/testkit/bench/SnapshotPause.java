@@ -25,10 +25,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * How long matching pauses for a snapshot: for the question asked of the follower, as a site does it, and for the
- * slowest command while the follower forces the journal and writes; beside the state written by the matching thread
- * itself, as it was done before, and beside the slowest command with no snapshot under way. One thread; restful between
- * commands.
+ * Measures how long a background snapshot pauses matching: the time to request it, and the slowest command while the
+ * journal is synced and the snapshot is written. The baselines are a snapshot written on the matching thread and the
+ * slowest command without a snapshot. It runs on one thread, which pauses between commands.
  */
 final class SnapshotPause implements AutoCloseable {
     /** So many more can rest than do. */

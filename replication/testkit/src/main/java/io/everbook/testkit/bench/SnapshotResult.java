@@ -4,14 +4,14 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * What snapshots cost.
+ * The results of the snapshot pause benchmark.
  *
- * @param orders        that rested.
- * @param snapshots     so many were taken.
- * @param middle        the one with the median of the pauses.
- * @param worst         the one with the longest pause.
- * @param undisturbedNs the slowest command without a snapshot, ns.
- * @param onThreadNs    the median of how long the matching thread writes the same itself, ns.
+ * @param orders the number of resting orders.
+ * @param snapshots the number of snapshots.
+ * @param middle the snapshot with the median pause.
+ * @param worst the snapshot with the longest pause.
+ * @param undisturbedNs the time of the slowest command without a snapshot.
+ * @param onThreadNs the median time to write the snapshot on the matching thread.
  */
 record SnapshotResult(
     int orders,
@@ -22,11 +22,7 @@ record SnapshotResult(
     long onThreadNs) {
     private static final double NS_A_MS = 1e6;
 
-    /**
-     * The figures by name.
-     *
-     * @return milliseconds.
-     */
+    /** {@return the results by name, with times in milliseconds} */
     Map<String, Object> described() {
         final Map<String, Object> figures = new LinkedHashMap<>();
         figures.put("orders", orders);

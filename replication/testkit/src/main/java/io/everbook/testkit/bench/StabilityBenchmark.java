@@ -7,9 +7,8 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Three sites under full load to which nothing is done: every election is one too many, and costs its clients a pause
- * for nothing. After one the sites are started anew for the time that is left; and so they are, with empty disks, after
- * every span, since full load fills 12 GB a minute.
+ * Counts spurious elections on three sites under full load without any fault. The sites are restarted after an
+ * election. They are also restarted periodically with empty disks, because full load fills a disk quickly.
  */
 final class StabilityBenchmark {
     private static final int WINDOW = 256;
@@ -21,10 +20,10 @@ final class StabilityBenchmark {
     private double measuredSeconds;
 
     /**
-     * Prepares the trial.
+     * Prepares the benchmark.
      *
-     * @param report to tell.
-     * @param sites  settings of every site, as in its properties file.
+     * @param report receives the results.
+     * @param sites additional configuration properties for every site.
      */
     StabilityBenchmark(final Report report, final Map<String, String> sites) {
         this.report = report;

@@ -10,8 +10,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
 /**
- * An outcome store made from a journal that is there already, as fast as it can be, on one thread; and the answers that
- * it then has. In a directory of its own that is removed behind it.
+ * Measures how fast one thread builds an outcome store from an existing journal, and then queries that store. It uses
+ * its own directory and deletes it afterwards.
  */
 final class StoreBenchmark implements AutoCloseable {
     private static final int ROUNDS = 3;
@@ -40,10 +40,10 @@ final class StoreBenchmark implements AutoCloseable {
     }
 
     /**
-     * Has stores take the journal, one after the other; the first is not counted.
+     * Builds several stores in turn, the first as a warm-up.
      *
-     * @return how many records and orders the journal holds, the medians of how many of them are taken a second, from
-     *     when the store is open, and how long it stands still to copy itself.
+     * @return the numbers of records and orders, their median rates once the store is open, and the pause while the
+     *     store copies itself.
      */
     Map<String, Object> take() {
         takeOnce();

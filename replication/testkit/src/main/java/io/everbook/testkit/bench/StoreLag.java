@@ -14,10 +14,9 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * How far an outcome store is behind an exchange that takes commands at a steady rate: from just before a record's
- * append until the store has reached its sequence. The exchange is on the caller's thread and rests until the next
- * command is due; the store is on its own and idles as a site's readers do. In a directory of its own that is removed
- * behind it.
+ * Measures the lag of an outcome store at a steady command rate, from just before a record is appended until the store
+ * has applied it. The exchange runs on the calling thread. The store has its own thread, which idles as a site's
+ * readers do. The files are deleted afterwards.
  */
 final class StoreLag implements AutoCloseable {
     private static final long SECOND_NS = TimeUnit.SECONDS.toNanos(1);

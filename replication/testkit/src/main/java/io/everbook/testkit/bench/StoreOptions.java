@@ -10,7 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * What is measured of the outcome store, and how much of it: options of a command.
+ * The command-line options of the outcome store benchmarks.
  */
 final class StoreOptions {
     private static final int MAX_RATE = 1_000_000;
@@ -20,15 +20,15 @@ final class StoreOptions {
     private CommandSpec command;
 
     @Option(names = "--queries", defaultValue = "200000",
-        description = "Queries to time of the outcome store, of each kind (${DEFAULT-VALUE}).")
+        description = "Number of outcome store queries of each kind to measure (default: ${DEFAULT-VALUE}).")
     private int queries;
 
     @Option(names = "--lag-rate", defaultValue = "20000",
-        description = "Commands a second while the outcome store's lag is timed (${DEFAULT-VALUE}).")
+        description = "Commands per second while the outcome store's lag is measured (default: ${DEFAULT-VALUE}).")
     private int lagRate;
 
     @Option(names = "--lag-seconds", defaultValue = "10",
-        description = "Seconds to time the outcome store's lag, after one that is not counted (${DEFAULT-VALUE}).")
+        description = "Seconds for which to measure that lag, after one second of warm-up (default: ${DEFAULT-VALUE}).")
     private int lagSeconds;
 
     /** Refuses what cannot be measured. */
@@ -39,11 +39,11 @@ final class StoreOptions {
     }
 
     /**
-     * Measures it.
+     * Runs the benchmarks.
      *
-     * @param disk    directory, on the disk that is measured.
-     * @param records of the journal that a store is made from.
-     * @return figures by name, each of several.
+     * @param disk a directory on the disk to measure.
+     * @param records the length of the journal from which a store is built.
+     * @return the results of each benchmark, by name.
      */
     Map<String, Map<String, Object>> measure(final Path disk, final long records) {
         final Map<String, Map<String, Object>> figures = new LinkedHashMap<>();

@@ -13,15 +13,15 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
 /**
- * Queries of an outcome store that has the whole journal, as any process of the machine can ask them, one after the
- * other, of random ones among the newest commands and orders. Each kind is asked as often before it counts. An answer
- * that isn't right is thrown. One thread.
+ * Measures sequential queries for random recent commands and orders in a complete outcome store, through the interface
+ * that other processes use. An equal number of warm-up queries comes first. A wrong result causes an exception. Not
+ * thread-safe.
  */
 final class StoreQueries implements AutoCloseable {
     private static final int PRECISION = 3;
     private static final long SEED = 7;
     private static final long OPEN_NS = TimeUnit.SECONDS.toNanos(30);
-    /** As far back as commands are asked of, less than an outcome store keeps of them unless told otherwise. */
+    /** The range of queried commands, which is smaller than an outcome store retains by default. */
     private static final long NEWEST_COMMANDS = 1 << 17;
 
     private final SplittableRandom random = new SplittableRandom(SEED);
@@ -44,7 +44,8 @@ final class StoreQueries implements AutoCloseable {
         reader = OutcomeReader.open(directory);
         if (!reader.await(sequence, OPEN_NS)) {
             reader.close();
-            throw new EverbookException("the outcome store in " + directory + " doesn't answer of " + sequence);
+            throw new EverbookException("the outcome store in " + directory + " cannot be queried at sequence "
+                + sequence);
         }
     }
 
@@ -98,7 +99,7 @@ final class StoreQueries implements AutoCloseable {
             final boolean right = query.getAsBoolean();
             latency.recordValue(System.nanoTime() - startNs);
             if (!right) {
-                throw new EverbookException("the outcome store gave a wrong answer to query " + i);
+                throw new EverbookException("the outcome store returned a wrong result for query " + i);
             }
         }
         return new Timed(latency, System.nanoTime() - firstNs);

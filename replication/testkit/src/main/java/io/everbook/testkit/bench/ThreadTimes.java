@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * The processor time of a site by the stages of a command, each of which is a thread, as Linux counts it.
+ * Reads a site's CPU time per thread from Linux. Each thread corresponds to one stage of a command.
  */
 final class ThreadTimes {
     private static final String OTHERS = "others";

@@ -7,10 +7,10 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Something done again and again.
+ * The timing of a repeated operation.
  *
- * @param latency of each, nanoseconds.
- * @param tookNs  from the first's beginning to the last's end.
+ * @param latency the time of each operation, in nanoseconds.
+ * @param tookNs the time from the start of the first operation to the end of the last.
  */
 record Timed(Histogram latency, long tookNs) {
     private static final double THOUSANDTHS = 1_000;

@@ -6,8 +6,8 @@ import org.agrona.concurrent.Agent;
 import java.util.concurrent.atomic.AtomicLongArray;
 
 /**
- * An outcome store at work, and how old each record was at the end of the turn that applied it: queries can require the
- * record then at the latest. On one thread; what it has reached, any may ask.
+ * Runs an outcome store and records the age of each record at the end of the duty cycle that applied it, by which time
+ * queries can see it. One thread runs the store, and any thread may read its position.
  */
 final class TimedStore implements Agent {
     private static final int PRECISION = 3;

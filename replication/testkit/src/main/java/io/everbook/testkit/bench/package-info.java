@@ -1,4 +1,5 @@
 /**
- * {@code everbook bench}: what is measured, beside what it is to be compared with.
+ * The {@code bench} command, and the start-up benchmark, which measures both a cluster and a journal. The other
+ * benchmarks are in the sub-packages.
  */
 package io.everbook.testkit.bench;

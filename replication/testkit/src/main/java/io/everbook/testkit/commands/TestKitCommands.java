@@ -11,7 +11,7 @@ import java.util.Collection;
 import java.util.List;
 
 /**
- * What the launcher has beside the operators' commands when it is built here.
+ * Adds the test kit's commands to the launcher when the test kit is on the class path.
  */
 public final class TestKitCommands implements MoreCommands {
     /**

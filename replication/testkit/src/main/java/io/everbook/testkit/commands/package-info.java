@@ -1,4 +1,4 @@
 /**
- * Brings the commands that rehearse, measure and check an exchange into the launcher.
+ * Registers the demo, verification, replay and benchmark commands with the launcher.
  */
 package io.everbook.testkit.commands;

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The whole of it: runs, shows, checks, reports, and leaves nothing behind, whatever ends it.
+ * Runs the demo, displays its progress, checks and reports the result, and cleans up however the run ends.
  */
 final class Demo {
     private final DemoConfig config;
@@ -48,13 +48,13 @@ final class Demo {
      */
     boolean run() {
         final Workspace workspace = new Workspace("demo", config.directory());
-        report.line("%s, %,d commands a second, kills of the leader: %d, files in %s", config.flow(), config.rate(),
+        report.line("%s, %,d commands per second, leader kills: %d, files in %s", config.flow(), config.rate(),
             config.kills().size(), workspace.disk());
         final Cleanup cleanup = new Cleanup(workspace);
         try (DemoRun run = new DemoRun(config, workspace, parts);
             Console console = page == null ? null : Consoles.launch(run.cluster(), workspace, page)) {
             if (console != null) {
-                live.printf("watch it at http://127.0.0.1:%d/%n", console.port());
+                live.printf("the console is at http://127.0.0.1:%d/%n", console.port());
             }
             run.endWith(cleanup);
             runWatched(run);

@@ -16,8 +16,8 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Judges a run after its end: what the clients did and were told against every site's journal, the journals against
- * each other, and whether the run did what a rehearsal must do.
+ * Checks a finished demo run. It compares the client history with every site's journal and the journals with each
+ * other, and confirms that the run exercised the intended failures.
  */
 final class DemoChecks {
     private final Tally tally = new Tally();
@@ -43,7 +43,7 @@ final class DemoChecks {
         checks.check(RunChecks.Evidence.of(
             workspace, DemoConfig.SITES, DemoConfig.SITES, run.levelSequence(), run.failure() == null));
         checks.unanswered().forEach(command ->
-            tally.violated(Invariant.I7, command + " was submitted and never answered"));
+            tally.violated(Invariant.I7, command + " was submitted but received no response"));
         run.failovers().forEach(failover -> inDoubt.add(checks.inDoubtAt(failover.killedNs())));
         difference = new JournalComparison(workspace).difference(DemoConfig.SITES, run.levelSequence());
         tally.check(Invariant.I2, difference == null, () -> difference);
@@ -80,7 +80,7 @@ final class DemoChecks {
         return checks.fills();
     }
 
-    /** Events that a client missed, or was told otherwise. */
+    /** Returns the number of events that a client missed or received with different content. */
     long holes() {
         return tally.violated(Invariant.I23);
     }
@@ -158,10 +158,10 @@ final class DemoChecks {
     }
 
     private void checkRun() {
-        run(run.failure() == null, "the run broke off: " + run.failure());
+        run(run.failure() == null, "the run was aborted: " + run.failure());
         run(run.clients().failure() == null, "the clients failed: " + run.clients().failure());
         tally.checkTiming(Invariant.RUN, rate() >= DemoConfig.MIN_RATE,
-            () -> "only " + (long) rate() + " commands a second");
+            () -> "only " + (long) rate() + " commands per second; expected at least " + DemoConfig.MIN_RATE);
         run(run.failovers().size() == config.kills().size(), "only " + run.failovers().size() + " kills");
         for (int i = 0; i < run.failovers().size(); i++) {
             checkFailover(i, run.failovers().get(i));
@@ -170,12 +170,13 @@ final class DemoChecks {
 
     private void checkFailover(final int index, final Failover failover) {
         final String name = "kill " + (index + 1) + " ";
-        run(failover.inFlight() >= DemoConfig.MIN_IN_FLIGHT, name + "found only " + failover.inFlight() + " in flight");
-        run(!failover.newLeader().isEmpty(), name + "was not recovered from");
+        run(failover.inFlight() >= DemoConfig.MIN_IN_FLIGHT, name + "had only " + failover.inFlight()
+            + " commands in flight");
+        run(!failover.newLeader().isEmpty(), name + "was not followed by a recovery");
         if (failover.cause() == Cause.KILL_BEFORE_EGRESS) {
             run(committedUnanswered(index) > 0, name + "left no committed command unanswered");
             run(inDoubt(index).stream().anyMatch(command -> command.sequence() == failover.stoppedAt()),
-                name + "stopped at sequence " + failover.stoppedAt() + ", which no command in doubt has");
+                name + "stopped at sequence " + failover.stoppedAt() + ", which does not belong to a command in doubt");
         }
     }
 

@@ -20,13 +20,13 @@ import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 
 /**
- * Three sites as three processes on this machine, order flow at a steady rate, the leader killed outright again and
- * again; then the proof from histories and journals that nothing was lost and nothing done twice.
+ * Implements {@code everbook demo}. It runs three site processes under a steady order flow and repeatedly kills the
+ * leader. The client history and the journals then show whether any command was lost or executed twice.
  */
 @Command(
     name = "demo",
-    description = "Runs three sites as processes, kills the leader again and again under order flow, and proves that "
-        + "nothing was lost and nothing done twice.")
+    description = "Run three sites on this host, repeatedly kill the leader under load, and verify that no command was"
+        + " lost or executed twice.")
 public final class DemoCommand implements Callable<Integer> {
     private static final int MIN_KILLS = 1;
     private static final long WATCHED_MS = 10_000;
@@ -38,39 +38,41 @@ public final class DemoCommand implements Callable<Integer> {
     @Mixin
     private Report report;
 
-    @Option(names = "--seed", description = "Of the generated flow; a new one if not given.")
+    @Option(names = "--seed", description = "Seed for the generated order flow (default: random).")
     private Long seed;
 
     @Option(names = "--rate", defaultValue = "1500",
-        description = "Commands a second, at least 1000 (${DEFAULT-VALUE}).")
+        description = "Commands per second, at least 1000 (default: ${DEFAULT-VALUE}).")
     private int rate;
 
-    @Option(names = "--kills", defaultValue = "3", description = "How often the leader is killed (${DEFAULT-VALUE}).")
+    @Option(names = "--kills", defaultValue = "3",
+        description = "Number of times to kill the leader (default: ${DEFAULT-VALUE}).")
     private int kills;
 
-    @Option(names = "--steady", defaultValue = "2500", description = "Milliseconds of flow around kills "
-        + "(${DEFAULT-VALUE}).")
+    @Option(names = "--steady", defaultValue = "2500",
+        description = "Milliseconds of trading before each kill and after the last (default: ${DEFAULT-VALUE}).")
     private long steadyMs;
 
     @Option(names = "--orders", paramLabel = "FILE",
-        description = "Recorded orders to send in place of generated ones.")
+        description = "Send the recorded orders in this file instead of generated orders.")
     private Path orders;
 
     @Option(names = "--dir", paramLabel = "DIR",
-        description = "For the run's files; a temporary directory if not given.")
+        description = "Directory for the run's files (default: a temporary directory).")
     private Path directory;
 
     @Option(names = "--page", paramLabel = "PORT", arity = "0..1", fallbackValue = "" + ConsoleConfig.PORT,
-        description = "Shows it live at http://127.0.0.1:${FALLBACK-VALUE}/, with ten seconds around kills.")
+        description = "Show the run in the console at http://127.0.0.1:PORT/ (default port: ${FALLBACK-VALUE}), with"
+            + " ten seconds between kills.")
     private Integer page;
 
-    @Option(names = "--keep", description = "Keep the sites' files even if all is well.")
+    @Option(names = "--keep", description = "Keep the sites' files after a successful run.")
     private boolean keep;
 
     @Option(names = "--break", paramLabel = "resend|dedupe|fill",
-        description = "Breaks a part on purpose, which the report must show, and exit 1: clients that don't send "
-            + "again, sites that forget what they decided, clients that don't ask for missed events. Needs the test "
-            + "classes of the build.")
+        description = "Inject a bug, which the demo must report with exit code 1. resend: clients do not resend"
+            + " commands. dedupe: sites do not detect duplicates. fill: clients do not recover missed events. Requires"
+            + " the test classes of a source build.")
     private String broken;
 
     private final RunComponents parts;
@@ -93,8 +95,8 @@ public final class DemoCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        check(rate >= DemoConfig.MIN_RATE, "--rate must be at least " + DemoConfig.MIN_RATE);
-        check(kills >= MIN_KILLS, "--kills must be at least " + MIN_KILLS);
+        check(rate >= DemoConfig.MIN_RATE, "--rate must be at least " + DemoConfig.MIN_RATE + ", not " + rate);
+        check(kills >= MIN_KILLS, "--kills must be at least " + MIN_KILLS + ", not " + kills);
         check(orders == null || Files.isReadable(orders), "cannot read " + orders);
         if (broken != null && parts == null) {
             return BuildOutput.REPLICATION.run(BROKEN_MAIN, Stream.concat(

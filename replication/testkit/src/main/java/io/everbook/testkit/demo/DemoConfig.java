@@ -8,15 +8,15 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * What a run of the demo is to do.
+ * The settings of a demo run.
  *
- * @param seed      of the generated flow.
- * @param rate      commands a second, over all sessions.
- * @param kills     one after the other, each told by how the leader dies.
- * @param steadyMs  of plain flow before every kill and after the last.
- * @param orders    recorded orders to send in place of generated ones; null for those.
- * @param directory for the run's files; null for a temporary one.
- * @param keep      keep the sites' files even if all is well.
+ * @param seed the seed of the generated flow.
+ * @param rate commands per second across all sessions.
+ * @param kills the cause of each leader change, in order.
+ * @param steadyMs the time of undisturbed trading before each kill and after the last.
+ * @param orders a file of recorded orders, or null for generated orders.
+ * @param directory the directory for the run's files, or null for a temporary one.
+ * @param keep whether to keep the sites' files after a successful run.
  */
 record DemoConfig(
     long seed, int rate, List<Failover.Cause> kills, long steadyMs, Path orders, Path directory, boolean keep) {
@@ -27,7 +27,7 @@ record DemoConfig(
     /** Sites, by provider. */
     static final List<String> SITES = List.of("aws-tokyo", "azure-singapore", "onprem-equinix");
 
-    /** Who trades, and what: generated orders, or a share of the recorded ones each. */
+    /** Returns the market, in which each session sends generated orders or its share of the recorded ones. */
     Market market() {
         final List<Row> rows = rows();
         final List<Integer> sessions = Market.sessions();
@@ -46,6 +46,6 @@ record DemoConfig(
      * @return the seed or the file.
      */
     String flow() {
-        return orders == null ? "generated flow of seed " + seed : "recorded orders of " + orders;
+        return orders == null ? "generated flow with seed " + seed : "recorded orders from " + orders;
     }
 }

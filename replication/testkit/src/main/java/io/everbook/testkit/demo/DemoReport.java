@@ -16,8 +16,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Tells what a run did and what the checks found: on the screen, as the command's JSON object, and whole, every command
- * in doubt included, in a file.
+ * Reports the results of a demo run as text or JSON, and writes a report file that also lists every command in doubt.
  */
 final class DemoReport {
     private static final int FIRST_FEW = 3;
@@ -60,7 +59,7 @@ final class DemoReport {
         report.line("");
         printCounts(report);
         printFailovers(report);
-        report.line("longest silence of the whole run, the return of killed sites included: %,d ms",
+        report.line("longest outage of the run, including the restarts of killed sites: %,d ms",
             run.longestSilenceMs());
         printInDoubt(report);
         printJournals(report);
@@ -102,15 +101,15 @@ final class DemoReport {
         for (int i = 0; i < run.failovers().size(); i++) {
             final Failover failover = run.failovers().get(i);
             report.line("failover %d: %s, %s", i + 1, failover.leader(), failover.cause().words());
-            report.line("  in flight %d, committed and unanswered %d; gap %,.0f ms from the last answer to the next",
+            report.line("  in flight %d, committed but unacknowledged %d; failover time %,.0f ms",
                 failover.inFlight(), checks.committedUnanswered(i), failover.gapMs());
-            report.line("  %s leads; %s is back and has caught up after %,.0f ms", failover.newLeader(),
+            report.line("  %s is the new leader; %s restarted and caught up after %,.0f ms", failover.newLeader(),
                 failover.leader(), failover.caughtUpMs());
         }
     }
 
     private void printInDoubt(final Report report) {
-        report.line("in doubt %d, resolved %d; how they were asked about, and the first of each:", inDoubt.size(),
+        report.line("in doubt %d, resolved %d; examples of each kind of resolution:", inDoubt.size(),
             resolved());
         for (final Asked asked : Asked.values()) {
             final List<InDoubt> these = inDoubt.stream().filter(command -> command.asked() == asked).toList();
@@ -120,14 +119,15 @@ final class DemoReport {
                     command.session(), command.number(), answerAndPlace(command)));
             }
         }
-        report.line("  all %d, each with its answer and sequence: %s", inDoubt.size(), workspace.report());
+        report.line("  all %d are listed with their responses and sequences in %s", inDoubt.size(), workspace.report());
     }
 
     private void printJournals(final Report report) {
-        report.line("fills seen by clients and recorded: %s (%,d, passive ones %,d); events missing or wrong %d",
+        report.line("fills at the clients and in the journal: %s (%,d, of which %,d passive); missing or wrong events:"
+            + " %d",
             checks.fills().different() == 0 ? "equal" : checks.fills().different() + " DIFFERENT",
             checks.fills().all(), checks.fills().passive(), checks.holes());
-        report.line("journals of the %d sites, compared raw by a process without the engine: %s, last sequence %,d",
+        report.line("journals of the %d sites, compared byte for byte without the engine: %s, last sequence %,d",
             DemoConfig.SITES.size(), checks.areJournalsEqual() ? "equal" : "NOT EQUAL", checks.lastSequence());
     }
 
@@ -135,7 +135,7 @@ final class DemoReport {
         checks.failures().forEach((invariant, examples) -> {
             examples.stream().limit(FIRST_FEW).forEach(what -> report.line("FAILED %s: %s", invariant, what));
             if (examples.size() > FIRST_FEW) {
-                report.line("FAILED %s: and more", invariant);
+                report.line("FAILED %s: further violations omitted", invariant);
             }
         });
     }

@@ -19,8 +19,8 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A run from the start of the sites to their end: flow, kills, settling. It judges nothing; {@link DemoChecks} does,
- * from what is left behind.
+ * Starts the sites, runs the order flow and the kills, and waits for open commands to resolve. {@link DemoChecks} then
+ * checks the files that the run has written.
  */
 final class DemoRun implements AutoCloseable {
     private static final long LOGON_MS = 20_000;
@@ -55,9 +55,7 @@ final class DemoRun implements AutoCloseable {
         this.clients = new Clients(host, new HistoryWriter(workspace.history()), config.seed(), config.rate());
     }
 
-    /**
-     * Runs it all. Afterwards every site has been killed, all of them at one instant with nothing under way.
-     */
+    /** Performs the run. It ends by killing all sites at once, with no command in flight. */
     void run() {
         cluster.start();
         phase = "defining";
@@ -66,7 +64,7 @@ final class DemoRun implements AutoCloseable {
         rehearse();
         CloseHelper.quietClose(clients);
         cluster.killAll();
-        phase = "all sites ended";
+        phase = "all sites stopped";
     }
 
     /**

@@ -3,7 +3,7 @@ package io.everbook.testkit.demo;
 import java.util.concurrent.TimeUnit;
 
 /**
- * One kill of a leader and what came of it. Times are of {@link System#nanoTime()}.
+ * The record of one leader change. Times come from {@link System#nanoTime()}.
  */
 final class Failover {
     private static final long LONGEST_NS = TimeUnit.SECONDS.toNanos(20);
@@ -13,14 +13,14 @@ final class Failover {
      * How the leader was brought to its end.
      */
     enum Cause {
-        /** Killed in the middle of steady flow. */
+        /** The leader is killed under steady load. */
         KILL("kill -9"),
         /** Not killed: the leadership is moved to the next site on purpose. */
-        MOVE("planned move of the leadership"),
-        /** Killed in the middle of a burst of commands. */
-        KILL_IN_BURST("kill -9 in the middle of a burst"),
+        MOVE("planned switchover"),
+        /** The leader is killed during a burst of commands. */
+        KILL_IN_BURST("kill -9 during a burst"),
         /** Killed while stopped at a point after the commit and before the answer leaves. */
-        KILL_BEFORE_EGRESS("kill -9 at the stop point after commit, before egress");
+        KILL_BEFORE_EGRESS("kill -9 after a commit, before the response");
 
         private final String words;
 
@@ -76,11 +76,11 @@ final class Failover {
     }
 
     /**
-     * Measures the gap, from the last answer before to the first after, over all sessions: the first silence of some
-     * length that ends after the kill, since answers on their way at the kill still arrive. What fell silent later,
-     * as long as the killed site was catching up, is in {@link #longestSilenceMs()} too.
+     * Measures the failover time: the first significant interval without a response to any session that ends after the
+     * kill. It may begin after the kill, because responses in flight still arrive. {@link #longestSilenceMs()} also
+     * includes later outages while the killed site catches up.
      *
-     * @param answers times of all, in order.
+     * @param answers the times of all responses, in order.
      */
     void measure(final long... answers) {
         for (int i = 1; i < answers.length; i++) {

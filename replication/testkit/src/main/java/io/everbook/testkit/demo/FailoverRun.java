@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * How long the exchange is silent when its leader is killed outright: three sites as processes, order flow at a steady
- * rate, and after each kill the killed site is started again and catches up before the next.
+ * Measures failover times with three site processes under a steady order flow. Each killed leader restarts and catches
+ * up before the next kill.
  */
 public final class FailoverRun {
     private final int rate;
@@ -23,12 +23,12 @@ public final class FailoverRun {
     private long inDoubt;
 
     /**
-     * Prepares a trial.
+     * Prepares a run.
      *
-     * @param rate      commands a second, over all sessions.
-     * @param steadyMs  of plain flow before every kill and after the last.
-     * @param settings  of every site, as in its properties file, besides those the trial needs.
-     * @param directory for the sites' files, which stay there; null for a temporary one that is removed.
+     * @param rate commands per second across all sessions.
+     * @param steadyMs the time of undisturbed trading before each kill and after the last.
+     * @param settings additional configuration properties for every site.
+     * @param directory where to keep the sites' files, or null for a temporary directory that is deleted.
      */
     public FailoverRun(
         final int rate, final long steadyMs, final Map<String, String> settings, final Path directory) {

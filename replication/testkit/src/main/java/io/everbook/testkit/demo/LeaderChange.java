@@ -9,10 +9,11 @@ import io.everbook.testkit.verify.client.ClientHost;
 import io.everbook.testkit.verify.client.Clients;
 
 /**
- * Takes the lead from a site: by killing it with commands in flight, and bringing it back, or by a {@link PlannedMove}.
+ * Changes the leader, either by killing it with commands in flight and restarting it, or by a {@link PlannedMove}.
  *
- * <p>What is in flight is counted on the clients' own thread at the instant of the kill, with nothing received in
- * between: submitted, and not answered yet.
+ *
+ * <p>Commands in flight are counted on the client thread at the moment of the kill, so that no response can arrive
+ * between the count and the kill.
  */
 final class LeaderChange {
     /** The stop point where the command is committed and applied, and its answer has not left. */
@@ -70,7 +71,7 @@ final class LeaderChange {
         killed.kill();
         final long answered = clients.answered();
         Waiting.until(() -> clients.answered() > answered + DemoConfig.MIN_IN_FLIGHT || !clients.isAlive(),
-            RECOVERY_MS, () -> "answers after the loss of " + killed.name());
+            RECOVERY_MS, () -> "responses after the loss of " + killed.name());
         killed.start();
         cluster.awaitCaughtUp(killed);
         failover.recovered(leader().name(), System.nanoTime());
@@ -78,13 +79,14 @@ final class LeaderChange {
 
     private void stopBeforeEgress(final SiteProcess leader) {
         leader.arm(BEFORE_EGRESS);
-        Waiting.until(leader::isStopped, RECOVERY_MS, () -> leader.name() + " to come to " + BEFORE_EGRESS);
+        Waiting.until(leader::isStopped, RECOVERY_MS, () -> leader.name() + " to reach the stop point "
+            + BEFORE_EGRESS);
         Waiting.until(() -> clients.open() >= WANTED_IN_FLIGHT, RECOVERY_MS, () -> "commands to be in flight");
     }
 
     /**
-     * One burst until its first answers are here; the kill comes with another: it then finds commands answered,
-     * committed, under way, and not arrived at all.
+     * Sends a burst and waits for its first responses. The kill accompanies a second burst, so that some commands are
+     * acknowledged, some committed, some being replicated and some not yet received.
      */
     private void burst() {
         final long before = clients.answered();

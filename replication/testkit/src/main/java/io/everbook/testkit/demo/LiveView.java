@@ -9,7 +9,7 @@ import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Shows a run while it runs: on a terminal a few lines that are drawn over again, elsewhere a line a second.
+ * Displays the progress of a run. On a terminal it redraws a few lines; otherwise it prints one line per second.
  */
 final class LiveView implements AutoCloseable {
     private static final long TERMINAL_MS = 250;

@@ -7,7 +7,7 @@ import io.everbook.testkit.process.SiteProcess;
 import io.everbook.testkit.process.Workspace;
 
 /**
- * Moves the leadership to the next site as an operator does, with the traders going on.
+ * Performs a switchover to the next site while trading continues.
  */
 final class PlannedMove {
     private PlannedMove() {
@@ -29,8 +29,8 @@ final class PlannedMove {
                 new Failover(Failover.Cause.MOVE, leader.name(), 0, System.nanoTime(), leader.stoppedAt());
             final Switchover.Moved moved = switchover.move(null);
             if (!moved.moved()) {
-                throw new EverbookException("the leadership was to move on from " + moved.from()
-                    + ", and " + moved.to() + " leads, not the next site");
+                throw new EverbookException("the switchover from " + moved.from() + " to the next site failed; the"
+                    + " leader is " + moved.to());
             }
             failover.recovered(moved.to(), System.nanoTime());
             return failover;

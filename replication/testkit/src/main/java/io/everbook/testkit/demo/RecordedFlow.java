@@ -15,9 +15,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A session's share of recorded orders: those whose id falls to it, with everything that names them, in the order of
- * the file and again from its start when it ends. Sessions go through the file side by side, each at its own pace, so
- * the book is not the recorded one; the flow is.
+ * One session's share of a file of recorded orders, selected by order id and repeated endlessly. Each session reads the
+ * file at its own pace, so the messages are realistic but the resulting book differs from the recorded one.
  */
 final class RecordedFlow implements OrderFlow {
     private final NewOrder newOrder = new NewOrder();

@@ -45,7 +45,7 @@ final class RecordedOrders {
             case CANCEL -> Action.CANCEL;
             case REDUCE, PURGE, XEXEC -> Action.REDUCE;
             case MARKET, STATE -> throw new EverbookException(
-                "message " + row.message() + " is " + row.action() + ", which 'replay' plays and the demo doesn't");
+                "message " + row.message() + " is " + row.action() + ", which 'replay' supports but 'demo' does not");
         };
     }
 }

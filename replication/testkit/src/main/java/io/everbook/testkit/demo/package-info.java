@@ -1,5 +1,5 @@
 /**
- * The demo: three sites as three processes, order flow, a leader killed again and again, and the proof that nothing was
- * lost and nothing done twice.
+ * The {@code demo} command, which repeatedly kills the leader of three sites under load and verifies that no command
+ * was lost or executed twice.
  */
 package io.everbook.testkit.demo;

@@ -47,8 +47,8 @@ import io.everbook.protocol.TradeBustedDecoder;
 import io.everbook.protocol.UncrossedDecoder;
 
 /**
- * Reduces every numbered event to a {@link SeenEvent}, and every fill to a {@link Fill}: the same way for what a client
- * was told and for what a journal holds.
+ * Reduces each numbered event to a {@link SeenEvent} and each fill to a {@link Fill}. The same code processes the
+ * events of clients and of journals, so that the two can be compared.
  */
 public abstract class EventTap implements EventListener {
     private final MessageHeaderDecoder message = new MessageHeaderDecoder();

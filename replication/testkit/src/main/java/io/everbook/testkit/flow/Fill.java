@@ -3,20 +3,20 @@ package io.everbook.testkit.flow;
 import io.everbook.protocol.OrderExecutedDecoder;
 
 /**
- * One side of a trade, as its session is told.
+ * One side of a trade, as reported to its session.
  *
- * @param sequence    of the command that caused it.
- * @param eventNumber of the session.
- * @param executionId of the partition.
- * @param tradeId     of the instrument.
- * @param instrument  traded.
- * @param orderId     of the session's order.
- * @param tag         the low half of its client order id.
- * @param side        1 buy, 2 sell.
- * @param passive     whether the order was resting.
- * @param price       of the trade.
- * @param quantity    of the trade.
- * @param leaves      open after it.
+ * @param sequence the sequence of the command that caused the trade.
+ * @param eventNumber the event number within the session.
+ * @param executionId the execution id within the partition.
+ * @param tradeId the trade id within the instrument.
+ * @param instrument the instrument id.
+ * @param orderId the id of the session's order.
+ * @param tag the low half of the client order id.
+ * @param side 1 for buy, 2 for sell.
+ * @param passive whether the order was resting.
+ * @param price the trade price.
+ * @param quantity the traded quantity.
+ * @param leaves the open quantity after the trade.
  */
 public record Fill(
     long sequence, long eventNumber, long executionId, long tradeId, int instrument, long orderId, long tag, int side,

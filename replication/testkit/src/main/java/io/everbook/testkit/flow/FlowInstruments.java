@@ -3,8 +3,8 @@ package io.everbook.testkit.flow;
 import io.everbook.api.DefineInstrument;
 
 /**
- * The instruments of the flows. Those of the generated flow have a coarse tick and lot, so that a price can be off the
- * one and a quantity off the other.
+ * Defines the instruments of the order flows. Those of the generated flow have tick and lot sizes above one, so that
+ * the flow can contain invalid prices and quantities.
  */
 public final class FlowInstruments {
     /** The first instrument of the generated flow. */

@@ -13,9 +13,9 @@ import java.util.List;
 import java.util.SplittableRandom;
 
 /**
- * Order flow from a seed: limit orders around a wandering touch, immediate-or-cancel and market orders, amends,
- * cancels (of finished orders too), and some commands that must be rejected. A function of seed and session alone;
- * what the exchange answers does not change it.
+ * Generates limit orders around a drifting price, immediate-or-cancel and market orders, amends, cancels of open and
+ * closed orders, and some invalid commands. The flow depends only on the seed and the session, not on the exchange's
+ * responses.
  */
 public final class GeneratedFlow implements OrderFlow {
     private static final int LIVE_TARGET = 64;

@@ -3,10 +3,11 @@ package io.everbook.testkit.flow;
 import io.everbook.api.Command;
 
 /**
- * The commands one session wants to send, one after the other, without end.
+ * An endless sequence of commands for one session.
  *
- * <p>The low half of a new order's client order id is its tag: no flow of a run ever gives one twice, so that an order
- * that is taken twice shows, whatever number it came under.
+ *
+ * <p>The low half of a new order's client order id is its tag. Tags are unique within a run, so an order that is
+ * executed twice is detected even under two command numbers.
  */
 public interface OrderFlow {
     /**

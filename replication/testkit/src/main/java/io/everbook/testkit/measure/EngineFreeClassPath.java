@@ -15,8 +15,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * This process's class path without the engine: what holds the engine's package is copied without it, so that a process
- * on this class path cannot reach the engine even by mistake.
+ * Builds a copy of this process's class path without the engine's package, so that a process started with it cannot use
+ * the engine by mistake.
  */
 final class EngineFreeClassPath {
     private static final String ENGINE = "io/everbook/engine";

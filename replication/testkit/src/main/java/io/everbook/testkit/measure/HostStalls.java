@@ -12,13 +12,13 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The times in which the machine stood still for everybody: its host had other work, or its processors were asked for
- * far more than they have. Told by a process with a share of its own, which asks for a moment's work every two
- * milliseconds. All processes of a machine read the same {@link System#nanoTime()}.
+ * Records the periods in which the whole test machine stalled, for example because its hypervisor or its CPUs were
+ * overloaded. A {@link StallProbe} with its own CPU share detects them by waking every two milliseconds. All processes
+ * on a machine share the same {@link System#nanoTime()}.
  */
 public final class HostStalls implements AutoCloseable {
     private static final String NAME = "standstills";
-    /** Whoever listens for a member counts it as lost after that, and so elects anew. */
+    /** A stall of this length makes members miss heartbeats and start an election. */
     private static final long LONG_NS = TimeUnit.MILLISECONDS.toNanos(200);
     private final List<TimeSpan> spans = new CopyOnWriteArrayList<>();
     private final ChildProcess process;
@@ -36,10 +36,10 @@ public final class HostStalls implements AutoCloseable {
     }
 
     /**
-     * For how long the machine ran in a time: the longest part between standstills after which sites have to begin
-     * again, less the short ones in it.
+     * Returns how long the machine was running within a period: the longest interval between long stalls, minus the
+     * short stalls in that interval.
      *
-     * @param time asked about.
+     * @param time the period.
      * @return nanoseconds.
      */
     public long runningNs(final TimeSpan time) {
@@ -63,11 +63,7 @@ public final class HostStalls implements AutoCloseable {
         return Math.max(longestNs, time.toNs() - sinceNs - shortNs);
     }
 
-    /**
-     * What to tell of them.
-     *
-     * @return how many there were, and how long the longest and all together were, in milliseconds.
-     */
+    /** {@return the number of stalls, and their longest and total durations in milliseconds} */
     public Map<String, Long> told() {
         return Map.of("count", (long) spans.size(),
             "longestMs", ms(spans.stream().mapToLong(TimeSpan::lengthNs).max().orElse(0)),

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
- * Has a process of its own, without the engine on its class path, compare the journals.
+ * Compares the sites' journals in a separate process that does not have the engine on its class path.
  */
 public final class JournalComparison {
     private static final String NAME = "journal-comparison";
@@ -48,7 +48,7 @@ public final class JournalComparison {
         final boolean ended = process.awaitExit(TIMEOUT_MS);
         process.close();
         if (!ended) {
-            return "no answer in time";
+            return "the comparison timed out";
         }
         return process.exitCode() == 0 || isPrefix(said, upTo)
             ? null : "exit code " + process.exitCode() + " " + said + ", see " + workspace.logs();

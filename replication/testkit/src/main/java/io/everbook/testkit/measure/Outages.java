@@ -8,9 +8,9 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
 /**
- * The times in which no command was answered to any client though one was waiting, wherever they fell: each from the
- * last answer, or from when a client first waited after it, to the next. Looked at again and again by the clients'
- * thread; read on that thread or after its end.
+ * Records the periods in which a client was waiting and no client received a response. An outage starts at the last
+ * response, or when a client next began to wait, and ends at the next response. The client thread updates it; read it
+ * on that thread or after that thread has ended.
  */
 public final class Outages {
     /** Shorter ones are not noted. */

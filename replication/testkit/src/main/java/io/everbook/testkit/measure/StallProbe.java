@@ -6,8 +6,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * A process that wants next to nothing of the machine, and tells when it didn't get even that: nobody else did then.
- * Ends with its standard input.
+ * A nearly idle process that reports when it was not scheduled on time, which indicates a stall of the whole machine.
+ * It exits when its standard input closes.
  */
 final class StallProbe {
     static final String STOOD = "STOOD";

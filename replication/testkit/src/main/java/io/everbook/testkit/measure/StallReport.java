@@ -8,8 +8,8 @@ import io.everbook.testkit.process.Workspace;
 import java.util.Map;
 
 /**
- * Reports how long the machine itself stalled during a benchmark, so that a reader can tell a slow exchange from a busy
- * host. Used by the thread that runs the benchmark.
+ * Reports how long the machine itself stalled during a benchmark, to distinguish a slow exchange from a busy host. Used
+ * by the thread that runs the benchmark.
  */
 public final class StallReport implements AutoCloseable {
     private final Workspace workspace = new Workspace("stalls", null);

@@ -1,10 +1,10 @@
 package io.everbook.testkit.measure;
 
 /**
- * A time with its beginning and its end, both of {@link System#nanoTime()}.
+ * An interval of {@link System#nanoTime()}.
  *
- * @param fromNs its beginning.
- * @param toNs   its end, not before that.
+ * @param fromNs the start.
+ * @param toNs the end, which is not before the start.
  */
 public record TimeSpan(long fromNs, long toNs) {
     /**

@@ -12,18 +12,17 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * A disk of one site: an ext4 file system in a sparse image, mounted at a directory. What a process writes there stays
- * in the kernel's memory until it is forced or the kernel finds time, as on any disk; a power cut keeps the image and
- * loses that memory:
- *
+ * A site's simulated disk: an ext4 file system in a sparse image on a loop device. As on a real disk, writes stay in
+ * the page cache until fsync or write-back. A power cut keeps the image and discards that cache:
  * <ol>
- * <li>stop the processes that write (SIGSTOP) or kill them,
- * <li>{@link #cutPower()}: what had reached the image by then is what the power cut leaves,
- * <li>end those processes,
- * <li>{@link #restorePower()} or {@link #restorePower(long)}, and start them anew.
+ * <li>Suspend (SIGSTOP) or kill the writers.
+ * <li>Call {@link #cutPower()}, which captures the image.
+ * <li>Kill the remaining writers.
+ * <li>Call {@link #restorePower()} or {@link #restorePower(long)}, and restart the writers.
  * </ol>
  *
- * <p>Needs Linux, the superuser and a free loop device: {@link #unavailable}. Not thread safe.
+ *
+ * <p>Requires Linux, root and a free loop device; see {@link #unavailable}. Not thread-safe.
  */
 public final class LoopDisk implements AutoCloseable {
     private static final Path CONTROL = Path.of("/dev/loop-control");
@@ -60,7 +59,7 @@ public final class LoopDisk implements AutoCloseable {
      */
     public static String unavailable() {
         if (!SystemCommand.isRoot()) {
-            return "mounting a disk needs the superuser: run this as root";
+            return "mounting a disk requires root: run this as root";
         }
         for (final String program : PROGRAMS) {
             if (!SystemCommand.exists(program)) {
@@ -68,9 +67,9 @@ public final class LoopDisk implements AutoCloseable {
             }
         }
         if (!Files.exists(CONTROL)) {
-            return "no " + CONTROL + ": the kernel's module loop is not loaded, or the container lacks the device";
+            return "no " + CONTROL + ": the loop kernel module is not loaded, or the container lacks the device";
         }
-        return SystemCommand.succeeds("losetup", "--find") ? null : "this process gets no loop device";
+        return SystemCommand.succeeds("losetup", "--find") ? null : "no loop device is available to this process";
     }
 
     /**
@@ -91,7 +90,7 @@ public final class LoopDisk implements AutoCloseable {
             disk.format(mebibytes * MEBIBYTE);
             return disk;
         } catch (final IOException e) {
-            throw new UncheckedIOException("cannot make a disk at " + directory, e);
+            throw new UncheckedIOException("cannot create a disk at " + directory, e);
         }
     }
 
@@ -112,10 +111,10 @@ public final class LoopDisk implements AutoCloseable {
     }
 
     /**
-     * Takes the instant of the power cut: what is in the image now is kept. The mounted disk goes on until power is
-     * restored, for nothing.
+     * Captures the current content of the image as the state after the power cut. Later writes succeed, but are
+     * discarded when power is restored.
      *
-     * @throws EverbookException if so much is being written that no instant can be told; stop the writers first.
+     * @throws EverbookException if the image changes too often to be captured; stop the writers first.
      */
     public void cutPower() {
         survivor = nextImage();
@@ -127,7 +126,7 @@ public final class LoopDisk implements AutoCloseable {
                 return;
             }
         }
-        throw new EverbookException(image + " changes all the time; stop what writes to " + directory);
+        throw new EverbookException(image + " keeps changing; stop the processes that write to " + directory);
     }
 
     /**
@@ -157,17 +156,17 @@ public final class LoopDisk implements AutoCloseable {
             Files.delete(aside);
             return torn;
         } catch (final IOException e) {
-            throw new UncheckedIOException("cannot tear the writes of " + directory, e);
+            throw new UncheckedIOException("cannot simulate torn writes in " + directory, e);
         } finally {
             delete(old);
         }
     }
 
     /**
-     * Fills the disk, beside others that write to it and delete.
+     * Fills the disk, even while other processes write and delete files.
      *
-     * @param leavingBytes that stay free, to the size of a block of 4 KiB; 0 for none.
-     * @throws EverbookException if more stays free.
+     * @param leavingBytes the space to leave free, to within one 4 KiB block.
+     * @throws EverbookException if more space remains free.
      */
     public void fill(final long leavingBytes) {
         final Path filler = directory.resolve(FILLER);
@@ -195,18 +194,15 @@ public final class LoopDisk implements AutoCloseable {
     }
 
     /**
-     * Lets whoever writes to the disk wait, as a slow one does; returns when they go on.
+     * Blocks all writes to the disk for a time, and returns when they resume.
      *
-     * @param ms how long.
+     * @param ms the duration in milliseconds.
      */
     public void stall(final long ms) {
         SystemCommand.run("sh", "-c", STALL, directory.toString(), Double.toString(ms / 1e3));
     }
 
-    /**
-     * Fails as ext4 does after an error of the device: reading goes on, nothing can be written any more, and what was
-     * not forced is lost.
-     */
+    /** Fails as ext4 does after a device error: reads continue, writes fail, and unsynced data is lost. */
     public void failReadOnly() {
         SystemCommand.run("mount", "-o", "remount,abort", directory.toString());
     }

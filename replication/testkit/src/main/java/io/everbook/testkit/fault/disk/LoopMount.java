@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Images, and the mounting of them. An image's name carries the process that made it:
+ * Creates and mounts disk images. An image's name contains the id of the process that created it:
  * {@code everbook-PID-COUNT-TURN.img}.
  */
 final class LoopMount {

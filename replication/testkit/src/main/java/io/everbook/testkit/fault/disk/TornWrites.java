@@ -13,9 +13,9 @@ import static java.nio.file.StandardOpenOption.READ;
 import static java.nio.file.StandardOpenOption.WRITE;
 
 /**
- * Mixes two states of the same files page by page: that which a power cut left, and that which would be if everything
- * had been written. Pages in which they differ were never forced, so that a disk may have written any of them and left
- * out any other. Files that the power cut left out stay out.
+ * Simulates torn writes by mixing two versions of the same files page by page: the version that survived a power cut,
+ * and the fully written version. Pages that differ were never synced, so a real disk could have kept any subset of
+ * them. Files that did not survive stay absent.
  */
 final class TornWrites {
     private static final int PAGE = 4_096;

@@ -1,4 +1,4 @@
 /**
- * Disks that lose power, fill up, fail and rot: file systems in images of their own, mounted for one site each.
+ * Simulated disks that lose power, fill up, stall and fail. Each site gets its own file system image.
  */
 package io.everbook.testkit.fault.disk;

@@ -18,8 +18,8 @@ import java.util.Arrays;
 import java.util.SplittableRandom;
 
 /**
- * Sends a site well-formed messages that it would obey if they came from whom they say: commands and closes for the
- * connections of others, and a member's request for votes. One thread.
+ * Sends a test site well-formed messages with a forged sender: commands and close requests for other connections, and a
+ * member's vote request. Not thread-safe.
  */
 final class ForgedMessages implements AutoCloseable {
     private static final int WHOLE = 0xC0;

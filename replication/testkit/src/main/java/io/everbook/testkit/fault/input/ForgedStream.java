@@ -12,9 +12,9 @@ import java.nio.ByteBuffer;
 import java.util.SplittableRandom;
 
 /**
- * A sender's side of one Aeron stream, byte by byte, so that what it carries may be anything while the driver at the
- * other end takes it for an ordinary one. It stays inside of what the receiver's status messages allow, and begins anew
- * as another session where none come. One thread.
+ * Implements the sending side of one Aeron stream at the byte level, so that the receiving driver accepts the stream
+ * whatever its payload. It respects the receiver's flow control window, and starts a new session if no status messages
+ * arrive. Not thread-safe.
  */
 final class ForgedStream {
     private static final int HEADER_LENGTH = DataHeaderFlyweight.HEADER_LENGTH;

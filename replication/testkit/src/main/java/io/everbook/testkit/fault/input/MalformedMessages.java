@@ -16,18 +16,18 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Sends malformed messages to every port of a site, as a broken or hostile neighbour does: random bytes, frames of any
- * length, offset and type, setup frames that ask for huge terms, and in well-formed streams messages that claim texts
- * of gigabytes, are cut off or never end. None is one that a site obeys, so an exchange must go on as if nothing came.
- * The same seed gives the same messages, but for how the site's answers let a stream go on.
- *
+ * Sends malformed messages to every port of a test site: random bytes, frames with arbitrary lengths, offsets and
+ * types, setup frames that request huge terms, and valid streams whose messages are oversized, truncated or
+ * unterminated. None is a valid request, so the exchange must be unaffected. The seed determines the messages, except
+ * where flow control affects a stream.
  * <pre>
  *   try (MalformedMessages messages = new MalformedMessages(member, "127.0.0.9", seed)) {
  *       messages.send(1_000_000, 20_000);     // to each port, at most so many a second; blocks until they are sent
  *   }
  * </pre>
  *
- * <p>{@link #main} does the same from a process of its own, such as one in another network namespace. Not thread safe.
+ *
+ * <p>{@link #main} runs the sender in a separate process, for example in another network namespace. Not thread-safe.
  */
 public final class MalformedMessages implements AutoCloseable {
     private static final int BATCH = 16;
@@ -41,12 +41,12 @@ public final class MalformedMessages implements AutoCloseable {
     private final SplittableRandom random;
 
     /**
-     * Prepares it; nothing is sent yet.
+     * Creates the sender without sending anything.
      *
-     * @param site to send to.
-     * @param from address of this machine to send from. On a machine where everything runs on the loopback address,
-     *             another one of 127.0.0.0/8 makes the sender a stranger to the sites.
-     * @param seed of what is sent.
+     * @param site the target.
+     * @param from the local address to send from. When all sites use the loopback address, another address in
+     *     127.0.0.0/8 makes the sender appear as an unknown host.
+     * @param seed the seed of the messages.
      */
     public MalformedMessages(final SiteMember site, final String from, final long seed) {
         this(site, SitePort.OWN, from, seed);
@@ -128,7 +128,7 @@ public final class MalformedMessages implements AutoCloseable {
                 channel = DatagramChannel.open();
                 channel.bind(new InetSocketAddress(from, 0)).configureBlocking(false);
             } catch (final IOException ex) {
-                throw new UncheckedIOException("can't send from " + from, ex);
+                throw new UncheckedIOException("cannot send from " + from, ex);
             }
         }
 

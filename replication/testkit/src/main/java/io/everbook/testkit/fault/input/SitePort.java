@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.function.Function;
 
 /**
- * A port of a site, the stream that it takes, and messages with texts that are read there: of which schema and
- * template, with how long a block and how many texts.
+ * The ports of a site. Each has its stream id and the layouts of its messages with variable-length fields: schema,
+ * template, block length and number of such fields.
  */
 enum SitePort {
     INGRESS(SiteMember::ingress, 101, new int[][] {{111, 3, 16, 3}, {111, 8, 16, 1}, {111, 26, 28, 1}}),

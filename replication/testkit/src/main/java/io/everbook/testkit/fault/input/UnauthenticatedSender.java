@@ -28,12 +28,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Somebody who tries the guards of a trial's sites, as a process of his own. All at once he floods the sites' ports,
- * forges messages, and logs on with a revoked key, an expired one, and what he heard of a good logon. He prints
- * {@code BEGUN}, at last a line {@code NAME=COUNT} for all that he counted, and ends by himself.
+ * A process that tests the input validation and authentication of a run's sites. It concurrently floods their ports,
+ * forges messages, and tries a revoked key, an expired key and a replayed logon. It prints {@code BEGUN} at the start
+ * and one {@code NAME=COUNT} line per counter before it exits.
  */
 public final class UnauthenticatedSender {
-    /** That he asks for votes in; no trial comes near it. */
+    /** The term in the forged vote requests, which is far above any term that a run reaches. */
     public static final long TERM = 1_000_000;
     /** Datagrams a second to each port whose turn it is: enough to make 20,000 with the pauses of a busy machine. */
     public static final int FLOOD = 22_000;
@@ -55,10 +55,10 @@ public final class UnauthenticatedSender {
     }
 
     /**
-     * Runs him.
+     * Runs the sender.
      *
-     * @param args the sites' members, a directory for his driver, his address, another one for the flood, a seed, and
-     *             credentials: revoked ones, expired ones, and good ones, of which he uses what crosses the network.
+     * @param args the member list, a media driver directory, the sender's address, a second address for the flood, a
+     *     seed, and the revoked, expired and valid credentials. The valid credentials serve only to capture a logon.
      */
     public static void main(final String[] args) {
         try (MediaDriver driver = MediaDriver.launch(new MediaDriver.Context().aeronDirectoryName(args[1])

@@ -3,7 +3,7 @@ package io.everbook.testkit.fault.network;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * A fault that lasts until it is lifted, beside whatever others there are. Thread safe.
+ * A handle to a link fault, which stays active until it is lifted, independently of other faults. Thread-safe.
  */
 public final class ActiveLinkFault implements AutoCloseable {
     private final AtomicBoolean lifted = new AtomicBoolean();

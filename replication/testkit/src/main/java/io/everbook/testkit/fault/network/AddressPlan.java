@@ -1,9 +1,9 @@
 package io.everbook.testkit.fault.network;
 
 /**
- * The addresses of a virtual network. Host n, counted from 0, is {@code 10.88.(n+1).2}, strangers there have
- * {@code 10.88.(n+1).3}, and its way out is {@code 10.88.(n+1).1} on the router. None of them exists outside the
- * network's own namespaces, so that several networks, and whatever the machine is connected to, never meet.
+ * The addresses of a virtual network. Host n, counted from 0, has the address {@code 10.88.(n+1).2}, the secondary
+ * address {@code 10.88.(n+1).3} and the router {@code 10.88.(n+1).1}. These addresses exist only inside the network's
+ * namespaces, so they cannot conflict with other networks.
  */
 final class AddressPlan {
     static final int MAX_HOSTS = 200;

@@ -7,7 +7,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The router's ends of the hosts' cables. A cable pulled twice needs plugging in twice. Thread safe.
+ * Disconnects and reconnects hosts at the router's end of their virtual cables. Disconnections are counted, so each
+ * needs its own reconnection. Thread-safe.
  */
 final class Cables {
     private final String router;

@@ -1,8 +1,8 @@
 package io.everbook.testkit.fault.network;
 
 /**
- * Slots of packets by the time at which they are due, those of one time in the order in which they came: a binary heap
- * in arrays, which allocates nothing after its making. Not thread safe.
+ * A priority queue of packet slots, ordered by due time and then by arrival. It is an array-based binary heap that
+ * allocates nothing after construction. Not thread-safe.
  */
 final class DueQueue {
     private final int[] heap;

@@ -4,8 +4,8 @@ import jnr.ffi.LibraryLoader;
 import jnr.ffi.Runtime;
 
 /**
- * The few functions of the C library that the relay needs, as of the manual pages of Linux. Public only since the
- * binding demands it. Addresses are of memory outside the heap.
+ * The Linux C library functions that the relay uses. The interface is public only because the native binding requires
+ * it. Addresses refer to off-heap memory.
  */
 public interface LibC {
     /** Open for reading and writing, without ever blocking: {@code O_RDWR | O_NONBLOCK}. */

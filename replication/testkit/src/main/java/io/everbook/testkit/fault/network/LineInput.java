@@ -9,8 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.function.Consumer;
 
 /**
- * Lines of a descriptor that is read only when it is known to have something, so that one thread can serve it beside
- * others.
+ * Reads lines from a file descriptor only when input is available, so that one thread can serve several descriptors.
  */
 final class LineInput {
     private static final int LENGTH = 16_384;

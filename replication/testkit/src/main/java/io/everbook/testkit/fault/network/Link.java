@@ -5,10 +5,10 @@ import java.util.Collection;
 import java.util.List;
 
 /**
- * The way from one host to another; the way back is another link.
+ * A one-way network path between two hosts.
  *
- * @param from the host that sends.
- * @param to   the host that receives.
+ * @param from the sending host.
+ * @param to the receiving host.
  */
 public record Link(String from, String to) {
     /**

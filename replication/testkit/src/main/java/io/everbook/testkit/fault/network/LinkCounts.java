@@ -3,12 +3,12 @@ package io.everbook.testkit.fault.network;
 import java.util.List;
 
 /**
- * What became of the packets of one link.
+ * The packet counters of one link.
  *
- * @param forwarded  that reached the receiver's interface, copies among them.
- * @param dropped    lost, for whatever reason.
- * @param duplicated copies made.
- * @param reordered  that were overtaken by a later packet.
+ * @param forwarded packets that reached the receiver's interface, including duplicates.
+ * @param dropped packets lost for any reason.
+ * @param duplicated duplicates created.
+ * @param reordered packets that a later packet overtook.
  */
 public record LinkCounts(long forwarded, long dropped, long duplicated, long reordered) {
     static final int FIELDS = 4;

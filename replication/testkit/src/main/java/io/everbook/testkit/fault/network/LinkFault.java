@@ -4,18 +4,18 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * What is wrong with a link. Immutable; several are joined by {@link #and}. Times are nanoseconds, shares are parts per
- * million of the packets.
+ * The impairments of a link. Instances are immutable and can be combined with {@link #and}. Probabilities are in parts
+ * per million.
  *
- * @param cut            nothing passes.
- * @param delayNs        every packet is late by that.
- * @param jitterNs       the delay is up to that more or less; order is kept all the same.
- * @param lossPpm        share that is lost.
- * @param duplicatePpm   share that arrives twice.
- * @param reorderPpm     share that is held back, so that later ones overtake it.
- * @param holdNs         how long these are held back.
- * @param bytesPerSecond that the link carries; 0 is as many as come.
- * @param queueBytes     that may wait for a link of limited bandwidth; what comes beyond is lost.
+ * @param cut whether all packets are dropped.
+ * @param delayNs the delay of every packet.
+ * @param jitterNs the maximum variation of the delay in either direction, which preserves packet order.
+ * @param lossPpm the probability that a packet is lost.
+ * @param duplicatePpm the probability that a packet is duplicated.
+ * @param reorderPpm the probability that a packet is held back so that later ones overtake it.
+ * @param holdNs how long such a packet is held back.
+ * @param bytesPerSecond the bandwidth, or 0 for unlimited.
+ * @param queueBytes the queue size of a limited link; excess packets are dropped.
  */
 public record LinkFault(
     boolean cut, long delayNs, long jitterNs, int lossPpm, int duplicatePpm, int reorderPpm, long holdNs,
@@ -131,7 +131,7 @@ public record LinkFault(
 
     private static void require(final boolean fine, final long number) {
         if (!fine) {
-            throw new IllegalArgumentException("out of range in a link's fault: " + number);
+            throw new IllegalArgumentException("a link fault parameter is out of range: " + number);
         }
     }
 }

@@ -9,10 +9,9 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * The faults of a network's links, imposed and lifted while packets flow. Faults of one link add up
- * ({@link LinkFault#and}), and lifting one leaves the others. Every method returns once the relay has it: no packet
- * read after that escapes the fault. What a link holds when its delay ends stays on its way, and later packets keep
- * behind it; what it holds when it is cut is lost. Thread safe.
+ * Adds and removes link faults while traffic flows. Faults on one link are combined with {@link LinkFault#and} and can
+ * be lifted independently. Each method returns once the relay has applied the change. When a delay ends, queued packets
+ * are still delivered in order; when a link is cut, they are lost. Thread-safe.
  */
 public final class LinkFaults {
     private final List<String> hosts;
@@ -62,11 +61,11 @@ public final class LinkFaults {
     }
 
     /**
-     * Cuts one way: what a host sends to another is lost, what the other answers is not.
+     * Drops all packets in one direction.
      *
-     * @param from the host that is not heard.
-     * @param to   the host that does not hear it.
-     * @return what lifts it.
+     * @param from the sending host.
+     * @param to the receiving host.
+     * @return the handle that lifts the fault.
      */
     public ActiveLinkFault cut(final String from, final String to) {
         return impose(LinkFault.cutOff(), List.of(new Link(from, to)));
@@ -94,11 +93,11 @@ public final class LinkFaults {
     }
 
     /**
-     * Lets a host see everyone, while the others see nobody but it and those of their own group.
+     * Partitions the hosts into two groups that can both still reach one bridge host.
      *
-     * @param host  the bridge.
-     * @param group of others that stay together; the rest is the other group.
-     * @return what lifts it.
+     * @param host the bridge.
+     * @param group one group; the remaining hosts form the other.
+     * @return the handle that lifts the fault.
      */
     public ActiveLinkFault bridge(final String host, final Collection<String> group) {
         final List<String> others = hosts.stream().filter(other -> !other.equals(host)).toList();
@@ -207,7 +206,7 @@ public final class LinkFaults {
 
     private void check(final Link link) {
         if (index(link.from()) == index(link.to())) {
-            throw new IllegalArgumentException("a host's way to itself passes no relay: " + link);
+            throw new IllegalArgumentException("a link must connect two different hosts: " + link);
         }
     }
 

@@ -15,8 +15,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * The network namespaces of a virtual network: the router's, and one for each host, joined to it by a cable. Their
- * names carry the process that made them, {@code everbook-PID-COUNT} and {@code everbook-PID-COUNT-HOST}.
+ * The network namespaces of a virtual network: one for the router, and one per host with a veth pair to the router.
+ * Their names contain the id of the creating process: {@code everbook-PID-COUNT} and {@code everbook-PID-COUNT-HOST}.
  */
 final class Namespaces implements AutoCloseable {
     static final String DEVICE = "tun0";

@@ -5,8 +5,8 @@ import org.agrona.concurrent.UnsafeBuffer;
 import java.nio.ByteBuffer;
 
 /**
- * Packets that the relay holds, in slots of one buffer outside the heap. Allocates nothing after its making. Not thread
- * safe.
+ * Stores the relay's packets in the slots of one off-heap buffer. It allocates nothing after construction. Not
+ * thread-safe.
  */
 final class PacketPool {
     static final int SLOT_LENGTH = 2_048;

@@ -6,8 +6,7 @@ import java.nio.ByteBuffer;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Waits for input on several descriptors, with a timeout. Allocates nothing after its making.
- *
+ * Waits for input on several file descriptors, with a timeout. It allocates nothing after construction.
  * <pre>
  *   struct pollfd (8 bytes)     0  descriptor   4  events asked for   6  events seen
  *   struct timespec (16 bytes)  0  seconds      8  nanoseconds

@@ -3,9 +3,9 @@ package io.everbook.testkit.fault.network;
 import java.util.stream.IntStream;
 
 /**
- * Carries packets from host to host through the links' faults. Driven by one thread that hands in the time; allocates
- * nothing for a packet. It holds at most {@link #SLOTS} packets, one of them being that which it reads next; what would
- * have to wait beyond that is dropped.
+ * Forwards packets between hosts and applies the link faults. One thread drives it and supplies the time, and it
+ * allocates nothing per packet. It has {@link #SLOTS} packet slots, one of which is reserved for the next read, and
+ * drops packets that it cannot queue.
  */
 final class Relay {
     static final int SLOTS = 16_384;

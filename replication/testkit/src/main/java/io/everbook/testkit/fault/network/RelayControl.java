@@ -5,8 +5,7 @@ import java.util.List;
 import java.util.function.LongSupplier;
 
 /**
- * Obeys the lines that steer a relay; every line gets one line back, once it is done.
- *
+ * Executes the relay's control commands. Each input line gets one response line after it has taken effect.
  * <pre>
  *   set (FROM TO FAULT)…  these links have these faults now; FROM and TO are hosts by number, FAULT is the nine
  *                         numbers of {@link LinkFault} in its order → ok
@@ -54,7 +53,7 @@ final class RelayControl {
             case UNREAD:
                 return Long.toString(unread.getAsLong());
             default:
-                throw new IllegalArgumentException("no such order: " + verb);
+                throw new IllegalArgumentException("unknown relay command: " + verb);
         }
     }
 

@@ -3,8 +3,9 @@ package io.everbook.testkit.fault.network;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The relay's process, started in the router's namespace. One thread waits for packets, for orders on the standard
- * input ({@link RelayControl}) and for the next packet that is due. It ends with its standard input.
+ * The main class of the relay process, which runs in the router's namespace. One thread waits for packets, for
+ * {@link RelayControl} commands on standard input, and for the next due packet. The process exits when its standard
+ * input closes.
  */
 public final class RelayMain {
     private static final int STANDARD_INPUT = 0;

@@ -11,7 +11,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The relay's process as its parent sees it: a line said, a line heard. Thread safe.
+ * Starts the relay process and exchanges command and response lines with it. Thread-safe.
  */
 final class RelayProcess implements AutoCloseable {
     private static final long ANSWER_MS = 20_000;
@@ -66,7 +66,7 @@ final class RelayProcess implements AutoCloseable {
             input.write(question + "\n");
             input.flush();
         } catch (final IOException e) {
-            throw new EverbookException("the relay is gone; nothing reaches any host any more", e);
+            throw new EverbookException("the relay has exited, so the hosts cannot communicate", e);
         }
         return answer(question);
     }
@@ -90,13 +90,13 @@ final class RelayProcess implements AutoCloseable {
         try {
             final String answer = answers.poll(ANSWER_MS, TimeUnit.MILLISECONDS);
             if (answer == null || answer.equals(GONE)) {
-                throw new EverbookException("the relay " + (answer == null ? "gave no answer to " : "ended at ")
+                throw new EverbookException("the relay " + (answer == null ? "did not respond to " : "exited during ")
                     + question);
             }
             return answer;
         } catch (final InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new EverbookException("interrupted while asking the relay", e);
+            throw new EverbookException("interrupted while waiting for the relay", e);
         }
     }
 

@@ -3,8 +3,8 @@ package io.everbook.testkit.fault.network;
 import java.util.concurrent.TimeUnit;
 
 /**
- * One link as the relay carries it: its fault, its seeded plan and its counts. What happens to a packet depends on the
- * seed, the packet's number on its link and the fault alone, never on other links. Not thread safe.
+ * The relay's state for one link: its fault, its seeded decisions and its counters. The treatment of a packet depends
+ * only on the seed, the fault and the packet's number on this link. Not thread-safe.
  */
 final class RelayedLink {
     static final long LOST = Long.MIN_VALUE;

@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
- * Faults of a host itself: its own kernel refuses what it sends, at once and with an error, where a faulty link loses
- * packets in silence. Thread safe.
+ * Faults that make a host's kernel fail sends immediately with an error. Link faults, in contrast, drop packets
+ * silently. Thread-safe.
  */
 public final class SendFaults {
     private final List<ActiveLinkFault> inForce = new CopyOnWriteArrayList<>();
@@ -26,10 +26,10 @@ public final class SendFaults {
      */
     public static String firewallUnavailable() {
         if (!SystemCommand.exists("nft")) {
-            return "no nft on the path: install nftables";
+            return "nft is not on the PATH: install nftables";
         }
         return SystemCommand.succeeds("unshare", "--net", "nft", "add", "table", "inet", "everbook") ? null
-            : "the kernel makes no table of nftables";
+            : "the kernel cannot create an nftables table";
     }
 
     /**
@@ -46,10 +46,10 @@ public final class SendFaults {
     }
 
     /**
-     * Removes a host's interface, and its address with it.
+     * Removes a host's network interface and its address.
      *
-     * @param host without an interface.
-     * @return what makes it anew.
+     * @param host the name of the host.
+     * @return the handle that restores the interface.
      */
     public ActiveLinkFault loseInterface(final String host) {
         inNetworkOf(host, "link del " + Namespaces.INTERFACE);

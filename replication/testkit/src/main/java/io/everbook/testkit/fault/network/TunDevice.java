@@ -10,8 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * A TUN device of this process's network namespace: IP packets without any header before them, never blocking.
- *
+ * A non-blocking TUN device in this process's network namespace, which carries IP packets without an additional header.
  * <pre>
  *   struct ifreq (40 bytes)   0  name, padded with zeros   16  flags: IFF_TUN 0x0001 | IFF_NO_PI 0x1000
  * </pre>

@@ -7,9 +7,8 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * Tunnels of WireGuard between the hosts, raised while packets flow. From then on whatever goes to a host's address
- * goes through a tunnel, whose ends are at the hosts' other addresses, those of strangers. Used by one thread at a
- * time.
+ * WireGuard tunnels between the hosts, which can be created while traffic flows. Traffic to a host's primary address
+ * then passes through a tunnel between the secondary addresses. Used by one thread at a time.
  */
 public final class Tunnels {
     private static final int PORT = 51_820;
@@ -31,16 +30,14 @@ public final class Tunnels {
      */
     public static String unavailable() {
         if (!SystemCommand.exists(WG)) {
-            return "no wg on the path: install wireguard-tools";
+            return "wg is not on the PATH: install wireguard-tools";
         }
         return SystemCommand.exists("wireguard-go")
             || SystemCommand.succeeds("unshare", "--net", "ip", "link", "add", "wg0", "type", "wireguard") ? null
-            : "the kernel has no WireGuard, and no wireguard-go is on the path: install it";
+            : "the kernel does not support WireGuard, and wireguard-go is not on the PATH: install it";
     }
 
-    /**
-     * Sends what hosts tell each other through tunnels. They are gone with the network.
-     */
+    /** Routes all traffic between the hosts through tunnels, which are removed together with the network. */
     public void raise() {
         each().forEach(this::makeDevice);
         each().forEach(host -> others(host).forEach(peer -> set(host, "", entry(peer))));

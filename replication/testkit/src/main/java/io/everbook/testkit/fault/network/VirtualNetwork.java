@@ -13,21 +13,19 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * A network of hosts on this machine. Each host is a network namespace with one interface, {@code eth0}, one address
- * and a loopback; nothing but the other hosts can be reached from it, so there is no resolver either. Whatever goes
- * from host to host passes through a relay process, where {@link #faults()} are made.
- *
+ * A network of simulated hosts on this machine. Each host is a network namespace with a loopback and an {@code eth0}
+ * interface. It can reach only the other hosts, so it has no DNS resolver. Traffic passes through a relay process that
+ * applies the {@link #faults()}.
  * <pre>
  *   host a (10.88.1.2) ── cable ─┐ router namespace
  *   host b (10.88.2.2) ── cable ─┤   from a cable → TUN device → relay → TUN device → the receiver's cable
  *   host c (10.88.3.2) ── cable ─┘
  * </pre>
- *
- * Processes on a host are started by the command line of {@link #inside}; they share files, shared memory and mounts
- * with everyone. Needs Linux, the superuser, iproute2 and {@code /dev/net/tun}: {@link #unavailable}. Thread safe.
+ * Start processes on a host with the command line from {@link #inside}. All hosts share files, shared memory and
+ * mounts. Requires Linux, root, iproute2 and {@code /dev/net/tun}; see {@link #unavailable}. Thread-safe.
  */
 public final class VirtualNetwork implements Hosts, AutoCloseable {
-    /** In place of a host: the router, for a stranger who is in no tunnel, and whose packets aren't relayed. */
+    /** The host name that selects the router, from which packets bypass both the tunnels and the relay. */
     public static final String OUTSIDE = "outside";
     /** All addresses of the network. */
     public static final String ADDRESSES = AddressPlan.NETWORK;
@@ -55,7 +53,7 @@ public final class VirtualNetwork implements Hosts, AutoCloseable {
      */
     public static String unavailable() {
         if (!SystemCommand.isRoot()) {
-            return "network namespaces need the superuser: run this as root";
+            return "network namespaces require root: run this as root";
         }
         for (final String program : List.of("ip", "nsenter", "unshare", "chrt")) {
             if (!SystemCommand.exists(program)) {
@@ -63,10 +61,10 @@ public final class VirtualNetwork implements Hosts, AutoCloseable {
             }
         }
         if (!Files.exists(TUN)) {
-            return "no " + TUN + ": the kernel's module tun is not loaded, or the container lacks the device";
+            return "no " + TUN + ": the tun kernel module is not loaded, or the container lacks the device";
         }
         return SystemCommand.succeeds("unshare", "--net", "true") ? null
-            : "this process may not make network namespaces: it lacks CAP_SYS_ADMIN";
+            : "this process cannot create network namespaces: it lacks CAP_SYS_ADMIN";
     }
 
     /**
@@ -146,7 +144,8 @@ public final class VirtualNetwork implements Hosts, AutoCloseable {
     private static void check(final List<String> hosts) {
         if (hosts.size() > AddressPlan.MAX_HOSTS || new HashSet<>(hosts).size() != hosts.size()
             || !hosts.stream().allMatch(host -> HOST.matcher(host).matches())) {
-            throw new IllegalArgumentException("not names of at most " + AddressPlan.MAX_HOSTS + " hosts: " + hosts);
+            throw new IllegalArgumentException("expected at most " + AddressPlan.MAX_HOSTS + " valid host names, but"
+                + " found " + hosts);
         }
     }
 

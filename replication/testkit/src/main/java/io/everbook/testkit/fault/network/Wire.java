@@ -1,7 +1,7 @@
 package io.everbook.testkit.fault.network;
 
 /**
- * Where packets come from and go to. Addresses are of memory outside the heap.
+ * The device from which the relay reads packets and to which it writes them. Addresses refer to off-heap memory.
  */
 interface Wire {
     /**

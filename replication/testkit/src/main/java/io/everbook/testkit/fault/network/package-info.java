@@ -1,5 +1,5 @@
 /**
- * A network of hosts on one machine, each in a namespace of its own, whose every packet passes a relay that loses,
- * delays, repeats, reorders and throttles by a seeded plan.
+ * A simulated network on one machine. Each host is a network namespace, and a relay drops, delays, duplicates, reorders
+ * and throttles packets according to a seed.
  */
 package io.everbook.testkit.fault.network;

@@ -14,15 +14,15 @@ public record InDoubt(int session, long number, Asked asked, long sequence, int 
     /** How a command in doubt came to its answer. */
     public enum Asked {
         /** The dead leader's answer was on its way already. */
-        UNDER_WAY("not asked: its answer was under way"),
+        UNDER_WAY("no query needed: the response was in flight"),
         /** The logon said that it was decided; its events came by replay. */
-        REPLAY("by logon: decided; its events were replayed"),
+        REPLAY("decided according to the logon response; events replayed"),
         /** Sent again under its number, and answered with the first result. */
-        RESEND("sent again: it was decided already"),
+        RESEND("resent, and found to be already decided"),
         /** The logon said that it was never sequenced; sent again under its number. */
-        NEVER_SEQUENCED("by logon: never sequenced; so it was sent again"),
+        NEVER_SEQUENCED("never sequenced according to the logon response; resent"),
         /** No answer until the end. */
-        UNRESOLVED("no answer");
+        UNRESOLVED("no response");
 
         private final String words;
 

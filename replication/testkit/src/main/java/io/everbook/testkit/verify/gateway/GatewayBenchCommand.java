@@ -21,10 +21,10 @@ import java.util.concurrent.Callable;
 @Command(
     name = "gateway",
     description =
-        "Round trips through both doors beside the client library's, with three sites. Then one gateway of an "
-        + "embedded exchange: its rates, and its memory with a thousand connections and during a long resend. "
-        + "With --only start: the start time of a gateway with a short and a long journal. "
-        + "With --only logons: the time for 1,000 FIX sessions to log on at once.")
+        "Compare FIX and WebSocket round-trip times with those of the Java client on three sites. Then measure one"
+        + " gateway on an embedded exchange: its throughput, and its memory with 1,000 connections and during a long"
+        + " resend. With --only start, measure its start time with a short and a long journal. With --only logons,"
+        + " measure 1,000 simultaneous FIX logons.")
 public final class GatewayBenchCommand implements Callable<Integer> {
     private enum Part { SITES, EMBEDDED, START, LOGONS }
 
@@ -35,19 +35,20 @@ public final class GatewayBenchCommand implements Callable<Integer> {
     private Report report;
 
     @Option(names = "--only", paramLabel = "PART",
-        description = "${COMPLETION-CANDIDATES}; by default SITES and EMBEDDED.")
+        description = "Run only one part: ${COMPLETION-CANDIDATES} (default: SITES and EMBEDDED).")
     private Part only;
 
-    @Option(names = "--rounds", defaultValue = "5", description = "Of round trips or restarts (${DEFAULT-VALUE}).")
+    @Option(names = "--rounds", defaultValue = "5",
+        description = "Number of round-trip measurements or restarts (default: ${DEFAULT-VALUE}).")
     private int rounds;
 
     @Option(names = "--orders", defaultValue = "500000",
-        description = "Through each door; they bring twice as many reports (${DEFAULT-VALUE}).")
+        description = "Orders per protocol; each causes two reports (default: ${DEFAULT-VALUE}).")
     private int orders;
 
     @Option(names = "--records", defaultValue = "1000000",
-        description = "With --only start: the length of the short journal; the long one has ten times as many "
-            + "(${DEFAULT-VALUE}).")
+        description = "With --only start: records in the short journal; the long journal has ten times as many"
+            + " (default: ${DEFAULT-VALUE}).")
     private int records;
 
     /**

@@ -79,7 +79,7 @@ public final class GatewayFailover {
         final String timing = run.lateRecoveries == 0 ? "VALID" : "INVALID";
         report.line("  correctness %s, timing %s", correctness, timing);
         run.failures.forEach(failure -> report.line("  FAILED %s", failure));
-        report.line("  %s, all served again after at most ms %s%n  %s", run.figures, run.longestMs,
+        report.line("  %s, longest recovery in ms %s%n  %s", run.figures, run.longestMs,
             isValid ? "VALID" : "INVALID, files in " + workspace.disk());
         run.printSkipped();
         report.field("scenario", name).field("kills", Math.max(kills, VICTIMS.size())).field("faults", run.faults)
@@ -108,7 +108,7 @@ public final class GatewayFailover {
             customers.check(providers.journal(), figures, failures);
             customers.checkLoss(failures);
             if (!providers.areGatewaysAlive()) {
-                failures.add("a gateway exited by itself");
+                failures.add("a gateway exited unexpectedly");
             }
         } catch (final EverbookException | UncheckedIOException ex) {
             failures.add(ex.getMessage());

@@ -21,8 +21,8 @@ import java.util.function.BiConsumer;
 import java.util.stream.IntStream;
 
 /**
- * One gateway of an embedded exchange under load, with its customers in the same process. Every second order trades
- * with the one before.
+ * Measures the throughput and memory of one gateway on an embedded exchange, with its clients in the same process.
+ * Every second order trades with the previous one.
  */
 final class GatewayLoad {
     private static final int BURST = 128;
@@ -87,7 +87,8 @@ final class GatewayLoad {
         }
         final long tookMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNs);
         report.field("resend", Map.of("reports", reports, "ms", tookMs, "memoryMb", heaps));
-        report.line("resend of %,d reports in %,d ms; memory before and on the way, MB: %s", reports, tookMs, heaps);
+        report.line("resend of %,d reports in %,d ms; memory in MB before and during the resend: %s",
+            reports, tookMs, heaps);
     }
 
     private void json(final int orders) {
@@ -113,7 +114,7 @@ final class GatewayLoad {
         }
         read.run();
         final long rate = (orders - warm) * TimeUnit.SECONDS.toNanos(1) / (System.nanoTime() - startNs);
-        report.field(door + "OrdersPerSecond", rate).line("%-5s %,d orders a second", door, rate);
+        report.field(door + "OrdersPerSecond", rate).line("%-5s %,d orders per second", door, rate);
     }
 
     /** Requests for a status go through the log and are kept for a resend, as orders are, and leave no order. */
@@ -134,7 +135,7 @@ final class GatewayLoad {
         require(served.gateway().status().connections() == CONNECTIONS, "connections were lost");
         lines.forEach(SocketClient::close);
         report.field("connections", Map.of("count", CONNECTIONS, "memoryMb", heaps));
-        report.line("%,d FIX sessions; memory after each %,d requests, MB, their clients' buffers included: %s",
+        report.line("%,d FIX sessions; memory in MB after every %,d requests, including client buffers: %s",
             CONNECTIONS, CONNECTIONS * BURST, heaps);
     }
 
@@ -148,7 +149,7 @@ final class GatewayLoad {
 
     static void require(final boolean holds, final String otherwise) {
         if (!holds) {
-            throw new EverbookException("the measurement is void: " + otherwise);
+            throw new EverbookException("the measurement is invalid: " + otherwise);
         }
     }
 }

@@ -155,7 +155,7 @@ final class GatewayStartBench {
         try (process) {
             process.say("");
             GatewayLoad.require(process.awaitExit(TIMEOUT_MS) && process.exitCode() == 0,
-                "the gateway did not stop in order; see " + logs);
+                "the gateway did not shut down cleanly; see " + logs);
         }
     }
 

@@ -156,7 +156,7 @@ final class JsonCustomers implements Customers {
         figures.putAll(voided);
         if (!Waiting.holds(() -> book.equals(apply(new HashMap<>(), depth(providers.jsonPort(0)), "bids", "asks")),
             5_000)) {
-            failures.add("the book of the depth stream is " + book + ", the exchange's "
+            failures.add("the book built from the depth stream is " + book + ", but the exchange has "
                 + depth(providers.jsonPort(0)));
         }
         complaints.stream().limit(COUNT).forEach(failures::add);
@@ -223,7 +223,7 @@ final class JsonCustomers implements Customers {
                 : response.getAsJsonObject("result");
             if (order == null) {
                 if (!answer.matches(".*\"code\":-10(01|07|21).*")) {
-                    complaints.add("a gateway said " + answer);
+                    complaints.add("unexpected gateway response: " + answer);
                 }
                 return false;
             }

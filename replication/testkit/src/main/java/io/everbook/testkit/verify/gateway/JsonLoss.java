@@ -13,8 +13,9 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * What the gateways' {@code voidedReports} tell one JSON session about a lossy promotion. Each gateway lists the void
- * trades and the affected orders that it had read. The time window shows which orders were never accepted.
+ * The information about a lossy promotion that one JSON session gets from the gateways' {@code voidedReports}. Each
+ * gateway lists the void trades and the affected orders that it had read. The time window shows which orders were never
+ * accepted.
  */
 final class JsonLoss {
     private final Set<String> orders = new HashSet<>();

@@ -17,8 +17,8 @@ import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
 /**
- * The faults of FIX connections: silent line failures and refused logons. They strike the clients that connect through
- * a relay. Used by the scenario's thread.
+ * Injects silent connection failures and refused logons into the FIX clients that connect through a relay. Used by the
+ * scenario's thread.
  */
 final class LineFaults implements AutoCloseable {
     private static final long TIMEOUT_MS = 60_000;

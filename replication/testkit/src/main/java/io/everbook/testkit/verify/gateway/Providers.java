@@ -54,7 +54,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Three providers on this machine, each with a site and a gateway as processes, and an exchange to practise on.
+ * Three simulated providers on this machine, each with a site process and a gateway process, which together run the
+ * sandbox market. Used by the thread that runs the test or benchmark.
  */
 final class Providers implements AutoCloseable {
     static final List<String> NAMES = List.of("aws", "gcp", "onprem");
@@ -86,7 +87,12 @@ final class Providers implements AutoCloseable {
             Hosts.LOOPBACK);
     }
 
-    /** The operator's key, too, is among the signers: it shows everybody's drop copy. */
+    /**
+     * Starts the sites and gateways. The operator also gets a signing key, which is authorised for all drop copies.
+     *
+     * @param traders the number of traders to define.
+     * @param gatewayCount the number of gateways to start.
+     */
     void start(final int traders, final int gatewayCount) {
         sites.start();
         driver = MediaDriver.launch(new MediaDriver.Context().dirDeleteOnShutdown(true).termBufferSparseFile(true)
@@ -108,7 +114,7 @@ final class Providers implements AutoCloseable {
         IntStream.range(0, gatewayCount).forEach(this::awaitGateway);
     }
 
-    /** Newer rules are refused until every site has told that it knows them. */
+    /** A logic upgrade is refused until every site has reported that it supports the new version. */
     void administer(final List<Command<?>> commands) {
         final AtomicReference<Reason> outcome = new AtomicReference<>();
         final EventListener listener = new EventListener() {
@@ -171,7 +177,7 @@ final class Providers implements AutoCloseable {
     void awaitGateway(final int at) {
         Waiting.holds(() -> ready.contains(at) || !gateways[at].isAlive(), START_MS);
         if (!ready.contains(at)) {
-            throw new EverbookException("the gateway at " + NAMES.get(at) + " isn't ready; see " + workspace.logs());
+            throw new EverbookException("the gateway at " + NAMES.get(at) + " is not ready; see " + workspace.logs());
         }
     }
 

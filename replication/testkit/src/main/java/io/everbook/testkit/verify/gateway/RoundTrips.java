@@ -23,8 +23,9 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongConsumer;
 
 /**
- * Times an order until its first answer, a thousand times a second, through the client library and through each door by
- * turns. Orders are immediate-or-cancel and find nothing, so that all three ask the same of the sites.
+ * Measures the time from an order to its first response at 1,000 orders per second, alternating between the Java
+ * client, FIX and WebSocket. The orders are immediate-or-cancel and do not match, so the sites do the same work for
+ * each protocol.
  */
 final class RoundTrips {
     private static final int WARM_ORDERS = 15_000;

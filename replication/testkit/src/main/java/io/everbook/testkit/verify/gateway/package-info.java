@@ -1,4 +1,4 @@
 /**
- * Gateways at work: an exchange to practise on, customers as they come, failovers under them, and their figures.
+ * The gateway failover scenarios, their FIX and JSON clients, and the comparison of their reports with the journal.
  */
 package io.everbook.testkit.verify.gateway;

@@ -4,8 +4,8 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * What the child acknowledged, kept in the process that outlives it, and ticked off against the journal. Not thread
- * safe.
+ * The commands that the child process has acknowledged. The parent keeps them, so that it can compare them with the
+ * journal after a crash. Not thread-safe.
  */
 final class Acknowledged {
     private final Map<Long, Long> sequences = new HashMap<>();
@@ -16,19 +16,15 @@ final class Acknowledged {
         sequences.put(key(session, number), sequence);
     }
 
-    /**
-     * The sequence that was told for a command.
-     *
-     * @return null if none was.
-     */
+    /** {@return the sequence at which a command was acknowledged, or null if it was not} */
     Long sequence(final int session, final long number) {
         return sequences.get(key(session, number));
     }
 
     /**
-     * Forgets those above a session's last number: they are lost, and the numbers are given anew.
+     * Removes the commands above a session's last number, which are lost and whose numbers will be reused.
      *
-     * @return how many there were.
+     * @return the number of commands removed.
      */
     long forgetAbove(final int session, final long last) {
         final int before = sequences.size();

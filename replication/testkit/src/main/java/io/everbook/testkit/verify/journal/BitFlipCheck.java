@@ -16,7 +16,8 @@ import java.util.Map;
 import java.util.SplittableRandom;
 
 /**
- * Turns a bit in each field of records, one at a time, and has the journal name file and sequence; then turns it back.
+ * Flips one bit at a time in each field of a record, and checks that the journal reports the file and the sequence.
+ * Each bit is then restored.
  */
 final class BitFlipCheck {
     private static final int RECORDS = 8;
@@ -93,8 +94,8 @@ final class BitFlipCheck {
         turn(place.file, at, bit);
         final boolean isNamed = isNamed(place);
         turn(place.file, at, bit);
-        tally.check(CrashTally.NAMED, isNamed, "a bit turned in the field " + field + " of sequence " + place.sequence
-            + " is not named");
+        tally.check(CrashTally.NAMED, isNamed, "a bit flip in field " + field + " of sequence " + place.sequence
+            + " was not reported with its location");
         named.merge(field, isNamed ? 1 : 0, Integer::sum);
     }
 
@@ -122,7 +123,7 @@ final class BitFlipCheck {
             bytes.seek(at);
             bytes.write(old ^ bit);
         } catch (final IOException e) {
-            throw new UncheckedIOException("cannot harm " + file, e);
+            throw new UncheckedIOException("cannot modify " + file, e);
         }
     }
 }

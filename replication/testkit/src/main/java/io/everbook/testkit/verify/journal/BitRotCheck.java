@@ -18,8 +18,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Turns a bit in a record that a snapshot covers, and then has the machine restart: whatever follows that record must
- * not be given up for it. So the exchange opens with all there is, or refuses, and opens once the bit is turned back.
+ * Flips a bit in a record that a snapshot covers, and simulates a reboot. Recovery must not discard the later records.
+ * The exchange must either open with all records, or refuse to open until the bit is restored.
  */
 final class BitRotCheck {
     private static final int WANTED = 5_000;
@@ -46,18 +46,19 @@ final class BitRotCheck {
     void run(final int times) {
         final WriterRestarts lives = new WriterRestarts(seed, exchange, log, tally);
         final ChildSettings settings = ChildSettings.endless(exchange, seed, Durability.PROCESS);
-        try (Progress progress = Progress.of("bits turned below a snapshot", times)) {
+        try (Progress progress = Progress.of("bit flips before a snapshot", times)) {
             for (int i = 0; i < times; i++) {
                 lives.live(ChildCommand.of(settings.later(startNs).afterReboot(2 * i + 1)),
-                    "after " + i + " bits were turned and turned back", WANTED, this::killBehindSnapshot);
+                    "after " + i + " bits were flipped and restored", WANTED, this::killBehindSnapshot);
                 rot(settings.later(startNs).afterReboot(2 * i + 2).forCommands(0));
                 progress.at(i + 1);
             }
         }
-        tally.check(CrashTally.KEPT, lives.lost() == 0, lives.lost() + " acknowledged commands are lost by bits");
+        tally.check(CrashTally.KEPT, lives.lost() == 0, lives.lost() + " acknowledged commands were lost through bit"
+            + " flips");
     }
 
-    /** A snapshot is written beside what goes on. */
+    /** The snapshot is written in the background while trading continues. */
     private void killBehindSnapshot(final ExchangeChild child) {
         final long deadlineNs = System.nanoTime() + SNAPSHOT_NS;
         while (covered() == 0 && System.nanoTime() - deadlineNs < 0) {
@@ -69,7 +70,7 @@ final class BitRotCheck {
     private void rot(final ChildSettings afterCut) {
         final Path journal = exchange.resolve("journal");
         final long covered = covered();
-        tally.check(CrashTally.SEES, covered > 1, "no snapshot was taken before a bit was turned");
+        tally.check(CrashTally.SEES, covered > 1, "no snapshot was taken before the bit flip");
         try (JournalReader reader = JournalReader.open(journal)) {
             final long last = reader.lastSequence();
             final long harmed = 1 + random.nextLong(Math.max(1, covered - 1));
@@ -80,8 +81,9 @@ final class BitRotCheck {
             BitFlipCheck.turn(where.file(), where.offset(), bit);
             final long opened = open(afterCut);
             BitFlipCheck.turn(where.file(), where.offset(), bit);
-            tally.check(CrashTally.KEPT, opened < 0 || opened >= last, "a bit turned in record " + harmed
-                + ", a snapshot to " + covered + ", records to " + last + ": after a power cut it opened at " + opened);
+            tally.check(CrashTally.KEPT, opened < 0 || opened >= last, "with a bit flip in record " + harmed
+                + " and a snapshot at " + covered + ", the journal opened at " + opened + " after a power cut;"
+                + " expected " + last);
         }
     }
 

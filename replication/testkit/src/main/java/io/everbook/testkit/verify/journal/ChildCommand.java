@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The command lines of children.
+ * Builds the command lines of {@link CrashedExchange} processes.
  */
 final class ChildCommand {
     private static final String UNFORCED_MAIN = "io.everbook.testkit.verify.journal.UnforcedExchange";

@@ -11,8 +11,8 @@ import io.everbook.testkit.flow.GeneratedFlow;
 import io.everbook.testkit.flow.SeenEvent;
 
 /**
- * One session of the child and its flow, taken up where the journal ends: the command of a number is a function of seed
- * and session. A command that was not taken is submitted again next time.
+ * The order flow of one session in the child process, resumed at the end of the journal. Each command is determined by
+ * the seed, the session and its number. A command that could not be submitted is retried.
  */
 final class ChildFlow extends EventTap {
     private final GeneratedFlow flow;

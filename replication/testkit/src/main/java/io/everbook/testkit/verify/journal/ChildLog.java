@@ -8,8 +8,8 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * What children write on their standard error, one after the other, for whoever has to say why one ended. Not thread
- * safe.
+ * Collects the standard error output of successive child processes, so that a report can state why one exited. Not
+ * thread-safe.
  */
 final class ChildLog {
     private static final String STACK = "\tat ";

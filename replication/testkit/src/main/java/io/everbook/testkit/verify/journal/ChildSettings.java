@@ -7,19 +7,19 @@ import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 
 /**
- * What a {@link CrashedExchange} is started with, as words of its command line.
+ * The command-line arguments of a {@link CrashedExchange}.
  *
- * @param directory    of the exchange.
- * @param seed         of the order flow.
- * @param durability   of the exchange.
- * @param point        at which it stops; null for none.
- * @param passes       how many times it passes that point before.
- * @param bootId       which run of the machine it believes to be in.
- * @param clockStartNs what its clock shows when it starts, nanoseconds since the epoch.
- * @param speed        how many times as fast as the machine's its clock goes.
- * @param floor        of free space, in bytes.
- * @param commands     after which it closes the exchange and ends.
- * @param nuisance     that befalls it.
+ * @param directory the directory of the exchange.
+ * @param seed the seed of the order flow.
+ * @param durability the durability mode.
+ * @param point the stop point at which the process is suspended, or null for none.
+ * @param passes how many times the process passes that point first.
+ * @param bootId the simulated boot id of the machine.
+ * @param clockStartNs the initial time of its clock, in nanoseconds since the Unix epoch.
+ * @param speed the speed of its clock as a multiple of real time.
+ * @param floor the minimum free disk space in bytes.
+ * @param commands the number of commands after which it closes the exchange and exits.
+ * @param nuisance the disturbance to apply.
  */
 record ChildSettings(
     Path directory, long seed, Durability durability, StopPoint point, int passes, long bootId, long clockStartNs,
@@ -65,9 +65,7 @@ record ChildSettings(
             directory, seed, durability, point, passes, bootId, clockStartNs, times, floor, commands, nuisance);
     }
 
-    /**
-     * With a clock that goes on where those of earlier children, however many, have not been yet.
-     */
+    /** Returns settings whose clock starts later than any time that an earlier child has reached. */
     ChildSettings later(final long sinceNs) {
         return new ChildSettings(directory, seed, durability, point, passes, bootId,
             clockStartNs + (System.nanoTime() - sinceNs) * speed, speed, floor, commands, nuisance);

@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What the child's exchange holds before its flow, known to the child and to who checks it.
+ * The instruments and sessions of the child's exchange, shared by the child and the checks.
  */
 final class CrashMarket {
     static final EngineConfig ENGINE = EngineConfig.builder().maxOrders(1 << 16).conclude();

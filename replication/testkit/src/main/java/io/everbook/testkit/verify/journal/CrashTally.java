@@ -6,23 +6,23 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Counts what was checked, by the ids of the invariants, and what did not hold. What was to be checked and never was
- * counts as a failure. Not thread safe.
+ * Counts the checks and violations of {@code verify --journal} by invariant id. An invariant that was never checked
+ * counts as a failure. Not thread-safe.
  */
 final class CrashTally {
-    /** Acknowledged, so in the journal once, where it was told to be. */
+    /** An acknowledged command is in the journal exactly once, at the acknowledged sequence. */
     static final String KEPT = "I1";
     /** The journal's chain is whole. */
     static final String CHAIN = "I2";
-    /** No record that nobody sent, and every command as it was sent. */
+    /** The journal contains only commands that were sent, with their original content. */
     static final String SENT = "I3";
-    /** Recovered and computed anew, the state is the same. */
+    /** The recovered state equals that of a complete replay. */
     static final String STATE = "I11";
     /** Damage is found, and named. */
     static final String NAMED = "I26";
-    /** A killed writer keeps nobody waiting. */
+    /** A killed writer leaves no lock that delays the next writer. */
     static final String LOCK = "LOCK";
-    /** A full disk refuses, stops and goes on as it should. */
+    /** As the disk fills, the exchange refuses new orders and then stops. It resumes when space is freed. */
     static final String SPACE = "SPACE";
     /** The checks see what they are there to see. */
     static final String SEES = "SEES";

@@ -15,8 +15,8 @@ import java.util.Map;
 import java.util.SplittableRandom;
 
 /**
- * {@code verify --journal}: kills amid stray files, set clocks and interrupts, power cuts, a full disk, turned bits and
- * forgeries, one after the other, and the verdict. Not thread safe.
+ * Implements {@code verify --journal}. It runs the checks for process kills, power cuts, a full disk, bit flips and
+ * forged records in turn, and reports the verdict. Not thread-safe.
  */
 public final class CrashVerification {
     private static final int UNFORCED_CUTS = 3;
@@ -28,10 +28,10 @@ public final class CrashVerification {
     private final Map<String, Integer> faults = new LinkedHashMap<>();
 
     /**
-     * Creates it.
+     * Creates the verification.
      *
-     * @param report of the command.
-     * @param err    told why nothing can be checked.
+     * @param report receives the results.
+     * @param err receives the reason if the checks cannot run.
      */
     public CrashVerification(final Report report, final PrintWriter err) {
         this.report = report;
@@ -59,7 +59,7 @@ public final class CrashVerification {
     public int run(final int kills, final int cuts, final long seed, final Workspace workspace) {
         if (unavailable() != null) {
             report.field("verdict", "UNKNOWN").field("reason", unavailable()).end();
-            err.println("verify --journal is not able to check anything: " + unavailable());
+            err.println("verify --journal cannot run on this host: " + unavailable());
             err.flush();
             return ExitCode.NOT_ABLE;
         }
@@ -79,7 +79,8 @@ public final class CrashVerification {
         faults.put("KILL", kills);
         faults.putAll(trial.nuisances());
         report.field("kills", figures).field("rtoMs", figures.get("openMs"));
-        report.line("kills %d, at %s: acknowledged %,d, lost %,d; opened in ms: %s, the journal alone: %s", kills,
+        report.line("kills %d, by stop point %s: acknowledged %,d, lost %,d; ms to open the exchange %s, the journal"
+            + " %s", kills,
             figures.get("byPoint"), figures.get("acknowledged"), figures.get("lost"), figures.get("openMs"),
             figures.get("journalMs"));
     }
@@ -88,21 +89,21 @@ public final class CrashVerification {
         final int times = Math.min(cuts, BIT_ROTS);
         new BitRotCheck(seed, workspace.site("rotten"), tally).run(times);
         faults.put("BIT_ROT", times);
-        report.line("bits turned below a snapshot, and then a power cut: %d", times);
+        report.line("bit flips in records that a snapshot covers, followed by a power cut: %d", times);
     }
 
     private void cut(final int cuts, final long seed, final Workspace workspace) {
         final Map<String, Object> disk = powerCuts(seed, Durability.DISK, cuts, "disk", workspace);
         tally.check(CrashTally.KEPT, disk.get("lost").equals(0L) && disk.get("refused") == null,
-            "forced to the disk, and yet power cuts came to this: " + disk);
+            "power cuts caused a loss or a failed recovery despite fsync: " + disk);
         final Map<String, Object> process = powerCuts(seed, Durability.PROCESS, cuts, "process", workspace);
         tally.check(CrashTally.STATE, process.get("refused") == null,
-            "after a power cut the exchange didn't open: " + process.get("refused"));
+            "the exchange did not open after a power cut: " + process.get("refused"));
         tally.check(CrashTally.SEES, (Long) disk.get("tornPages") + (Long) process.get("tornPages") > 0,
-            "no power cut left a part of what was being written: these cuts show less than they should");
+            "no power cut caused a torn write, so torn writes were not tested");
         final Map<String, Object> unforced = unforcedCuts(seed, Math.min(cuts, UNFORCED_CUTS), workspace);
         tally.check(CrashTally.SEES, !unforced.get("lost").equals(0L) || unforced.get("refused") != null,
-            "with forcing disabled no power cut lost anything: these cuts show nothing");
+            "no power cut lost data with fsync disabled, so the simulated power cuts are ineffective");
         final Map<String, Object> powerCuts = new LinkedHashMap<>();
         powerCuts.put("DISK", disk);
         powerCuts.put("PROCESS", process);
@@ -112,7 +113,7 @@ public final class CrashVerification {
             new FullDiskCheck(seed, workspace.shm(), workspace.home("disks"), tally).run();
         faults.put("FULL_DISK", FullDiskCheck.TIMES);
         report.field("fullDisk", full);
-        report.line("full disk: new orders refused %s, cancels taken %s, acknowledged %,d, lost %,d",
+        report.line("full disk: new orders refused %s, cancels accepted %s, acknowledged %,d, lost %,d",
             full.get("newOrdersRefused"), full.get("cancelsTaken"), full.get("acknowledged"), full.get("lost"));
         report.line("  %s", full.get("stopped"));
     }
@@ -130,7 +131,7 @@ public final class CrashVerification {
     private void tell(final String name, final Map<String, Object> figures) {
         report.line("power cuts %d, %s: acknowledged %,d, lost %,d, torn pages %,d%s", figures.get("cuts"), name,
             figures.get("acknowledged"), figures.get("lost"), figures.get("tornPages"),
-            figures.get("refused") == null ? "" : ", and then it did not open: " + figures.get("refused"));
+            figures.get("refused") == null ? "" : "; the exchange then failed to open: " + figures.get("refused"));
     }
 
     /**
@@ -141,7 +142,7 @@ public final class CrashVerification {
             seed, ChildCommand::unforced, workspace.shm(), workspace.home("disks"), new CrashTally())
             .run(cuts, Durability.DISK, "unforced");
         faults.merge("POWER_CUT", cuts, Integer::sum);
-        tell("with forcing disabled", figures);
+        tell("with fsync disabled", figures);
         return figures;
     }
 
@@ -155,7 +156,7 @@ public final class CrashVerification {
         faults.put("BIT_FLIP", flips.values().stream().mapToInt(Integer::intValue).sum());
         faults.put("FORGERY", 2);
         report.field("bitFlipsNamed", flips).field("editedEventFound", event).field("editedCommandFound", command);
-        report.line("bits turned and named: %s; edited event found: %s; edited command found: %s", flips, event,
+        report.line("bit flips detected: %s; edited event detected: %s; edited command detected: %s", flips, event,
             command);
     }
 
@@ -170,7 +171,7 @@ public final class CrashVerification {
         failures.forEach(failure -> report.line("FAILED %s", failure));
         report.line("%s", verdict);
         if (!failures.isEmpty()) {
-            report.line("files are in %s; the same again: %s", workspace.disk(), repeat);
+            report.line("files are in %s; to repeat, run: %s", workspace.disk(), repeat);
         }
         report.end();
         return failures.isEmpty() ? ExitCode.DONE : ExitCode.CHECK_FAILED;

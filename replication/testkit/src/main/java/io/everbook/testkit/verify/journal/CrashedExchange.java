@@ -17,8 +17,8 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 
 /**
- * The process that {@code verify --journal} kills: runs order flow through an embedded exchange, from where its journal
- * ends, and says what becomes of it, a line each:
+ * The process that {@code verify --journal} kills. It sends an order flow through an embedded exchange, resuming at the
+ * end of the journal, and reports its progress in these lines:
  * <pre>
  *   OPEN sequence fullHash openMs journalMs stalledMs
  *                                    the exchange is open, in that state; journalMs after its start its journal was,
@@ -121,7 +121,7 @@ public final class CrashedExchange implements StopPoints {
             + (passedNs < SET_AFTER_NS ? 0 : settings.nuisance().stepNs());
     }
 
-    /** As who ends a pool of threads does. */
+    /** Interrupts the thread, as the shutdown of a thread pool would. */
     private static void interrupt(final Thread thread) {
         final Thread interrupter = new Thread(() -> {
             while (true) {

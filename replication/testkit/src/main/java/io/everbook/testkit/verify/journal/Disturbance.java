@@ -3,18 +3,18 @@ package io.everbook.testkit.verify.journal;
 import java.util.concurrent.TimeUnit;
 
 /**
- * What befalls an exchange in ordinary life, and must not harm it.
+ * Everyday operational disturbances that an exchange must tolerate.
  */
 enum Disturbance {
     /** Nothing. */
     NONE(0),
-    /** Somebody keeps a copy of a journal's file beside it. */
+    /** A copy of a journal file is left in the journal's directory. */
     STRAY_FILE(0),
-    /** Somebody sets the clock that the exchange was given, ahead. */
+    /** The exchange's clock is stepped forwards. */
     CLOCK_AHEAD(TimeUnit.HOURS.toNanos(2)),
     /** The same, back. */
     CLOCK_BACK(-TimeUnit.HOURS.toNanos(2)),
-    /** Somebody interrupts the exchange's thread again and again. */
+    /** The exchange's thread is repeatedly interrupted. */
     INTERRUPTS(0);
 
     private final long stepNs;

@@ -13,7 +13,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A running {@link CrashedExchange}, and what it says. One that lives for too long is killed.
+ * A running {@link CrashedExchange} process and its output. The process is killed if it exceeds a timeout.
  */
 final class ExchangeChild implements AutoCloseable {
     private static final long LIFE_S = 120;
@@ -68,9 +68,7 @@ final class ExchangeChild implements AutoCloseable {
         SystemCommand.run("kill", "-STOP", Long.toString(process.pid()));
     }
 
-    /**
-     * Lets it go on.
-     */
+    /** Resumes the suspended process. */
     void thaw() {
         SystemCommand.run("kill", "-CONT", Long.toString(process.pid()));
     }

@@ -23,8 +23,8 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * Forges a journal so that its own checksums are right: with an event edited, which computing it anew finds, and with a
- * command edited and everything after it computed from that, which the chain of another copy finds.
+ * Forges journals with valid checksums and checks that the forgeries are detected. A replay must detect an edited
+ * event. A comparison with another copy must detect an edited command whose consequences were all recomputed.
  */
 final class ForgeryCheck {
     private static final int EDITED = SampleJournal.COMMANDS / 2;
@@ -45,7 +45,7 @@ final class ForgeryCheck {
     /**
      * Edits an event.
      *
-     * @return whether it was found, and by nothing but computing it anew.
+     * @return whether the edit passed the checksums and was detected by a replay.
      */
     boolean editEvent() {
         final Path forged = directory.resolve("edited-event");
@@ -53,7 +53,7 @@ final class ForgeryCheck {
         final boolean chainIsRight = chainIsRight(forged);
         final long found = divergence(forged);
         tally.check(CrashTally.NAMED, chainIsRight && found == edited, "an event edited at sequence " + edited
-            + (chainIsRight ? " was found at " + found : " was not forged well"));
+            + (chainIsRight ? " was found at " + found : " has an invalid checksum"));
         return chainIsRight && found == edited;
     }
 
@@ -75,9 +75,9 @@ final class ForgeryCheck {
     }
 
     /**
-     * Edits a command, and computes anew what follows from it.
+     * Edits a command and recomputes all later records.
      *
-     * @return whether it was found, and by nothing but another copy of the journal.
+     * @return whether the edit was detected only by a comparison with another copy.
      */
     boolean editCommand() {
         final Path forged = directory.resolve("edited-command");
@@ -85,8 +85,8 @@ final class ForgeryCheck {
         final boolean isConsistent = chainIsRight(forged) && divergence(forged) == 0;
         final JournalCompare.Result result = JournalCompare.compare(List.of(journal, forged));
         final boolean found = !result.prefixEqual() && result.records() == edited - 1;
-        tally.check(CrashTally.NAMED, isConsistent && found, "a command edited at sequence " + edited
-            + (isConsistent ? " was not found by comparing: " + result.firstDifference() : " was not forged well"));
+        tally.check(CrashTally.NAMED, isConsistent && found, "a command edited at sequence " + edited + (isConsistent
+            ? " was not found by the comparison: " + result.firstDifference() : " left the journal inconsistent"));
         return isConsistent && found;
     }
 
@@ -134,7 +134,7 @@ final class ForgeryCheck {
         }
     }
 
-    /** The sequence at which computing it anew comes to something else; 0 if nowhere. */
+    /** Returns the first sequence at which a replay differs from the journal, or 0 if there is none. */
     private static long divergence(final Path forged) {
         try (JournalReader reader = JournalReader.open(forged)) {
             final JournalReplay replay =

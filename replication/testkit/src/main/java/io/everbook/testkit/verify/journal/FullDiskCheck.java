@@ -8,8 +8,8 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * Fills a small disk under a writer: first until new orders are refused, then until the exchange stops; and once to the
- * last byte, all of a sudden. Each time room is made, and the exchange goes on with everything it had acknowledged.
+ * Fills a small disk while an exchange writes to it: until new orders are refused, then until the exchange stops, and
+ * once abruptly to the last byte. After space is freed, the exchange must resume with every acknowledged command.
  */
 final class FullDiskCheck {
     /** How often the disk is full. */
@@ -43,8 +43,9 @@ final class FullDiskCheck {
                 ChildSettings.endless(exchange, seed, Durability.PROCESS).atClockSpeed(1);
             fillInSteps(disk, lives, settings);
             fillAtOnce(disk, lives, ChildSettings.endless(exchange, seed, Durability.DISK).atClockSpeed(1));
-            lives.live(ChildCommand.of(settings.forCommands(0)), "with room again");
-            tally.check(CrashTally.SPACE, lives.isDone(), "with room again it doesn't go on: " + lives.lastWords());
+            lives.live(ChildCommand.of(settings.forCommands(0)), "after space was freed");
+            tally.check(CrashTally.SPACE, lives.isDone(), "the exchange did not resume after space was freed: "
+                + lives.lastWords());
             tally.check(CrashTally.KEPT, lives.lost() == 0, lives.lost() + " acknowledged commands are lost");
             figures.put("acknowledged", lives.acknowledgedCount());
             figures.put("lost", lives.lost());
@@ -55,7 +56,7 @@ final class FullDiskCheck {
     private void fillInSteps(final LoopDisk disk, final WriterRestarts lives, final ChildSettings settings) {
         final boolean[] heard = new boolean[2];
         final long[] left = {WANTED};
-        lives.live(ChildCommand.of(settings), "on a disk with room", (child, line) -> {
+        lives.live(ChildCommand.of(settings), "on a disk with free space", (child, line) -> {
             if (line.startsWith("ACK") && --left[0] == 0) {
                 fill(disk, child, LEFT_FOR_CANCELS);
             }
@@ -69,9 +70,9 @@ final class FullDiskCheck {
         figures.put("cancelsTaken", heard[1]);
         figures.put("stopped", lives.stopped());
         tally.check(CrashTally.SPACE, heard[0], "new orders were not refused while space was short");
-        tally.check(CrashTally.SPACE, heard[1], "cancels were not taken while space was short");
+        tally.check(CrashTally.SPACE, heard[1], "cancels were not accepted while space was short");
         tally.check(CrashTally.SPACE, lives.stopped() != null && lives.stopped().contains("Free disk space"),
-            "the exchange didn't stop with what to do: " + lives.lastWords());
+            "the exchange did not stop with a message that names the remedy: " + lives.lastWords());
         disk.free();
     }
 
@@ -86,7 +87,7 @@ final class FullDiskCheck {
         lives.live(ChildCommand.of(settings), "after it had stopped", WANTED, child -> fill(disk, child, 0));
         figures.put("stoppedAtOnce", lives.stopped());
         tally.check(CrashTally.SPACE, lives.stopped() != null,
-            "a full disk didn't stop the exchange as it should: " + lives.lastWords());
+            "the exchange did not stop on a full disk: " + lives.lastWords());
         disk.free();
     }
 }

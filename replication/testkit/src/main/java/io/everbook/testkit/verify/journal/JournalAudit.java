@@ -15,8 +15,8 @@ import java.nio.file.Path;
 import java.util.Arrays;
 
 /**
- * Reads a journal from its first record to a sequence, verifies every record, computes it anew, makes every command of
- * the flow again from the seed, and ticks off what was acknowledged.
+ * Audits a journal up to a sequence. It verifies and replays every record, regenerates each command from the seed, and
+ * checks that all acknowledged commands are present.
  */
 final class JournalAudit {
     private final CrashTally tally;
@@ -50,7 +50,7 @@ final class JournalAudit {
             }
             tally.checked(CrashTally.CHAIN, engine.sequence());
             tally.check(CrashTally.STATE, engine.sequence() == sequence && engine.fullHash() == fullHash,
-                when + ": the state of sequence " + sequence + " is another one than was recovered");
+                when + ": the replayed state at sequence " + sequence + " differs from the recovered state");
         } catch (final EverbookException e) {
             tally.violated(CrashTally.CHAIN, when + ": " + e.getMessage());
         }
@@ -82,7 +82,7 @@ final class JournalAudit {
             unacknowledged++;
         } else {
             tally.check(CrashTally.KEPT, told == record.sequence(), when + ": a command acknowledged at sequence "
-                + told + " lies at " + record.sequence());
+                + told + " is at sequence " + record.sequence());
         }
     }
 

@@ -12,9 +12,8 @@ import java.util.SplittableRandom;
 import java.util.function.ToLongFunction;
 
 /**
- * Kills a writer again and again, at random and at named points, and opens its journal each time. The writers all have
- * the same process id where that can be arranged, so that a lock which was left looks like their own.
- * Most of them meet a {@link Disturbance} besides.
+ * Repeatedly kills a writer, at random moments and at stop points, and reopens its journal. Where possible all writers
+ * have the same process id, so that a stale lock looks like their own. Most also experience a {@link Disturbance}.
  */
 final class KillCheck {
     private static final String RANDOM = "RANDOM";
@@ -53,9 +52,10 @@ final class KillCheck {
             }
         }
         lives.live(ChildCommand.of(settings.later(startNs).forCommands(0)), "after the last kill");
-        tally.check(CrashTally.STATE, lives.isDone(), "after the last kill the exchange didn't open: "
+        tally.check(CrashTally.STATE, lives.isDone(), "the exchange did not open after the last kill: "
             + lives.lastWords());
-        tally.check(CrashTally.KEPT, lives.lost() == 0, lives.lost() + " acknowledged commands are lost by kills");
+        tally.check(CrashTally.KEPT, lives.lost() == 0, lives.lost() + " acknowledged commands were lost through"
+            + " kills");
         checkLock();
         return figures(kills);
     }
@@ -72,7 +72,7 @@ final class KillCheck {
         final boolean killed = lives.live(ChildCommand.ofSamePid(armed.later(startNs)),
             "after " + number + " kills", point == null ? 1 + random.nextInt(WANTED) : AT_MOST, ExchangeChild::kill);
         tally.check(CrashTally.STATE, killed,
-            "after " + number + " kills the exchange ended by itself: " + lives.lastWords());
+            "after " + number + " kills the exchange exited unexpectedly: " + lives.lastWords());
     }
 
     private Disturbance nuisance(final int number) {
@@ -92,14 +92,15 @@ final class KillCheck {
     }
 
     /**
-     * A lock that was waited for would show as a journal that took many seconds longer to open than the others. One or
-     * two more are a busy neighbour's, beside those of which the process itself can tell that it got no time.
+     * Waiting for a stale lock would make one journal open many seconds more slowly than the others. The limit allows
+     * for the stalls that the process measured, and for a second or two of other load.
      */
     private void checkLock() {
         final long usual = percentiles(WriterRestarts.Opening::journalMs).get("p50");
         lives.openings().forEach(opening -> tally.check(CrashTally.LOCK,
             opening.journalMs() - 2 * opening.stalledMs() <= usual + LOCK_MS, "a journal took " + opening.journalMs()
-                + " ms to open, " + opening.stalledMs() + " of them the machine's, where " + usual + " are usual"));
+                + " ms to open, including " + opening.stalledMs() + " ms of machine stalls; the typical time is "
+                + usual + " ms"));
     }
 
     private Map<String, Long> percentiles(final ToLongFunction<WriterRestarts.Opening> figure) {

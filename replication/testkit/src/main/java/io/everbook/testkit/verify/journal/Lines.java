@@ -7,7 +7,8 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Standard output, a line a write: what was said is with the reader even if this process is killed the instant after.
+ * Writes each line to standard output in one unbuffered write, so that the parent receives it even if this process is
+ * killed immediately afterwards.
  */
 final class Lines {
     private final FileOutputStream out = new FileOutputStream(FileDescriptor.out);
@@ -16,7 +17,7 @@ final class Lines {
         try {
             out.write((line.replace('\n', ' ') + '\n').getBytes(StandardCharsets.UTF_8));
         } catch (final IOException e) {
-            throw new UncheckedIOException("nobody listens any more", e);
+            throw new UncheckedIOException("cannot write to standard output", e);
         }
     }
 }

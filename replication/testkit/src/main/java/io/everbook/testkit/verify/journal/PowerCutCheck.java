@@ -14,10 +14,9 @@ import java.util.SplittableRandom;
 import java.util.function.Function;
 
 /**
- * Cuts the power of a disk under a writer: freezes it, keeps what has reached the disk's image by then, and goes on
- * from that; every second time with a random half of the pages that the disk was about to write. Some cuts fall where a
- * file of the journal was just begun, or between an append and its force; before some of them the kernel has written
- * what it had in memory at another moment, which nobody waited for.
+ * Simulates power cuts during writes. It suspends the writer and restarts it from the data that had reached the disk
+ * image. Every second cut also keeps a random half of the unsynced pages. Some cuts occur just after a journal file is
+ * created, or between an append and its fsync, and some follow an unrequested write-back by the kernel.
  */
 final class PowerCutCheck {
     private static final List<StopPoint> POINTS = List.of(StopPoint.AFTER_APPEND, StopPoint.MID_ROLL);
@@ -48,9 +47,10 @@ final class PowerCutCheck {
     }
 
     /**
-     * Cuts so often, and counts what is lost of what was acknowledged.
+     * Performs the power cuts and counts the acknowledged commands that were lost.
      *
-     * @return the figures; {@code lost} among them, and {@code refused}, why the exchange did not open again.
+     * @return the results, including {@code lost} and, if the exchange failed to open, the reason under
+     *     {@code refused}.
      */
     Map<String, Object> run(final int cuts, final Durability durability, final String name) {
         try (LoopDisk disk = LoopDisk.create(images, directory.resolve(name), MEBIBYTES);
@@ -100,7 +100,7 @@ final class PowerCutCheck {
             disk.cutPower();
             child.kill();
         });
-        refusal = isCut ? null : "the exchange ended by itself: " + lives.lastWords();
+        refusal = isCut ? null : "the exchange exited unexpectedly: " + lives.lastWords();
         return isCut;
     }
 

@@ -6,7 +6,7 @@ import io.everbook.api.EverbookException;
 import java.nio.file.Path;
 
 /**
- * A journal of one file, closed as it should be, to be damaged and forged.
+ * Creates a cleanly closed, single-file journal for the corruption and forgery checks.
  */
 final class SampleJournal {
     static final int COMMANDS = 3_000;
@@ -19,9 +19,9 @@ final class SampleJournal {
         final WriterRestarts lives = new WriterRestarts(seed, exchange, directory.resolve("sample.err"), tally);
         final ChildSettings settings = ChildSettings.endless(exchange, seed, Durability.PROCESS)
             .atClockSpeed(1).forCommands(COMMANDS);
-        lives.live(ChildCommand.of(settings), "at first");
+        lives.live(ChildCommand.of(settings), "at the first start");
         if (!lives.isDone()) {
-            throw new EverbookException("no journal was made to be damaged: " + lives.lastWords());
+            throw new EverbookException("cannot create the sample journal: " + lives.lastWords());
         }
         return exchange.resolve("journal");
     }

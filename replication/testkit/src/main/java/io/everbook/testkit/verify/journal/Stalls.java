@@ -3,8 +3,8 @@ package io.everbook.testkit.verify.journal;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Adds up for how long this process got no time from the machine, as far as a thread can tell that is to run every few
- * milliseconds. So that who waits for a lock is told from who waits for a processor.
+ * Measures how long this process received no CPU time, using a thread that wakes every few milliseconds. This
+ * distinguishes waiting for a lock from waiting for a CPU.
  */
 final class Stalls implements AutoCloseable {
     private static final long INTERVAL_NS = 5_000_000;

@@ -9,7 +9,7 @@ import java.nio.file.StandardCopyOption;
 import java.util.List;
 
 /**
- * Keeps a copy of a journal's newest file beside it, as people do before they try something.
+ * Leaves a copy of the newest journal file in the same directory, as an operator might before an experiment.
  */
 final class StrayFile {
     private static final List<String> NAMES = List.of("%s (1).cq4", "backup.cq4", "Copy of %s.cq4");

@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * The lives of children in one directory, one after the other: each is heard to its end, however that comes, and at its
- * opening the journal is held against what the ones before had acknowledged. Not thread safe.
+ * Runs successive child processes on one directory and reads the output of each until it exits. Whenever a child opens
+ * the journal, the journal is compared with the commands that earlier children acknowledged. Not thread-safe.
  */
 final class WriterRestarts {
     private static final String SPACE = " ";
@@ -44,7 +44,7 @@ final class WriterRestarts {
     record Opening(long tookMs, long journalMs, long stalledMs) {
     }
 
-    /** Hears the lines of a child that aren't dealt with otherwise. */
+    /** Receives the output lines of a child that this class does not handle. */
     @FunctionalInterface
     interface Ear {
         void hear(ExchangeChild child, String line);
@@ -63,13 +63,13 @@ final class WriterRestarts {
     }
 
     /**
-     * Lets a child live until so much is acknowledged or its point is reached, then strikes it, and hears it to the
-     * end.
+     * Runs a child until it has acknowledged enough commands or reached its stop point, then injects a fault and reads
+     * the remaining output.
      *
-     * @param when   in words, for what is found at its opening.
-     * @param beside hears all that it says before the strike.
-     * @param wanted acknowledgements before the strike.
-     * @return whether it was struck; if not, it ended by itself.
+     * @param when describes the situation in failure messages.
+     * @param beside receives the output before the fault.
+     * @param wanted the number of acknowledgements before the fault.
+     * @return true if the fault was injected, false if the child exited first.
      */
     boolean live(
         final List<String> command, final String when, final Ear beside, final long wanted,
@@ -88,9 +88,7 @@ final class WriterRestarts {
         return left[0] < 0;
     }
 
-    /**
-     * Does the same while nobody else listens.
-     */
+    /** Runs a child in the same way, without an additional listener. */
     boolean live(
         final List<String> command, final String when, final long wanted, final Consumer<ExchangeChild> strike) {
         return live(command, when, NOBODY, wanted, strike);
@@ -115,7 +113,7 @@ final class WriterRestarts {
                 heed(line, when);
                 ear.hear(child, line);
             }
-            stopped = child.isTooOld() ? "it was killed, since it went on for too long" : stopped;
+            stopped = child.isTooOld() ? "the process was killed after a timeout" : stopped;
         }
     }
 
@@ -152,7 +150,7 @@ final class WriterRestarts {
         return acknowledged.count();
     }
 
-    /** Commands that the journal held at the last opening, though nobody was told of them. */
+    /** Returns the number of unacknowledged commands in the journal when it was last opened. */
     long unacknowledged() {
         return unacknowledged;
     }
@@ -170,7 +168,7 @@ final class WriterRestarts {
         return stopped;
     }
 
-    /** Why the last child ended, as far as can be told. */
+    /** Returns the reason why the last child exited, as far as it is known. */
     String lastWords() {
         return stopped == null ? log.lastWords() : stopped;
     }

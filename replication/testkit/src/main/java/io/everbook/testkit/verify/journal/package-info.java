@@ -1,5 +1,5 @@
 /**
- * What {@code verify --journal} does: an embedded exchange in a process of its own, killed, cut off from power, out of
- * disk, damaged and forged, and its journal held against what it had acknowledged.
+ * Implements {@code verify --journal}. An embedded exchange in a child process is subjected to kills, power cuts, a
+ * full disk, corruption and forgery, and its journal is compared with the commands that it acknowledged.
  */
 package io.everbook.testkit.verify.journal;

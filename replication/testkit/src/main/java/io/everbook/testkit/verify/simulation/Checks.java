@@ -60,8 +60,8 @@ final class Checks {
     }
 
     /**
-     * The limit that the manual states: members on empty disks that hear no site with records begin a new exchange,
-     * and Raft cannot keep its log apart from that of a former member that is still running.
+     * Recognises a documented limit. Members with empty disks that reach no site with records start a new exchange, and
+     * Raft cannot distinguish its log from that of a former member that is still running.
      */
     boolean isBeyondTheGuarantees(final Violation violation) {
         return hasStartedBlind && violation.check == Violation.Check.ONLY_COMMITTED;
@@ -149,7 +149,8 @@ final class Checks {
             }
         }
         require(Violation.Check.NO_SILENT_LOSS, decided.equals(client.acknowledged),
-            () -> client + " was told " + client.acknowledged + ", but the history has " + decided);
+            () -> client + " received the acknowledgements " + client.acknowledged + ", but the history has "
+                + decided);
         require(Violation.Check.NO_SILENT_LOSS, fills.equals(client.fills),
             () -> "the fills of " + client + " differ from those in the history");
     }
@@ -167,7 +168,7 @@ final class Checks {
         }
     }
 
-    /** Empty members can tell that they are not new only if a site with records answers them. */
+    /** Empty members can detect an existing exchange only if a site with records responds to them. */
     private void onNewExchange(final SimulatedProcess site) {
         for (int id = world.schedule.members(); id < world.schedule.members() + world.schedule.standbys(); id++) {
             final SimulatedMachine standby = world.machines.get(id);

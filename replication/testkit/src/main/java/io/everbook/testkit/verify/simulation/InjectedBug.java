@@ -5,7 +5,9 @@ import io.everbook.site.protocol.Safeguard;
 import java.util.Locale;
 import java.util.Set;
 
-/** Faults of the protocol that a run can put back, to show that the simulator finds them. */
+/**
+ * Protocol bugs that a run can enable, to show that the simulator detects them.
+ */
 enum InjectedBug {
     HASTY_HAND_OVER(Safeguard.DURABLE_HAND_OVER),
     HIGHER_NUMBER_WINS(Safeguard.ANCESTRY),

@@ -13,7 +13,9 @@ import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 
-/** An operator who gives commands without checking whether they are wise, and interrupts and repeats them. */
+/**
+ * A simulated operator that issues commands without checking whether they are safe, and interrupts and repeats them.
+ */
 final class Operator {
     static final Attribution MANDATE = new Attribution("", "simulated");
 

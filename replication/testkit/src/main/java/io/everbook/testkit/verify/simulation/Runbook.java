@@ -9,7 +9,9 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Follows the manual's page on failures once the faults have ended, from the mildest remedy to the strongest. */
+/**
+ * Follows the documented recovery procedures once the faults have ended, starting with the least drastic.
+ */
 final class Runbook {
     private static final int LOOK_TICKS = 5;
     /** Longer than removed sites wait between their probes. */
@@ -38,7 +40,8 @@ final class Runbook {
     void follow() {
         final int deadline = world.tick + LIMIT_TICKS;
         do {
-            world.checks.require(Violation.Check.RECOVERY, world.tick < deadline, () -> "the runbook did not help");
+            world.checks.require(Violation.Check.RECOVERY, world.tick < deadline, () -> "the runbook did not restore"
+                + " the service");
             world.run(LOOK_TICKS);
         } while (!look());
     }

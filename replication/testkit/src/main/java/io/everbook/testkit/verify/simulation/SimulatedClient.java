@@ -21,7 +21,10 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.LongStream;
 
-/** A trader on the production client. It keeps what it was told, less what a {@link Loss} has declared void. */
+/**
+ * A trader that uses the production client. It keeps the responses that it received, except those that a {@link Loss}
+ * has declared void.
+ */
 final class SimulatedClient implements EventListener, ClientObserver {
     static final int WINDOW = 8;
 
@@ -71,7 +74,7 @@ final class SimulatedClient implements EventListener, ClientObserver {
     public void onAnswered(final long commandNumber, final long sequence, final boolean replayed) {
         answeredAt = world.tick;
         world.checks.require(Violation.Check.EXACTLY_ONCE, acknowledged.put(commandNumber, sequence) == null,
-            () -> this + " got two answers to command " + commandNumber);
+            () -> this + " received two responses to command " + commandNumber);
     }
 
     @Override

@@ -13,7 +13,9 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/** One life of a site's process: the production state machine with simulated ports, and what its status would show. */
+/**
+ * One run of a site's process: the production state machine with simulated ports, and the status that it would report.
+ */
 final class SimulatedProcess implements Ports.Observer {
     final int id;
     final World world;

@@ -76,8 +76,8 @@ public final class SimulationReport {
         final List<InjectedBug> bugs =
             Stream.of(InjectedBug.values()).filter(bug -> name.equals("all") || name.equals(bug.label())).toList();
         if (bugs.isEmpty()) {
-            throw new EverbookException("With --simulate, --planted takes all, or one of "
-                + Stream.of(InjectedBug.values()).map(InjectedBug::label).toList() + ", but not '" + name + "'.");
+            throw new EverbookException("--planted is '" + name + "'; with --simulate, expected all, or one of "
+                + Stream.of(InjectedBug.values()).map(InjectedBug::label).toList());
         }
         final List<Map<String, Object>> results = new ArrayList<>();
         for (final InjectedBug bug : bugs) {

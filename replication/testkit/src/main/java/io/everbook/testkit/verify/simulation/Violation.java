@@ -8,7 +8,7 @@ final class Violation extends RuntimeException {
 
     /** The invariants. */
     enum Check {
-        /** An acknowledged command is in the surviving history, or its client was told that it is not. */
+        /** An acknowledged command is in the surviving history, or its client was notified of the loss. */
         NO_SILENT_LOSS,
         /** Planned moves, replacements and covered faults lose nothing, and a promotion keeps all it can reach. */
         NO_AVOIDABLE_LOSS,

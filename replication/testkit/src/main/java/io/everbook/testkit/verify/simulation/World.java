@@ -41,7 +41,7 @@ final class World {
     private final Faults faults = new Faults(this);
     private final List<String> trace;
 
-    /** The trace is null if nobody wants to read it. */
+    /** The trace is null if tracing is disabled. */
     World(final Schedule schedule, final InjectedBug bug, final Coverage coverage, final List<String> trace) {
         this.schedule = schedule;
         this.bug = bug;
