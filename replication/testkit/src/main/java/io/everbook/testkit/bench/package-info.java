@@ -1,5 +1,4 @@
 /**
- * The {@code bench} command, and the start-up benchmark, which measures both a cluster and a journal. The other
- * benchmarks are in the sub-packages.
+ * The {@code bench} command. Each group of benchmarks has its own sub-package.
  */
 package io.everbook.testkit.bench;

@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A book file: after each message the true visible levels, as (ask price, ask size, bid price, bid size) from the best
- * level outwards. A level without size is empty, whatever its price says.
+ * A recorded book file. For each message it lists the visible levels as (ask price, ask size, bid price, bid size),
+ * best level first. A level with size 0 is empty regardless of its price.
  */
 final class BookRows {
     private static final int COLUMNS_A_LEVEL = 4;
@@ -32,9 +32,9 @@ final class BookRows {
     /**
      * Compares a book with a row.
      *
-     * @param index of the row, from 0.
-     * @param book  as it stands after the message of that index.
-     * @return the first difference in words, empty if every visible level is equal.
+     * @param index the zero-based row index.
+     * @param book the book after the message with that index.
+     * @return a description of the first difference, or empty if all visible levels are equal.
      */
     Optional<String> difference(final int index, final BookView book) {
         final long[] row = rows.get(index);
@@ -58,7 +58,7 @@ final class BookRows {
 
     private static String words(final int index, final int level, final long[] row, final BookView book) {
         final int column = level * COLUMNS_A_LEVEL;
-        return String.format("row %d, level %d: recorded ask %d x %d, bid %d x %d; here ask %s, bid %s",
+        return String.format("row %d, level %d: recorded ask %d x %d, bid %d x %d; replayed ask %s, bid %s",
             index, level, row[column], row[column + 1], row[column + 2], row[column + 3],
             words(book, Side.SELL, level), words(book, Side.BUY, level));
     }

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What did not come out as recorded: all counted, the first few kept in words.
+ * Counts the differences between a replay and its recording, and keeps descriptions of the first few.
  */
 final class Differences {
     private static final int KEPT = 10;

@@ -14,7 +14,7 @@ import io.everbook.testkit.replay.FlowReport.Line;
 import java.util.List;
 
 /**
- * Makes the canonical report of a flow from the events that it led to, whichever sessions they went to. One thread.
+ * Builds the canonical report of a flow from the events of all sessions. Not thread-safe.
  */
 public final class FlowEvents extends TradeListener {
     private final FlowReport report = new FlowReport();
@@ -32,49 +32,39 @@ public final class FlowEvents extends TradeListener {
     }
 
     /**
-     * Ends the lines of the message before, and begins those of another.
+     * Completes the lines of the previous message and starts those of the next.
      *
-     * @param message its place in the flow.
+     * @param message the index of the next message in the flow.
      */
     public void begin(final int message) {
         report.endOfSequence();
         sequence = message;
     }
 
-    /**
-     * The report, as far as it goes.
-     *
-     * @return the same in every call.
-     */
+    /** {@return the report so far, which is the same object in every call} */
     public FlowReport report() {
         return report;
     }
 
     /**
-     * How much of a live order has filled.
+     * {@return the executed quantity of a live order, or 0 if it is unknown or closed}
      *
-     * @param order client order id.
-     * @return 0 for one that is unknown, or over.
+     * @param order the client order id.
      */
     public long executed(final long order) {
         return orders().executed(order);
     }
 
     /**
-     * Whether an order is live.
+     * {@return whether an order is live}
      *
-     * @param order client order id.
-     * @return false for one that is unknown, or over.
+     * @param order the client order id.
      */
     public boolean isLive(final long order) {
         return orders().total(order) > 0;
     }
 
-    /**
-     * What was not foreseen, such as a refusal.
-     *
-     * @return the first few, in words; empty if all was.
-     */
+    /** {@return descriptions of the first few unexpected events, such as refusals} */
     public List<String> surprises() {
         return differences().first();
     }

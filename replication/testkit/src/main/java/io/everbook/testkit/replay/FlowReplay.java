@@ -20,10 +20,10 @@ final class FlowReplay {
     private final FlowEvents events;
 
     /**
-     * Prepares it.
+     * Prepares the replay.
      *
-     * @param rows   to send.
-     * @param events told of what comes of them.
+     * @param rows the rows to send.
+     * @param events receives the resulting events.
      */
     FlowReplay(final List<FlowRow> rows, final FlowEvents events) {
         this.rows = rows;
@@ -31,9 +31,9 @@ final class FlowReplay {
     }
 
     /**
-     * Sends everything.
+     * Sends all rows.
      *
-     * @param exchange whose trader's events come to those of this.
+     * @param exchange an exchange that delivers its trader's events to this replay's listener.
      */
     void run(final ReplayExchange exchange) {
         try (Progress progress = Progress.of("messages", rows.size())) {

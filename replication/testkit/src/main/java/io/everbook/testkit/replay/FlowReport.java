@@ -6,8 +6,8 @@ import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 
 /**
- * The canonical report of a flow and its SHA-256: lines sorted stably by (sequence, kind), joined by a line feed
- * without a final one. Lines come in order of sequence and are sorted within one, so that only those of one are held.
+ * Computes the SHA-256 of a flow's canonical report. Its lines are stably sorted by sequence and kind, and joined by
+ * line feeds without a final one. Lines arrive in sequence order, so only those of one sequence are buffered.
  */
 public final class FlowReport {
     private final StringBuilder[] lines = new StringBuilder[Line.values().length];
@@ -61,9 +61,7 @@ public final class FlowReport {
         count++;
     }
 
-    /**
-     * The current sequence has all its lines.
-     */
+    /** Completes the current sequence. */
     public void endOfSequence() {
         for (final StringBuilder text : lines) {
             if (!text.isEmpty()) {
@@ -73,17 +71,13 @@ public final class FlowReport {
         }
     }
 
-    /**
-     * How many lines it has.
-     *
-     * @return the count.
-     */
+    /** {@return the number of lines} */
     public long count() {
         return count;
     }
 
     /**
-     * Ends the report, which takes nothing more.
+     * Completes the report, after which no lines can be added.
      *
      * @return its SHA-256 in lower-case hexadecimal.
      */

@@ -11,14 +11,14 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A row of a flow file; its place from 0 is its sequence in the report.
+ * A row of a flow file. Its zero-based index is its sequence in the report.
  *
- * @param type              what is asked.
- * @param orderId           the sender's.
- * @param side              of the order.
- * @param price             its limit, for a modify the new one.
- * @param quantity          to enter, for a modify the new open quantity.
- * @param immediateOrCancel of a new order.
+ * @param type the type of request.
+ * @param orderId the sender's order id.
+ * @param side the side of the order.
+ * @param price the limit price, or the new price of a modification.
+ * @param quantity the order quantity, or the new open quantity of a modification.
+ * @param immediateOrCancel whether a new order is immediate-or-cancel.
  */
 public record FlowRow(Type type, long orderId, Side side, long price, long quantity, boolean immediateOrCancel) {
     private static final List<String> COLUMNS = List.of("type", "order_id", "side", "price", "qty", "ioc");
@@ -26,9 +26,7 @@ public record FlowRow(Type type, long orderId, Side side, long price, long quant
     private static final Map<String, Boolean> FLAGS = Map.of("1", true, "1.0", true, "TRUE", true, "YES", true,
         "0", false, "0.0", false, "FALSE", false, "NO", false);
 
-    /**
-     * What a row asks; the letters are the file's.
-     */
+    /** The request types, named by their letters in the file. */
     public enum Type {
         /** A new limit order. */
         N,

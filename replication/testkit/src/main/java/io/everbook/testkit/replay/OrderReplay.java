@@ -16,8 +16,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Replays an orders file: sends every row as a command, and after the last row of each message compares the book with
- * the book file. Notes what each auction did.
+ * Replays an orders file. It sends each row as a command, compares the book with the book file after the last row of
+ * each message, and records the result of each auction.
  */
 final class OrderReplay extends TradeListener {
     private final NewOrder newOrder = new NewOrder();
@@ -35,10 +35,10 @@ final class OrderReplay extends TradeListener {
     /**
      * Prepares a replay.
      *
-     * @param rows        to send.
-     * @param recorded    the book after each message, or null.
-     * @param trades      to write.
-     * @param differences to add to.
+     * @param rows the rows to send.
+     * @param recorded the book after each message, or null.
+     * @param trades receives the trades.
+     * @param differences receives the differences.
      */
     OrderReplay(
         final List<OrderRow> rows, final BookRows recorded, final TradeFile trades, final Differences differences) {
@@ -50,9 +50,9 @@ final class OrderReplay extends TradeListener {
     }
 
     /**
-     * Sends everything and compares.
+     * Sends all rows and compares the results.
      *
-     * @param exchange whose trader's events come to this.
+     * @param exchange an exchange that delivers its trader's events to this object.
      */
     void run(final ReplayExchange exchange) {
         final BookView book = exchange.book();
@@ -100,7 +100,7 @@ final class OrderReplay extends TradeListener {
         auctions.add(auction);
     }
 
-    /** What each auction did, in order: its message, price (none: nothing traded), quantity and imbalance. */
+    /** Returns the message, price (absent if nothing traded), quantity and imbalance of each auction, in order. */
     List<Map<String, Object>> auctions() {
         return auctions;
     }
@@ -122,7 +122,7 @@ final class OrderReplay extends TradeListener {
             case MARKET -> limit(row, TimeInForce.GTC).market();
             case CANCEL -> cancel(row.orderId());
             case REDUCE, PURGE, XEXEC -> reduce(row);
-            case STATE -> throw new IllegalStateException("no trader's command: " + row);
+            case STATE -> throw new IllegalStateException("not a trader's command: " + row);
         };
     }
 

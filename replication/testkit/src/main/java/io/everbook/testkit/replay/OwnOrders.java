@@ -4,8 +4,8 @@ import io.everbook.protocol.OrderExecutedDecoder;
 import org.agrona.collections.Long2LongHashMap;
 
 /**
- * What a trader must know of its own live orders to amend them: the total and what has executed, by client order id.
- * An unknown order has neither.
+ * Tracks the total and executed quantities of a trader's live orders by client order id, which the trader needs in
+ * order to amend them.
  */
 final class OwnOrders {
     private final Long2LongHashMap totals = new Long2LongHashMap(0);

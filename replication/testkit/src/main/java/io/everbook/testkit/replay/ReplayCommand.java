@@ -20,30 +20,33 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
- * {@code everbook replay}: recorded orders or a flow through the embedded, journaled exchange.
+ * Implements {@code everbook replay}, which sends recorded orders or a benchmark flow through an embedded exchange with
+ * a journal.
  */
 @Command(
     name = "replay",
-    description = "Replays order flow through the embedded, journaled exchange and compares the result.")
+    description = "Replay recorded order flow through an embedded exchange and compare the result with the recording.")
 public final class ReplayCommand implements Callable<Integer> {
     private final Differences differences = new Differences();
 
     @ArgGroup(multiplicity = "1")
     private Input input;
 
-    @Option(names = "--book", paramLabel = "FILE", description = "With --orders: the true book after each message.")
+    @Option(names = "--book", paramLabel = "FILE",
+        description = "With --orders: file with the expected order book after each message.")
     private Path book;
 
     @Option(names = "--trades", paramLabel = "FILE",
-        description = "With --orders: where to write the trades as CSV; an auction's have no aggressor and name both "
-            + "orders, BUYER+SELLER.")
+        description = "With --orders: CSV file to write the trades to. Auction trades have no aggressor and name both"
+            + " orders as BUYER+SELLER.")
     private Path trades;
 
-    @Option(names = "--sha256", paramLabel = "HASH", description = "With --flow: the report's hash as it should be.")
+    @Option(names = "--sha256", paramLabel = "HASH", description = "With --flow: expected SHA-256 of the report.")
     private String sha256;
 
     @Option(names = "--dir", paramLabel = "DIR",
-        description = "Where to keep the journal. By default a temporary directory, removed after success.")
+        description = "Directory in which to keep the journal (default: a temporary directory that is deleted after a"
+            + " successful replay).")
     private Path directory;
 
     @Mixin
@@ -51,12 +54,13 @@ public final class ReplayCommand implements Callable<Integer> {
 
     private static final class Input {
         @Option(names = "--orders", paramLabel = "FILE", required = true,
-            description = "Orders as commands, with the resting order that each execution is to hit; MARKET enters a "
-                + "market order, STATE the instrument state that stands in place of the order's id.")
+            description = "CSV file of orders, with the resting order that each execution is expected to match. The"
+                + " action MARKET enters a market order. The action STATE sets the instrument state named in the order"
+                + " id column.")
         private Path orders;
 
         @Option(names = "--flow", paramLabel = "FILE", required = true,
-            description = "A benchmark flow, whose canonical report is hashed.")
+            description = "Benchmark flow file to replay; the command prints the hash of its canonical report.")
         private Path flow;
     }
 
@@ -116,7 +120,7 @@ public final class ReplayCommand implements Callable<Integer> {
         final Sweeps sweeps = replay.sweeps();
         report.line("book rows   %,9d compared  %,9d equal", replay.rowsCompared(), replay.rowsEqual());
         report.line("sweeps      %,9d compared  %,9d equal", sweeps.compared(), sweeps.equal());
-        report.line("commands    %,9d           %,9d a second, journal included", commands, commandsPerSecond);
+        report.line("commands    %,9d           %,9d per second, including the journal", commands, commandsPerSecond);
         replay.auctions().forEach(auction -> report.line("auction     %s", auction));
         report.field("rowsCompared", replay.rowsCompared()).field("rowsEqual", replay.rowsEqual())
             .field("sweepsCompared", sweeps.compared()).field("sweepsEqual", sweeps.equal())
@@ -130,7 +134,7 @@ public final class ReplayCommand implements Callable<Integer> {
         if (sha256 != null && !sha256.equalsIgnoreCase(hash)) {
             differences.add("the report's SHA-256 is " + hash + ", not " + sha256);
         }
-        report.line("messages  %,9d   %,9d a second, journal included", messages, messagesPerSecond);
+        report.line("messages  %,9d   %,9d per second, including the journal", messages, messagesPerSecond);
         report.line("reports   %,9d", lines.count());
         report.line("resting   %,9d", resting);
         report.line("sha256    %s", hash);

@@ -22,7 +22,7 @@ import org.agrona.CloseHelper;
 import java.nio.file.Path;
 
 /**
- * An embedded, journaled exchange of one instrument and one trader, set up by commands as any exchange is.
+ * An embedded exchange with a journal, one instrument and one trader, which are defined by ordinary commands.
  */
 final class ReplayExchange implements AutoCloseable {
     /** The one instrument. */
@@ -80,9 +80,9 @@ final class ReplayExchange implements AutoCloseable {
     }
 
     /**
-     * Has the instrument enter a state, through others where there is no direct move.
+     * Moves the instrument to a state, through intermediate states if there is no direct transition.
      *
-     * @param next the state.
+     * @param next the target state.
      */
     void enter(final InstrumentState next) {
         for (final InstrumentState step : StatePath.between(state, next)) {

@@ -11,19 +11,19 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The way from one state of an instrument to another where there is no direct move (STA-2), such as from HALTED through
- * OPENING_AUCTION to CONTINUOUS.
+ * Finds the transitions between two instrument states that have no direct transition (STA-2), such as from HALTED
+ * through OPENING_AUCTION to CONTINUOUS.
  */
 final class StatePath {
     private StatePath() {
     }
 
     /**
-     * Finds a way with the fewest moves.
+     * Finds a shortest path.
      *
-     * @param from where the instrument is.
-     * @param to   where it is to go.
-     * @return the states to enter, one after the other; empty if it is there.
+     * @param from the current state.
+     * @param to the target state.
+     * @return the states to enter in order, which are none if the two states are equal.
      */
     static List<InstrumentState> between(final InstrumentState from, final InstrumentState to) {
         final Map<InstrumentState, InstrumentState> cameFrom = new EnumMap<>(InstrumentState.class);

@@ -5,9 +5,10 @@ import org.agrona.collections.Long2LongHashMap;
 import org.agrona.collections.LongHashSet;
 
 /**
- * Compares aggressors: consecutive IOCs of one time and side are one sweep, whose fills the source sometimes prints out
- * of order, so that the sets of (resting order, quantity) are what must be equal. A new or a market order may trade
- * with whom it meets; a seed, which rested at the source, may not.
+ * Compares the fills of aggressive orders with the recording. Consecutive IOC orders with the same time and side form
+ * one sweep. The source sometimes lists a sweep's fills out of order, so they are compared as sets of (resting order,
+ * quantity). New and market orders may match any order; seed orders, which rested at the source, must not trade on
+ * entry.
  */
 final class Sweeps {
     private static final long NONE = Long.MIN_VALUE;
@@ -52,13 +53,12 @@ final class Sweeps {
         if (aggressors.contains(aggressor)) {
             add(resting, -quantity);
         } else if (aggressor != entering) {
-            differences.add("order " + aggressor + " is no IOC and traded " + quantity + " with order " + resting);
+            differences.add("order " + aggressor + " is not an IOC order but traded " + quantity + " with order "
+                + resting);
         }
     }
 
-    /**
-     * No row follows the last one's sweep.
-     */
+    /** Completes the last sweep. */
     void end() {
         if (last == null) {
             return;
@@ -67,8 +67,8 @@ final class Sweeps {
         if (open.isEmpty()) {
             equal++;
         } else {
-            differences.add("sweep ending at message " + last.message() + ", recorded less traded by resting order: "
-                + open);
+            differences.add("sweep ending at message " + last.message() + ", recorded minus replayed quantity by"
+                + " resting order: " + open);
         }
         open.clear();
         aggressors.clear();

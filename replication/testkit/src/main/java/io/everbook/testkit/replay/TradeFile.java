@@ -8,8 +8,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 
 /**
- * Writes trades as CSV, or nowhere if no file was asked for. A trade of an auction has no aggressor: that column is
- * empty, and in place of the resting order stand both, as {@code BUYER+SELLER}.
+ * Writes trades as CSV, or discards them if no file is given. For an auction trade, the aggressor column is empty and
+ * the resting order column contains {@code BUYER+SELLER}.
  */
 final class TradeFile implements AutoCloseable {
     private final PrintWriter out;

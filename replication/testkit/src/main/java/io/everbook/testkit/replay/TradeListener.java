@@ -12,9 +12,9 @@ import io.everbook.protocol.OrderExpiredDecoder;
 import io.everbook.protocol.Side;
 
 /**
- * Follows the events of the one session that owns both sides of every trade: keeps its live orders, pairs the two
- * executions of a trade, which come the aggressor's first, in an auction the buyer's, and collects what was not
- * foreseen.
+ * Processes the events of the single session that owns both sides of every trade. It tracks live orders, pairs the two
+ * executions of each trade and collects unexpected events. The aggressor's execution arrives first, or the buyer's in
+ * an auction.
  */
 abstract class TradeListener implements EventListener {
     private final OwnOrders orders = new OwnOrders();

@@ -1,4 +1,4 @@
 /**
- * Replays recorded order flow through the embedded, journaled exchange and holds the result against the recording.
+ * Replays recorded order flow through an embedded exchange and compares the result with the recording.
  */
 package io.everbook.testkit.replay;

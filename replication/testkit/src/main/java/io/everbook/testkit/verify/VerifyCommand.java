@@ -98,7 +98,8 @@ public final class VerifyCommand implements Callable<Integer> {
             + " exceptions. Checks the invariants only, without the reference engine.")
     private boolean hostilePolicies;
 
-    @Option(names = "--commands", defaultValue = "20000000", description = "With --engine (${DEFAULT-VALUE}).")
+    @Option(names = "--commands", defaultValue = "20000000",
+        description = "With --engine: number of random commands (default: ${DEFAULT-VALUE}).")
     private long commands;
 
     @Option(names = "--kills", defaultValue = "100",

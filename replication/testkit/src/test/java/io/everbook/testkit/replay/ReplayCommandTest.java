@@ -164,7 +164,7 @@ class ReplayCommandTest {
 
         assertThat(result.get("rowsEqual").getAsInt()).isEqualTo(1);
         assertThat(result.get("firstDifferences").getAsString()).isEqualTo("row 1, level 0: recorded ask 10500 x 100,"
-            + " bid 10400 x 11; here ask 10500 x 100, bid 10400 x 10");
+            + " bid 10400 x 11; replayed ask 10500 x 100, bid 10400 x 10");
         assertThat(Path.of(result.get("journal").getAsString())).isNotEmptyDirectory();
     }
 
@@ -191,7 +191,7 @@ class ReplayCommandTest {
             "2,1.0,SEED,2,B,10500,10,");
 
         assertThat(replay(ExitCode.CHECK_FAILED, "--orders", orders).get("firstDifferences").getAsString())
-            .isEqualTo("order 2 is no IOC and traded 10 with order 1");
+            .isEqualTo("order 2 is not an IOC order but traded 10 with order 1");
     }
 
     @Test
