@@ -1,6 +1,13 @@
 package io.everbook.testkit.bench;
 
-import io.everbook.testkit.verify.gateway.GatewayBenchCommand;
+import io.everbook.testkit.bench.cluster.FailoverCommand;
+import io.everbook.testkit.bench.cluster.ReplicationCommand;
+import io.everbook.testkit.bench.engine.EngineBenchCommand;
+import io.everbook.testkit.bench.gateway.GatewayBenchCommand;
+import io.everbook.testkit.bench.journal.JournalBenchCommand;
+import io.everbook.testkit.bench.journal.OpeningBenchCommand;
+import io.everbook.testkit.bench.scale.ScaleCommand;
+import io.everbook.testkit.bench.snapshot.SnapshotCommand;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;

@@ -57,7 +57,7 @@ import java.util.stream.Stream;
  * Three simulated providers on this machine, each with a site process and a gateway process, which together run the
  * sandbox market. Used by the thread that runs the test or benchmark.
  */
-final class Providers implements AutoCloseable {
+public final class Providers implements AutoCloseable {
     static final List<String> NAMES = List.of("aws", "gcp", "onprem");
     static final String STANDBY = "standby-oslo";
 
@@ -74,8 +74,14 @@ final class Providers implements AutoCloseable {
     private final SiteGroup sites;
     private MediaDriver driver;
 
-    /** Further sites have no gateway. A spare one does not run until it is started. */
-    Providers(final Workspace workspace, final JavaCommand java, final String... further) {
+    /**
+     * Prepares the sites without starting them.
+     *
+     * @param workspace the directories of the run.
+     * @param java the command line of the processes.
+     * @param further the names of additional sites.
+     */
+    public Providers(final Workspace workspace, final JavaCommand java, final String... further) {
         this(workspace, java, Stream.concat(NAMES.stream(), Stream.of(further)).toList());
     }
 
@@ -93,7 +99,7 @@ final class Providers implements AutoCloseable {
      * @param traders the number of traders to define.
      * @param gatewayCount the number of gateways to start.
      */
-    void start(final int traders, final int gatewayCount) {
+    public void start(final int traders, final int gatewayCount) {
         sites.start();
         driver = MediaDriver.launch(new MediaDriver.Context().dirDeleteOnShutdown(true).termBufferSparseFile(true)
             .aeronDirectoryName(workspace.shm().resolve("clients").toString()).threadingMode(ThreadingMode.SHARED)
@@ -114,8 +120,12 @@ final class Providers implements AutoCloseable {
         IntStream.range(0, gatewayCount).forEach(this::awaitGateway);
     }
 
-    /** A logic upgrade is refused until every site has reported that it supports the new version. */
-    void administer(final List<Command<?>> commands) {
+    /**
+     * Sends commands as the operator. A logic upgrade is refused until every site has reported its support.
+     *
+     * @param commands the commands, in order.
+     */
+    public void administer(final List<Command<?>> commands) {
         final AtomicReference<Reason> outcome = new AtomicReference<>();
         final EventListener listener = new EventListener() {
             @Override
@@ -142,7 +152,17 @@ final class Providers implements AutoCloseable {
         return isSent;
     }
 
-    ExchangeClient client(final int participant, final int session, final String secret, final EventListener listener) {
+    /**
+     * Opens a Java client.
+     *
+     * @param participant the participant id.
+     * @param session the session id.
+     * @param secret the participant's secret.
+     * @param listener receives the session's events.
+     * @return the client, which the caller must close.
+     */
+    public ExchangeClient client(
+        final int participant, final int session, final String secret, final EventListener listener) {
         final ClientConfig config = new ClientConfig().members(sites.members());
         if (!sites.standbys().isEmpty()) {
             config.standbys(sites.standbys());
@@ -253,15 +273,30 @@ final class Providers implements AutoCloseable {
         return sites.leader().orElseThrow();
     }
 
-    int fixPort(final int at) {
+    /**
+     * {@return the FIX port of a gateway}
+     *
+     * @param at the index of the provider.
+     */
+    public int fixPort(final int at) {
         return ports[2 * at];
     }
 
-    int jsonPort(final int at) {
+    /**
+     * {@return the HTTP and WebSocket port of a gateway}
+     *
+     * @param at the index of the provider.
+     */
+    public int jsonPort(final int at) {
         return ports[2 * at + 1];
     }
 
-    Signer signer(final int participant) {
+    /**
+     * {@return the signer of a participant's requests}
+     *
+     * @param participant the participant id.
+     */
+    public Signer signer(final int participant) {
         return signers.get(participant);
     }
 

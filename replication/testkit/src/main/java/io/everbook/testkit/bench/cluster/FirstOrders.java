@@ -1,0 +1,91 @@
+package io.everbook.testkit.bench.cluster;
+
+import io.everbook.cli.support.Report;
+import io.everbook.testkit.bench.support.Script;
+import io.everbook.testkit.bench.support.Timed;
+import org.HdrHistogram.Histogram;
+
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.function.Function;
+
+/**
+ * Measures the first orders on three newly started sites, with and without JIT warm-up, against sites in a steady
+ * state. The steady state is measured first, so that the load generator is already compiled. Each measurement uses new
+ * sites.
+ */
+public final class FirstOrders {
+    private static final double AT_WORK_SECONDS = 25;
+    private static final double LATER_SECONDS = 3;
+    private static final int WINDOW = 256;
+    private static final int RATE = 1_000;
+    private static final double MICROSECOND = 1e3;
+
+    private final LoadDriver driver;
+    private final Report report;
+
+    private record Figures(double perSecond, double p99Us) {
+    }
+
+    private FirstOrders(final LoadDriver driver, final Report report) {
+        this.driver = driver;
+        this.report = report;
+    }
+
+    /**
+     * Runs the benchmark.
+     *
+     * @param report receives the results.
+     * @param warmUpMs the value of {@code site.warmUp}.
+     */
+    public static void measure(final Report report, final int warmUpMs) {
+        try (LoadDriver driver = new LoadDriver()) {
+            final FirstOrders trial = new FirstOrders(driver, report);
+            final Figures later = trial.later();
+            report.field("later", Map.of("perSecond", Math.round(later.perSecond), "p99Us", Math.round(later.p99Us)));
+            report.line("steady state: %.0f commands/s; p99 %.0f µs at %d/s", later.perSecond, later.p99Us, RATE);
+            trial.tell("cold", trial.first(0), later);
+            trial.tell("warmedUp", trial.first(warmUpMs), later);
+        }
+    }
+
+    private Figures later() {
+        final MeasuredCluster sites = sites(0);
+        return load(sites, client -> {
+            sites.warmUp(client, 1);
+            return new Figures(client.windowed(LATER_SECONDS, WINDOW), p99Us(client.paced(LATER_SECONDS, RATE)));
+        });
+    }
+
+    private Figures first(final int warmUpMs) {
+        return new Figures(load(sites(warmUpMs), client -> client.windowed(1, WINDOW)),
+            load(sites(warmUpMs), client -> p99Us(client.paced(1, RATE))));
+    }
+
+    private void tell(final String key, final Figures first, final Figures later) {
+        final Map<String, Object> told = new LinkedHashMap<>();
+        told.put("firstSecond", Math.round(first.perSecond));
+        told.put("firstSecondRatio", Timed.rounded(first.perSecond / later.perSecond));
+        told.put("firstThousandP99Us", Math.round(first.p99Us));
+        told.put("firstThousandP99Ratio", Timed.rounded(first.p99Us / later.p99Us));
+        report.field(key, told);
+        report.line("%-9s %s", key, told);
+    }
+
+    private MeasuredCluster sites(final int warmUpMs) {
+        return MeasuredCluster.exchange(
+            new ReplicationSettings(1, AT_WORK_SECONDS, 0, WINDOW, RATE, Map.of("site.warmUp", "" + warmUpMs)),
+            driver.aeron(), Script.block());
+    }
+
+    private static <T> T load(final MeasuredCluster sites, final Function<LoadClient, T> task) {
+        return sites.loaded((client, group) -> {
+            client.together(true);
+            return task.apply(client);
+        });
+    }
+
+    private static double p99Us(final Histogram roundTrips) {
+        return roundTrips.getValueAtPercentile(99) / MICROSECOND;
+    }
+}

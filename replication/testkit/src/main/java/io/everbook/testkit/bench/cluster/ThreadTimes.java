@@ -1,0 +1,51 @@
+package io.everbook.testkit.bench.cluster;
+
+import java.io.File;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
+/**
+ * Reads a site's CPU time per thread from Linux. Each thread corresponds to one stage of a command.
+ */
+final class ThreadTimes {
+    private static final String OTHERS = "others";
+    /** How the names of threads begin. The driver's is named by its directory. */
+    private static final List<Map.Entry<String, String>> STAGES = List.of(
+        Map.entry("/", "driver"), Map.entry("consensus", "consensus"), Map.entry("archive", "archive"),
+        Map.entry("clustered", "service"), Map.entry("snapshot-f", "snapshots"), Map.entry("C1 ", "compilers"),
+        Map.entry("C2 ", "compilers"));
+
+    private ThreadTimes() {
+    }
+
+    /** Nanoseconds so far, by stage; all are 0 on another system. */
+    static Map<String, Long> of(final long pid) {
+        final Map<String, Long> times = new LinkedHashMap<>();
+        STAGES.forEach(stage -> times.put(stage.getValue(), 0L));
+        times.put(OTHERS, 0L);
+        final File[] tasks = new File("/proc/" + pid + "/task").listFiles();
+        for (final File task : Objects.requireNonNullElse(tasks, new File[0])) {
+            try {
+                final long ns = Long.parseLong(read(task, "schedstat").split(" ")[0]);
+                times.merge(stage(read(task, "comm")), ns, Long::sum);
+            } catch (final IOException ended) {
+                continue;
+            }
+        }
+        return times;
+    }
+
+    private static String stage(final String thread) {
+        return STAGES.stream().filter(stage -> thread.startsWith(stage.getKey())).map(Map.Entry::getValue).findFirst()
+            .orElse(OTHERS);
+    }
+
+    private static String read(final File task, final String name) throws IOException {
+        return Files.readString(task.toPath().resolve(name), StandardCharsets.ISO_8859_1);
+    }
+}

@@ -1,0 +1,145 @@
+package io.everbook.testkit.bench.engine;
+
+import io.everbook.api.EverbookException;
+import io.everbook.cli.support.ExitCode;
+import io.everbook.cli.support.OptionRange;
+import io.everbook.cli.support.Progress;
+import io.everbook.cli.support.Report;
+import io.everbook.testkit.bench.support.Machine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.regex.Pattern;
+
+/**
+ * Implements {@code everbook bench engine}, which compares the matching engine with exchange-core and Parity. The
+ * engines process the same messages in turn, each in its own JVM with the same options. The results are valid only if
+ * all engines produce the same output.
+ *
+ *
+ * <p>{@code core} is the engine's order books called directly, as the other engines are. {@code front-door} is the full
+ * command path that sites run: encoded commands and events, 1,000 sessions and all checks.
+ */
+@Command(
+    name = "engine",
+    description = "Compare the engine with exchange-core and Parity on recorded flows and a wide book. Exits with 1 if"
+        + " their outputs differ, or if the engine allocates memory or is slower than --floor.")
+public final class EngineBenchCommand implements Callable<Integer> {
+    private static final Pattern MADE_HERE = Pattern.compile("wide|(resting|levels|instruments)-[1-9]\\d{0,6}");
+    /** Tables that grow take a few bytes a message, an object for each would take 16 and more. */
+    private static final double MOST_BYTES = 4;
+
+    @Spec
+    private CommandSpec spec;
+
+    @Mixin
+    private Report report;
+
+    @Option(names = "--flows", split = ",", paramLabel = "NAME",
+        defaultValue = "normal,static,swing-25,swing-40,flash-crash,wide",
+        description = "Flows to run: the name of a recorded flow, wide (many price levels), resting-N (N resting"
+            + " orders), levels-N (100,000 orders on N levels per side) or instruments-N (100,000 orders in N books)."
+            + " Default: ${DEFAULT-VALUE}.")
+    private List<String> flows;
+
+    @Option(names = "--data", paramLabel = "DIR", defaultValue = "${env:EVERBOOK_DATA:-../shared/data}",
+        description = "Directory whose subdirectory 'flow' contains the recorded flows (default: ${DEFAULT-VALUE}).")
+    private Path data;
+
+    @Option(names = "--forks", defaultValue = "1",
+        description = "Number of JVM forks per engine (default: ${DEFAULT-VALUE}).")
+    private int forks;
+
+    @Option(names = "--rounds", defaultValue = "8",
+        description = "Rounds per fork; the first half are warm-up rounds (default: ${DEFAULT-VALUE}).")
+    private int rounds;
+
+    @Option(names = "--floor", defaultValue = "0", paramLabel = "RATIO",
+        description = "Minimum throughput of the full command path, as a ratio to exchange-core (default:"
+            + " ${DEFAULT-VALUE}).")
+    private double floor;
+
+    @Option(names = "--save", paramLabel = "DIR",
+        description = "Directory in which to save the results as JSON and as SVG charts.")
+    private Path results;
+
+    private final Map<String, Map<String, Double>> rates = new LinkedHashMap<>();
+    private final Map<String, Map<String, Double>> latencies = new LinkedHashMap<>();
+    private long finished;
+
+    /**
+     * Creates the command.
+     */
+    public EngineBenchCommand() {
+    }
+
+    @Override
+    public Integer call() throws IOException {
+        OptionRange.positive(spec, "--forks", "--rounds");
+        OptionRange.within(spec, 0, Integer.MAX_VALUE, "--floor");
+        Machine.describe(report);
+        report.field("flags", EngineBenchmark.FLAGS);
+        report.line("Each engine runs in its own JVM with %s", String.join(" ", EngineBenchmark.FLAGS));
+        final Map<String, Object> figures = new LinkedHashMap<>();
+        boolean passed = true;
+        try (Progress progress =
+            Progress.of("processes", (long) flows.size() * forks * EngineBenchmark.ENTRANTS.size())) {
+            for (final String flow : flows) {
+                final EngineBenchmark race = new EngineBenchmark(place(flow), rounds, () -> progress.at(++finished));
+                race.run(forks);
+                race.tell(flow, report);
+                figures.put(flow, race.described());
+                draw(flow, race);
+                passed &= race.isAgreed() && race.ownBytes() < MOST_BYTES && race.frontDoorRatio() >= floor;
+            }
+        }
+        if (results != null) {
+            save(figures);
+        }
+        report.field("flows", figures).field("passed", passed).end();
+        return passed ? ExitCode.DONE : ExitCode.CHECK_FAILED;
+    }
+
+    private void draw(final String flow, final EngineBenchmark race) {
+        rates.put(flow, race.medians("perSecond", EngineBenchmark.MILLION));
+        if (latencies.isEmpty()) {
+            latencies.put("p50", race.medians("p50Ns", 1));
+            latencies.put("p99", race.medians("p99Ns", 1));
+            latencies.put("p99.9", race.medians("p999Ns", 1));
+        }
+    }
+
+    private void save(final Map<String, Object> figures) throws IOException {
+        Files.createDirectories(results);
+        final Map<String, Object> told = new LinkedHashMap<>(Machine.facts());
+        told.put("flags", EngineBenchmark.FLAGS);
+        told.put("flows", figures);
+        Files.writeString(results.resolve("engine.json"), Report.toJson(told) + "\n");
+        Files.writeString(results.resolve("engine-throughput.svg"), BarChart.draw(
+            "Million messages per second, one thread", rates, EngineBenchmark.ENTRANTS, "%.1f"));
+        Files.writeString(results.resolve("engine-latency.svg"), BarChart.draw(
+            "Service time per message in ns, flow " + flows.get(0), latencies, EngineBenchmark.ENTRANTS, "%.0f"));
+    }
+
+    private String place(final String flow) {
+        if (MADE_HERE.matcher(flow).matches()) {
+            return flow;
+        }
+        final Path file = data.resolve("flow").resolve(flow + ".csv.gz");
+        if (!Files.isReadable(file)) {
+            throw new EverbookException("there is no recorded flow " + file.toAbsolutePath().normalize()
+                + "; set the directory with --data or EVERBOOK_DATA, or use --flows wide");
+        }
+        return file.toString();
+    }
+}

@@ -1,0 +1,88 @@
+package io.everbook.testkit.bench.gateway;
+
+import io.everbook.cli.support.ExitCode;
+import io.everbook.cli.support.OptionRange;
+import io.everbook.cli.support.Report;
+import io.everbook.testkit.measure.StallReport;
+import io.everbook.testkit.process.Cleanup;
+import io.everbook.testkit.process.RunComponents;
+import io.everbook.testkit.process.Workspace;
+import io.everbook.testkit.verify.gateway.Providers;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+import java.util.concurrent.Callable;
+
+/**
+ * {@code everbook bench gateway}: the latency, throughput, memory and start time of a gateway.
+ */
+@Command(
+    name = "gateway",
+    description =
+        "Compare FIX and WebSocket round-trip times with those of the Java client on three sites. Then measure one"
+        + " gateway on an embedded exchange: its throughput, and its memory with 1,000 connections and during a long"
+        + " resend. With --only start, measure its start time with a short and a long journal. With --only logons,"
+        + " measure 1,000 simultaneous FIX logons.")
+public final class GatewayBenchCommand implements Callable<Integer> {
+    private enum Part { SITES, EMBEDDED, START, LOGONS }
+
+    @Spec
+    private CommandSpec spec;
+
+    @Mixin
+    private Report report;
+
+    @Option(names = "--only", paramLabel = "PART",
+        description = "Run only one part: ${COMPLETION-CANDIDATES} (default: SITES and EMBEDDED).")
+    private Part only;
+
+    @Option(names = "--rounds", defaultValue = "5",
+        description = "Number of round-trip measurements or restarts (default: ${DEFAULT-VALUE}).")
+    private int rounds;
+
+    @Option(names = "--orders", defaultValue = "500000",
+        description = "Orders per protocol; each causes two reports (default: ${DEFAULT-VALUE}).")
+    private int orders;
+
+    @Option(names = "--records", defaultValue = "1000000",
+        description = "With --only start: records in the short journal; the long journal has ten times as many"
+            + " (default: ${DEFAULT-VALUE}).")
+    private int records;
+
+    /**
+     * For picocli.
+     */
+    public GatewayBenchCommand() {
+    }
+
+    @Override
+    public Integer call() {
+        OptionRange.positive(spec, "--rounds", "--orders", "--records");
+        boolean passes = true;
+        final Workspace workspace = new Workspace("bench-gateway", null);
+        try (Cleanup cleanup = new Cleanup(workspace); StallReport stalls = new StallReport()) {
+            if (only == null || only == Part.SITES) {
+                try (Providers providers = new Providers(workspace, RunComponents.measuredSiteJava())) {
+                    cleanup.alsoClose(providers);
+                    RoundTrips.measure(providers, rounds, report);
+                }
+            }
+            if (only == null || only == Part.EMBEDDED) {
+                GatewayLoad.measure(workspace.disk(), orders, report);
+            }
+            if (only == Part.START) {
+                passes = GatewayStartBench.measure(workspace, records, rounds, report);
+            }
+            if (only == Part.LOGONS) {
+                LogonBenchmark.measure(workspace.disk(), report);
+            }
+            stalls.addTo(report);
+        }
+        workspace.removeTemporary();
+        report.end();
+        return passes ? ExitCode.DONE : ExitCode.CHECK_FAILED;
+    }
+}

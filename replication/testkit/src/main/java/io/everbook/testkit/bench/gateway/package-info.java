@@ -1,0 +1,4 @@
+/**
+ * Benchmarks of the FIX and JSON gateway.
+ */
+package io.everbook.testkit.bench.gateway;

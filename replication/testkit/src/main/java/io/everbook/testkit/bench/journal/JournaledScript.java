@@ -1,0 +1,83 @@
+package io.everbook.testkit.bench.journal;
+
+import io.everbook.embedded.CommandPipeline;
+import io.everbook.embedded.StopPoints;
+import io.everbook.engine.EngineConfig;
+import io.everbook.engine.MatchingEngine;
+import io.everbook.journal.JournalConfig;
+import io.everbook.journal.JournalWriter;
+import io.everbook.testkit.bench.support.RepeatedBlock;
+import io.everbook.testkit.bench.support.Script;
+import org.agrona.CloseHelper;
+import org.agrona.concurrent.UnsafeBuffer;
+
+import java.nio.file.Path;
+
+/**
+ * Runs the benchmark script through an engine into a journal on one thread, without any transport for commands or
+ * events.
+ */
+final class JournaledScript implements AutoCloseable {
+    private static final long START_NS = 1_772_357_400_000_000_000L;
+    private static final long STEP_NS = 1_000;
+
+    private final RepeatedBlock block = new RepeatedBlock();
+    private final JournalWriter journal;
+    private final CommandPipeline pipeline;
+
+    /**
+     * Begins a journal, and takes the exchange to where the block can begin.
+     *
+     * @param directory of the journal.
+     */
+    JournaledScript(final Path directory) {
+        this(directory, StopPoints.NONE);
+    }
+
+    /**
+     * Creates a journal and applies the commands that precede the repeated block.
+     *
+     * @param directory the directory of the journal.
+     * @param stopPoints called before and after each append.
+     */
+    JournaledScript(final Path directory, final StopPoints stopPoints) {
+        journal = JournalWriter.open(config(directory));
+        pipeline = new CommandPipeline(new MatchingEngine(EngineConfig.defaults()), 0, journal, stopPoints);
+        Script.begin((connection, command) -> process(connection, RepeatedBlock.offHeap(command)));
+    }
+
+    static JournalConfig config(final Path directory) {
+        return JournalConfig.builder().directory(directory).conclude();
+    }
+
+    /**
+     * Plays the next commands.
+     *
+     * @param commands how many.
+     */
+    void play(final long commands) {
+        for (long i = 0; i < commands; i++) {
+            process(Script.TRADER_CONNECTION, block.next());
+        }
+    }
+
+    private void process(final long connection, final UnsafeBuffer command) {
+        pipeline.process(
+            START_NS + pipeline.sequence() * STEP_NS, 0, connection, command, 0, command.capacity());
+    }
+
+    /** The sequence of the last command taken, those at the beginning included. */
+    long sequence() {
+        return pipeline.sequence();
+    }
+
+    /** Forces to the disk what was played. */
+    void force() {
+        journal.force();
+    }
+
+    @Override
+    public void close() {
+        CloseHelper.closeAll(pipeline, journal);
+    }
+}

@@ -1,0 +1,19 @@
+package io.everbook.testkit.bench.support;
+
+import org.agrona.DirectBuffer;
+
+/**
+ * Counts the commands of a load whose responses have arrived completely.
+ */
+public interface ResponseCounter {
+    /**
+     * Takes what came.
+     *
+     * @param buffer holding it.
+     * @param offset of its first byte.
+     * @param length in bytes.
+     * @return how many answers it completes.
+     * @throws io.everbook.api.EverbookException if something before it is missing.
+     */
+    int completed(DirectBuffer buffer, int offset, int length);
+}

@@ -1,0 +1,53 @@
+package io.everbook.testkit.bench.cluster;
+
+import com.google.gson.JsonObject;
+import com.google.gson.JsonParser;
+import io.everbook.cli.Everbook;
+import io.everbook.cli.support.ExitCode;
+import io.everbook.testing.Suite;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import picocli.CommandLine;
+
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.util.List;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+@Tag(Suite.SYSTEM)
+@Tag(Suite.SLOW)
+class ReplicationCommandTest {
+    private final StringWriter out = new StringWriter();
+    private final StringWriter err = new StringWriter();
+
+    @Test
+    void shouldMeasureBothSidesWithNothingDropped() {
+        final CommandLine command = Everbook.commandLine().setOut(new PrintWriter(out)).setErr(new PrintWriter(err));
+
+        final int exitCode = command.execute("bench", "replication", "--json",
+            "--rounds", "1", "--warm-up", "1", "--seconds", "1", "--quiet", "2",
+            "--kills", "0", "--default-kills", "0");
+
+        assertThat(exitCode).as(err::toString).isEqualTo(ExitCode.DONE);
+        final List<String> lines = out.toString().lines().toList();
+        final JsonObject report = JsonParser.parseString(lines.get(lines.size() - 1)).getAsJsonObject();
+        for (final String key : List.of(
+            "throughputRatio", "p50Ratio", "p99Ratio", "p999Ratio",
+            "throughputRatioOneByOne", "throughputRatioWithReaders")) {
+            assertThat(report.get(key).getAsDouble()).as(key).isPositive();
+        }
+        assertThat(report.keySet()).contains("machine", "jdk", "commit", "flow", "standstills");
+        final JsonObject quiet = report.getAsJsonObject("quiet");
+        assertThat(quiet.get("firstAnswerMs").getAsDouble()).isPositive();
+        assertThat(quiet.getAsJsonObject("cpuPercent").get("leader").getAsDouble()).isPositive();
+        final JsonObject round = report.get("rounds").getAsJsonArray().get(0).getAsJsonObject();
+        for (final String side : List.of("echo", "exchange")) {
+            assertThat(round.getAsJsonObject(side).get("timed").getAsInt()).as(side).isEqualTo(4 * 1_000);
+            assertThat(round.getAsJsonObject(side).get("throughput").getAsLong()).as(side).isPositive();
+            final JsonObject stages = round.getAsJsonObject(side).getAsJsonObject("leaderUsPerCommand");
+            assertThat(List.of("driver", "consensus", "archive", "service")).as("%s: %s", side, stages)
+                .allMatch(stage -> stages.get(stage).getAsDouble() > 0);
+        }
+    }
+}
