@@ -21,9 +21,7 @@ public class Submit extends Defaults {
             .aeronDirectory("/dev/shm/none").conclude(),
         RecoveryPolicy.FULL, () -> { }, sites, sites, () -> sites);
 
-    /**
-     * Creates it.
-     */
+    /** Creates the benchmark. */
     public Submit() {
     }
 

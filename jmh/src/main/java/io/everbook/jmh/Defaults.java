@@ -34,9 +34,7 @@ import java.util.concurrent.TimeUnit;
     "-Xmx2g",
     "-Xmn512m"})
 public abstract class Defaults {
-    /**
-     * Creates it.
-     */
+    /** Creates the benchmark. */
     protected Defaults() {
     }
 }

@@ -26,7 +26,7 @@ public final class Floors {
         "Orders.messages front-door", new Floor(PEER, 0.3),
         "Records.journal", new Floor(QUEUE, 0.3));
     private static final double MOST_BYTES = 0.01;
-    /** A block of a file that is mapped, every few million records, takes some objects. */
+    /** Mapping a new block of a file allocates a few objects every few million records. */
     private static final double MOST_BYTES_OF_FILES = 0.2;
 
     private final Map<String, Double> rates = new TreeMap<>();
@@ -39,10 +39,10 @@ public final class Floors {
     }
 
     /**
-     * Runs them.
+     * Runs the benchmarks and checks their results.
      *
      * @param args none.
-     * @throws RunnerException if one can't be run.
+     * @throws RunnerException if one cannot be run.
      */
     public static void main(final String... args) throws RunnerException {
         final Floors floors = new Floors();

@@ -13,7 +13,7 @@ abstract class BareBook {
         this.events = events;
     }
 
-    /** Makes new books, one an instrument. */
+    /** Creates one book per instrument. */
     abstract void begin();
 
     /** Empties the books, with no new objects where they can be used again. */
@@ -21,10 +21,10 @@ abstract class BareBook {
         begin();
     }
 
-    /** Turns to the book of an instrument. */
+    /** Selects the book of an instrument. */
     abstract void turnTo(int instrument);
 
-    /** Takes a message for the first time, and keeps what its sender knows from then on. */
+    /** Applies a message for the first time, and keeps what its sender learns from the response. */
     void learn(final int message) {
         apply(message);
     }

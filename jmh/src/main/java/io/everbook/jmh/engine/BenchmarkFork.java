@@ -20,10 +20,10 @@ import java.util.concurrent.locks.LockSupport;
 public final class BenchmarkFork {
     private static final int STAGE_ROUNDS = 10;
     private static final long SETTLE_NS = TimeUnit.MILLISECONDS.toNanos(200);
-    /** A round of a longer flow counts for several, and at least so many are played. */
+    /** A round of a longer flow counts as several rounds, subject to a minimum number of rounds. */
     static final int ROUND = 500_000;
     private static final int FEWEST_ROUNDS = 4;
-    /** The memory of fewer orders is lost in that of all else. */
+    /** With fewer orders, their memory cannot be distinguished from noise. */
     private static final int FEWEST_WEIGHED = 100_000;
     private static final ThreadMXBean THREADS = (ThreadMXBean) ManagementFactory.getThreadMXBean();
 
@@ -80,7 +80,7 @@ public final class BenchmarkFork {
         result.put("perSecond", warm[warm.length / 2]);
     }
 
-    /** What orders at rest take, on the heap and off it, tables that have grown included. */
+    /** Measures the on-heap and off-heap memory of resting orders, including the growth of tables. */
     private void weigh() {
         if (flow.unmeasured() >= FEWEST_WEIGHED) {
             contender.begin();
@@ -91,7 +91,7 @@ public final class BenchmarkFork {
         }
     }
 
-    /** Memory off the heap goes a little after the object that held it: collects until no more goes. */
+    /** Off-heap memory is freed shortly after its owner, so this repeats GC until the usage is stable. */
     private static long settledBytes() {
         long before = Long.MAX_VALUE;
         long now = usedBytes();

@@ -13,20 +13,20 @@ interface BenchmarkedEngine {
      */
     FlowReport rehearse();
 
-    /** Empties the book, and readies all that is there before the first message. */
+    /** Empties the book and restores the state before the first message. */
     void begin();
 
     /**
-     * Takes a message: what is timed.
+     * Applies a message. This is the measured operation.
      *
-     * @param message its place in the flow, one after the other.
+     * @param message the index of the message in the flow.
      */
     void apply(int message);
 
     /**
-     * Empties the book again, without new objects where the contender can; {@link #applyAgain} follows.
+     * Empties the book for {@link #applyAgain}, without allocating if the engine supports that.
      *
-     * @param messages how many will be taken, from the flow's first on.
+     * @param messages the number of messages that will be applied, starting with the first.
      */
     default void beginAgain(final int messages) {
         begin();

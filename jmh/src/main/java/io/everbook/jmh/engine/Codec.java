@@ -50,7 +50,7 @@ public class Codec extends Defaults implements EventListener {
     /**
      * Hands an execution to a listener that reads it.
      *
-     * @return what was traded so far.
+     * @return the total traded so far.
      */
     @Benchmark
     public long decode() {

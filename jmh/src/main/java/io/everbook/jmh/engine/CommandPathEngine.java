@@ -38,11 +38,11 @@ final class CommandPathEngine {
     private long sequence;
 
     /**
-     * Opens it.
+     * Creates the engine and logs the traders on.
      *
-     * @param traders     how many there are.
-     * @param window      of each, in commands.
-     * @param instruments how many there are.
+     * @param traders the number of traders.
+     * @param window each session's window, in commands.
+     * @param instruments the number of instruments.
      */
     CommandPathEngine(final int traders, final int window, final int instruments) {
         engine = new MatchingEngine(EngineConfig.builder().maxInstruments(instruments).conclude());
@@ -93,7 +93,7 @@ final class CommandPathEngine {
         return engine;
     }
 
-    /** What came of the last command. */
+    /** Returns the events of the last command. */
     EventBuffer events() {
         return events;
     }

@@ -48,7 +48,7 @@ final class EncodedEvents implements Events {
         senders = new int[flow.idBound()];
     }
 
-    /** Keeps whose an order is. */
+    /** Records the session that owns an order. */
     void sender(final long order, final int sender) {
         senders[(int) order] = sender;
     }

@@ -10,10 +10,10 @@ interface Events {
     /**
      * The message's order trades with one that rests.
      *
-     * @param message  its place.
-     * @param price    the maker's.
-     * @param quantity of the trade.
-     * @param maker    the sender's id of the order that rests.
+     * @param message the index of the message in the flow.
+     * @param price the maker's.
+     * @param quantity the quantity of the trade.
+     * @param maker the sender's id of the order that rests.
      */
     void traded(int message, long price, long quantity, long maker);
 
@@ -23,6 +23,6 @@ interface Events {
     /** An order is modified as the message says. */
     void modified(int message);
 
-    /** The order to be cancelled or modified is not there. */
+    /** The order to cancel or modify does not exist. */
     void rejected(int message);
 }

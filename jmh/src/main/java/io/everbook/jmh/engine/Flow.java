@@ -23,11 +23,11 @@ final class Flow {
     /** The sender's ids, unique. */
     final long[] ids;
     final boolean[] buys;
-    /** Of a new order, or a modified one; of a cancelled one the last known. */
+    /** The price of a new or modified order, or the last known price of a cancelled order. */
     final long[] prices;
-    /** Open, after a modify or a reduction. */
+    /** The open quantity after a modification or a reduction. */
     final long[] quantities;
-    /** What a reduction takes off. */
+    /** The quantity that a reduction removes. */
     final long[] reductions;
     final boolean[] immediate;
     private final int unmeasured;
@@ -47,9 +47,9 @@ final class Flow {
     /**
      * Creates an empty flow for several books.
      *
-     * @param capacity    how many messages it will have.
-     * @param unmeasured  how many of them only fill the books.
-     * @param instruments how many books there are.
+     * @param capacity how many messages it will have.
+     * @param unmeasured how many of them only fill the books.
+     * @param instruments the number of instruments.
      */
     Flow(final int capacity, final int unmeasured, final int instruments) {
         this.unmeasured = unmeasured;
@@ -66,7 +66,7 @@ final class Flow {
     /**
      * Reads a recorded flow.
      *
-     * @param file of it.
+     * @param file the flow file.
      * @return all its messages.
      */
     static Flow read(final Path file) {
@@ -110,7 +110,7 @@ final class Flow {
         return instruments;
     }
 
-    /** Whose order a message is about, from 0: orders go to the books by turns. */
+    /** Returns the zero-based instrument of a message. Orders are assigned to instruments round-robin. */
     int instrument(final int message) {
         return instruments == 1 ? 0 : (int) (ids[message] % instruments);
     }

@@ -12,7 +12,7 @@ final class Flows {
     private static final String INSTRUMENTS = "instruments-";
     private static final int WIDE_MESSAGES = 2_000_000;
     private static final int RESTING_MESSAGES = 1_000_000;
-    /** Where levels or instruments grow, and the orders don't. */
+    /** The fixed number of orders in the flows that vary the number of levels or instruments. */
     private static final int SPREAD_ORDERS = 100_000;
     private static final long SEED = 7;
 

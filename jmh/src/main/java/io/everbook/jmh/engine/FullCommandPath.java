@@ -40,9 +40,9 @@ final class FullCommandPath implements BenchmarkedEngine, EventListener {
 
     private static final long CLIENT_ID_HIGH = 1;
     private static final long SEED = 11;
-    /** Orders that each session had before, so that all tables have their size. */
+    /** The number of warm-up orders per session, which bring all tables to their full size. */
     static final int EARLIER_ORDERS = 32;
-    /** More than any of the flow's commands takes. */
+    /** An upper bound for the length of a command in the flow. */
     private static final int ROOM = 112;
     private static final int NUMBER =
         MessageHeaderDecoder.ENCODED_LENGTH + CommandHeaderDecoder.commandNumberEncodingOffset();
@@ -65,9 +65,9 @@ final class FullCommandPath implements BenchmarkedEngine, EventListener {
     }
 
     /**
-     * Creates it.
+     * Creates the engine.
      *
-     * @param flow          to be encoded.
+     * @param flow the flow to be encoded.
      * @param knowsOrderIds whether cancels may name the exchange's order id.
      */
     FullCommandPath(final Flow flow, final boolean knowsOrderIds) {
@@ -167,7 +167,7 @@ final class FullCommandPath implements BenchmarkedEngine, EventListener {
         Arrays.fill(lastNumbers, EARLIER_ORDERS + 1);
     }
 
-    /** The commands get their sessions' next numbers; a gap in those of the last time is refused here. */
+    /** Renumbers the commands for the next repetition, and fails if the previous one left a gap. */
     @Override
     public void beginAgain(final int messages) {
         for (int session = CommandPathEngine.FIRST; session < CommandPathEngine.FIRST + SESSIONS; session++) {

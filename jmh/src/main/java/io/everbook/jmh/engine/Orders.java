@@ -16,7 +16,7 @@ import java.nio.file.Path;
  * other engines, all called directly, and with the full command path.
  */
 public class Orders extends Defaults {
-    /** A recorded flow has some more. */
+    /** Every recorded flow has more messages than this. */
     private static final int MESSAGES = 400_000;
     private static final String FRONT_DOOR = "front-door";
 
@@ -24,16 +24,14 @@ public class Orders extends Defaults {
     @Param({"core", FRONT_DOOR, "exchange-core", "exchange-core-door", "parity"})
     private String engine;
 
-    /** A recorded flow, from the folder that {@code EVERBOOK_DATA} names; or one that is made here. */
+    /** The name of a generated flow, or of a recorded flow in the directory {@code EVERBOOK_DATA}. */
     @Param({"wide", "normal"})
     private String flow;
 
     private Flow messages;
     private BenchmarkedEngine contender;
 
-    /**
-     * Creates it.
-     */
+    /** Creates the benchmark. */
     public Orders() {
     }
 
@@ -58,18 +56,14 @@ public class Orders extends Defaults {
         return file;
     }
 
-    /**
-     * Empties the books, and fills them as far as the flow begins with.
-     */
+    /** Empties the books and applies the flow's unmeasured initial messages. */
     @Setup(Level.Invocation)
     public void begin() {
         contender.beginAgain(messages.unmeasured() + MESSAGES);
         play(0, messages.unmeasured());
     }
 
-    /**
-     * Takes the messages.
-     */
+    /** Applies the measured messages. */
     @Benchmark
     @OperationsPerInvocation(MESSAGES)
     public void messages() {

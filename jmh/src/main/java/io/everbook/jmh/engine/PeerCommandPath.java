@@ -108,7 +108,7 @@ final class PeerCommandPath implements BenchmarkedEngine {
             offset + MessageHeaderDecoder.ENCODED_LENGTH + CommandHeaderDecoder.commandNumberEncodingOffset());
     }
 
-    /** The book is called with the flow's values, of which the decoded ones are to be the same. */
+    /** The book is called with the flow's values, which the decoded values must equal. */
     private boolean isNew(final int message, final int offset) {
         newOrder.wrapAndApplyHeader(encoded.commands, offset, header);
         return newOrder.clientOrderId().low() == flow.ids[message]

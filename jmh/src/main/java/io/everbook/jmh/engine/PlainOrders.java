@@ -13,9 +13,7 @@ import org.openjdk.jmh.annotations.Setup;
 public class PlainOrders extends Defaults {
     private PlainFlow flow;
 
-    /**
-     * Creates it.
-     */
+    /** Creates the benchmark. */
     public PlainOrders() {
     }
 
@@ -36,9 +34,9 @@ public class PlainOrders extends Defaults {
     }
 
     /**
-     * Decides them all.
+     * Processes all commands.
      *
-     * @return how long the events of the last are, in bytes.
+     * @return the size of the last command's events in bytes.
      */
     @Benchmark
     @OperationsPerInvocation(PlainFlow.COMMANDS)

@@ -44,7 +44,7 @@ public class Records extends Defaults {
     }
 
     /**
-     * Begins both, of which one stays empty.
+     * Opens the journal and the queue. Each benchmark uses only one of them.
      *
      * @throws IOException if no directory can be made.
      */
@@ -56,9 +56,7 @@ public class Records extends Defaults {
         queue = BareQueue.open(JournalConfig.builder().directory(bare).conclude());
     }
 
-    /**
-     * Removes both.
-     */
+    /** Deletes the journal and the queue. */
     @TearDown(Level.Trial)
     public void close() {
         CloseHelper.closeAll(journal, queue);
@@ -75,9 +73,7 @@ public class Records extends Defaults {
         journal.append(record, 0, LENGTH);
     }
 
-    /**
-     * Appends as many bytes to a queue.
-     */
+    /** Appends a message of the same size to the bare queue. */
     @Benchmark
     public void queue() {
         queue.append(record, 0, LENGTH + RecordLayout.CHECKSUM_LENGTH);

@@ -26,9 +26,9 @@ final class RestingFlow {
     /**
      * Makes a flow on up to 500 levels a side, with about ten orders each.
      *
-     * @param resting  how many orders rest.
-     * @param messages behind those that fill the book, an even number.
-     * @param seed     the same seed makes the same flow.
+     * @param resting the number of resting orders.
+     * @param messages the even number of messages after the initial orders.
+     * @param seed the same seed makes the same flow.
      * @return the flow.
      */
     static Flow make(final int resting, final int messages, final long seed) {
@@ -39,11 +39,11 @@ final class RestingFlow {
     /**
      * Makes a flow.
      *
-     * @param resting     how many orders rest, in all books.
-     * @param levels      of each side of a book, at most.
-     * @param instruments how many books there are.
-     * @param messages    behind those that fill them, an even number.
-     * @param seed        the same seed makes the same flow.
+     * @param resting the number of resting orders.
+     * @param levels the levels of each side of a book, at most.
+     * @param instruments the number of instruments.
+     * @param messages the even number of messages after the initial orders.
+     * @param seed the same seed makes the same flow.
      * @return the flow.
      */
     static Flow make(

@@ -32,12 +32,12 @@ final class Senders implements EventListener {
         }
     }
 
-    /** The place of an order's session among all. */
+    /** Returns the index of an order's session. */
     int of(final long order) {
         return senders[(int) order];
     }
 
-    /** A trade: its executions come the aggressor's first. */
+    /** The aggressor's execution of a trade arrives first. */
     @Override
     public void onOrderExecuted(final OrderExecutedDecoder event) {
         final long order = event.clientOrderId().low();

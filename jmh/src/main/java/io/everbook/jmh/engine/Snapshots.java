@@ -24,9 +24,7 @@ public class Snapshots extends Defaults {
     private final CommandPathEngine door = new CommandPathEngine(SESSIONS, 64, 1);
     private int end;
 
-    /**
-     * Creates it.
-     */
+    /** Creates the benchmark. */
     public Snapshots() {
     }
 
@@ -45,9 +43,9 @@ public class Snapshots extends Defaults {
     }
 
     /**
-     * Writes all into memory.
+     * Writes a snapshot to memory.
      *
-     * @return how many bytes.
+     * @return the size in bytes.
      */
     @Benchmark
     @OperationsPerInvocation(ORDERS)
@@ -64,7 +62,7 @@ public class Snapshots extends Defaults {
     }
 
     /**
-     * Makes an engine of them.
+     * Restores an engine from the snapshot.
      *
      * @return the engine.
      */

@@ -39,10 +39,10 @@ final class Stages {
     private final Map<String, Integer> samples = new LinkedHashMap<>();
 
     /**
-     * Samples.
+     * Profiles a task.
      *
-     * @param work to look at, a few seconds of it.
-     * @return the share of each stage, of 1.
+     * @param work the task, which should run for a few seconds.
+     * @return the fraction of the samples in each stage.
      */
     Map<String, Double> run(final Runnable work) {
         CLASSES.keySet().forEach(stage -> samples.put(stage, 0));

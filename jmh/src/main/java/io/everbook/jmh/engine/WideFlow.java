@@ -53,8 +53,8 @@ final class WideFlow {
     /**
      * Makes a flow.
      *
-     * @param messages behind those that fill the book.
-     * @param seed     the same seed makes the same flow.
+     * @param messages the number of messages after the initial orders.
+     * @param seed the same seed makes the same flow.
      * @return the flow.
      */
     static Flow make(final int messages, final long seed) {

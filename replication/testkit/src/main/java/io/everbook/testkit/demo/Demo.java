@@ -23,13 +23,13 @@ final class Demo {
     private final long startNs = System.nanoTime();
 
     /**
-     * Prepares it.
+     * Prepares the demo.
      *
-     * @param config of the run.
-     * @param parts  to use.
-     * @param page   its port; null where none is wanted.
-     * @param report to print on.
-     * @param live   where the live view is drawn.
+     * @param config the settings of the run.
+     * @param parts the components of the run.
+     * @param page the console's port, or null for no console.
+     * @param report the report to print on.
+     * @param live where the live view is drawn.
      */
     Demo(
         final DemoConfig config, final RunComponents parts, final Integer page, final Report report,
@@ -42,9 +42,9 @@ final class Demo {
     }
 
     /**
-     * Runs it to the end.
+     * Runs the demo.
      *
-     * @return whether everything held.
+     * @return whether all checks passed.
      */
     boolean run() {
         final Workspace workspace = new Workspace("demo", config.directory());

@@ -35,7 +35,7 @@ final class DemoChecks {
     }
 
     /**
-     * Makes every check.
+     * Runs all checks.
      *
      * @return this.
      */
@@ -52,7 +52,7 @@ final class DemoChecks {
         return this;
     }
 
-    /** Did everything hold? */
+    /** Returns whether all checks passed. */
     boolean isClean() {
         return tally.violations().isEmpty();
     }
@@ -67,7 +67,7 @@ final class DemoChecks {
         return tally.isTimely();
     }
 
-    /** Commands that were acknowledged and that a journal lacks, and those that never had an answer. */
+    /** Counts the acknowledged commands that are missing from a journal, and those that had no response. */
     long lost() {
         return checks.lost() + checks.unanswered().size();
     }
@@ -94,39 +94,29 @@ final class DemoChecks {
     }
 
     /**
-     * Commands that a kill found unanswered.
+     * {@return the commands that had no response at a kill, ordered by session and number}
      *
-     * @param failover its index.
-     * @return them, by session and number.
+     * @param failover the index of the failover.
      */
     List<InDoubt> inDoubt(final int failover) {
         return inDoubt.get(failover);
     }
 
     /**
-     * Those of a failover that were committed when it happened, and unanswered.
+     * {@return the number of commands that were committed but unacknowledged at a failover}
      *
-     * @param failover its index.
-     * @return the count.
+     * @param failover the index of the failover.
      */
     long committedUnanswered(final int failover) {
         return inDoubt(failover).stream().filter(InDoubt::wasCommitted).count();
     }
 
-    /**
-     * Commands submitted a second, over the time of the flow.
-     *
-     * @return the rate.
-     */
+    /** {@return the average number of commands submitted per second} */
     double rate() {
         return run.clients().sent() * (double) TimeUnit.SECONDS.toNanos(1) / Math.max(1, run.flowNs());
     }
 
-    /**
-     * What was checked, and how often it didn't hold.
-     *
-     * @return by what it is about.
-     */
+    /** {@return the numbers of checks and violations, by invariant} */
     Map<String, long[]> counts() {
         final Map<String, long[]> counts = new LinkedHashMap<>();
         counts.put("lost", new long[] {run.clients().sent(), lost()});
@@ -140,7 +130,7 @@ final class DemoChecks {
         return counts;
     }
 
-    /** {@return the first examples of what didn't hold, by invariant} */
+    /** {@return the first violations of each invariant} */
     Map<Invariant, List<String>> failures() {
         final Map<Invariant, List<String>> failures = new LinkedHashMap<>();
         tally.violations().forEach(invariant -> failures.put(invariant, tally.failures().get(invariant)));

@@ -38,18 +38,18 @@ public final class DemoCommand implements Callable<Integer> {
     @Mixin
     private Report report;
 
-    @Option(names = "--seed", description = "Seed for the generated order flow (default: random).")
+    @Option(names = "--seed", paramLabel = "SEED", description = "Seed for the generated order flow (default: random).")
     private Long seed;
 
-    @Option(names = "--rate", defaultValue = "1500",
+    @Option(names = "--rate", paramLabel = "N", defaultValue = "1500",
         description = "Commands per second, at least 1000 (default: ${DEFAULT-VALUE}).")
     private int rate;
 
-    @Option(names = "--kills", defaultValue = "3",
+    @Option(names = "--kills", paramLabel = "N", defaultValue = "3",
         description = "Number of times to kill the leader (default: ${DEFAULT-VALUE}).")
     private int kills;
 
-    @Option(names = "--steady", defaultValue = "2500",
+    @Option(names = "--steady", paramLabel = "MS", defaultValue = "2500",
         description = "Milliseconds of trading before each kill and after the last (default: ${DEFAULT-VALUE}).")
     private long steadyMs;
 
@@ -85,9 +85,9 @@ public final class DemoCommand implements Callable<Integer> {
     }
 
     /**
-     * Creates the command with other parts than the real ones.
+     * Creates the command with replaced components.
      *
-     * @param parts to use, whatever the options say; null for the real ones.
+     * @param parts the components, or null for the production components.
      */
     DemoCommand(final RunComponents parts) {
         this.parts = parts;

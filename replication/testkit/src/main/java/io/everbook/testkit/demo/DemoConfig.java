@@ -20,9 +20,9 @@ import java.util.List;
  */
 record DemoConfig(
     long seed, int rate, List<Failover.Cause> kills, long steadyMs, Path orders, Path directory, boolean keep) {
-    /** Fewest commands in flight at a kill, for the kill to count. */
+    /** The minimum number of commands in flight for a kill to count. */
     static final int MIN_IN_FLIGHT = 64;
-    /** The slowest flow that is order flow. */
+    /** The minimum number of commands per second. */
     static final int MIN_RATE = 1_000;
     /** Sites, by provider. */
     static final List<String> SITES = List.of("aws-tokyo", "azure-singapore", "onprem-equinix");
@@ -40,11 +40,7 @@ record DemoConfig(
         return orders == null ? List.of() : RecordedOrders.read(orders);
     }
 
-    /**
-     * Where the order flow comes from, in words.
-     *
-     * @return the seed or the file.
-     */
+    /** {@return a description of the order flow's seed or file} */
     String flow() {
         return orders == null ? "generated flow with seed " + seed : "recorded orders from " + orders;
     }

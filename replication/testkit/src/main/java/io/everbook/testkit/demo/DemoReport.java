@@ -31,11 +31,11 @@ final class DemoReport {
     /**
      * Creates the report.
      *
-     * @param config    of the run.
-     * @param run       that ended.
-     * @param checks    made of it.
-     * @param workspace of the run.
-     * @param seconds   from start to end.
+     * @param config the settings of the run.
+     * @param run the finished run.
+     * @param checks the completed checks.
+     * @param workspace the directories of the run.
+     * @param seconds the elapsed time.
      */
     DemoReport(
         final DemoConfig config, final DemoRun run, final DemoChecks checks, final Workspace workspace,
@@ -51,9 +51,9 @@ final class DemoReport {
     }
 
     /**
-     * Prints it for a person.
+     * Prints the report as text.
      *
-     * @param report to print on.
+     * @param report the report to print on.
      */
     void print(final Report report) {
         report.line("");
@@ -73,7 +73,7 @@ final class DemoReport {
     /**
      * Fills the command's JSON object, and writes the file that holds every command in doubt too.
      *
-     * @param report to fill.
+     * @param report the report to fill.
      */
     void write(final Report report) {
         final Map<String, Object> fields = fields();

@@ -42,9 +42,9 @@ final class DemoRun implements AutoCloseable {
     /**
      * Prepares a run; nothing runs yet but the clients' media driver.
      *
-     * @param config    of the run.
-     * @param workspace for its files.
-     * @param parts     the processes and clients to use.
+     * @param config the settings of the run.
+     * @param workspace the directories of the run.
+     * @param parts the processes and clients to use.
      */
     DemoRun(final DemoConfig config, final Workspace workspace, final RunComponents parts) {
         this.config = config;
@@ -68,20 +68,16 @@ final class DemoRun implements AutoCloseable {
     }
 
     /**
-     * Has its processes end whatever ends this one.
+     * Registers the run's processes, so that they stop however this process ends.
      *
-     * @param cleanup to do so.
+     * @param cleanup the shutdown hook.
      */
     void endWith(final Cleanup cleanup) {
         cleanup.alsoKill(cluster);
         cleanup.alsoClose(host);
     }
 
-    /**
-     * What broke the run off once its flow had begun.
-     *
-     * @return null if nothing did.
-     */
+    /** {@return the exception that aborted the run after its flow had started, or null} */
     RuntimeException failure() {
         return failure;
     }
@@ -102,38 +98,22 @@ final class DemoRun implements AutoCloseable {
         return failovers;
     }
 
-    /**
-     * How long the order flow lasted.
-     *
-     * @return nanoseconds.
-     */
+    /** {@return the duration of the order flow in nanoseconds} */
     long flowNs() {
         return flowNs;
     }
 
-    /**
-     * What every site has in its journal, at least.
-     *
-     * @return the sequence.
-     */
+    /** {@return the sequence that every site's journal has reached} */
     long levelSequence() {
         return levelSequence;
     }
 
-    /**
-     * Commands that had no answer when a logon was answered.
-     *
-     * @return the count, summed over the logons.
-     */
+    /** {@return the number of commands without a response at a logon, summed over all logons} */
     long unansweredAtLogons() {
         return unansweredAtLogons;
     }
 
-    /**
-     * The longest time without an answer, wherever it fell: a killed site's return included.
-     *
-     * @return milliseconds.
-     */
+    /** {@return the longest outage in milliseconds, including the restarts of killed sites} */
     long longestSilenceMs() {
         return TimeUnit.NANOSECONDS.toMillis(silences.stream().mapToLong(TimeSpan::lengthNs).max().orElse(0));
     }
@@ -173,7 +153,7 @@ final class DemoRun implements AutoCloseable {
         clients.flow(false);
     }
 
-    /** Waits for every answer, then has each session cancel what it has left. */
+    /** Waits for all responses, and then cancels each session's remaining orders. */
     private void settle() {
         phase = "settling";
         if (isQuietInTheEnd()) {
@@ -182,7 +162,7 @@ final class DemoRun implements AutoCloseable {
         }
     }
 
-    /** Waits until nothing is open, as long as answers come. */
+    /** Waits until no command is open, for as long as responses keep arriving. */
     private boolean isQuietInTheEnd() {
         boolean moving = true;
         while (moving && clients.open() > 0) {

@@ -9,17 +9,15 @@ final class Failover {
     private static final long LONGEST_NS = TimeUnit.SECONDS.toNanos(20);
     private static final long SILENCE_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
-    /**
-     * How the leader was brought to its end.
-     */
+    /** The cause of a leader change. */
     enum Cause {
         /** The leader is killed under steady load. */
         KILL("kill -9"),
-        /** Not killed: the leadership is moved to the next site on purpose. */
+        /** A planned switchover to the next site. */
         MOVE("planned switchover"),
         /** The leader is killed during a burst of commands. */
         KILL_IN_BURST("kill -9 during a burst"),
-        /** Killed while stopped at a point after the commit and before the answer leaves. */
+        /** The leader is killed after a commit, before it sends the response. */
         KILL_BEFORE_EGRESS("kill -9 after a commit, before the response");
 
         private final String words;
@@ -45,12 +43,12 @@ final class Failover {
     private long endNs;
 
     /**
-     * Notes a kill.
+     * Records a kill.
      *
-     * @param cause     of it.
-     * @param leader    that was killed.
-     * @param inFlight  commands submitted and unanswered at that instant.
-     * @param killedNs  the instant.
+     * @param cause the cause of the leader change.
+     * @param leader the leader that was killed.
+     * @param inFlight the number of commands in flight at that moment.
+     * @param killedNs the instant.
      * @param stoppedAt the sequence it had stopped at, or -1.
      */
     Failover(
@@ -64,10 +62,10 @@ final class Failover {
     }
 
     /**
-     * The killed site is back.
+     * Records that the killed site has caught up.
      *
-     * @param site       that leads now.
-     * @param caughtUpNs when the killed one had caught up with it.
+     * @param site the site that leads now.
+     * @param caughtUpNs when the killed site had caught up.
      */
     void recovered(final String site, final long caughtUpNs) {
         newLeader = site;

@@ -39,22 +39,22 @@ public final class FailoverRun {
     }
 
     /**
-     * Kills the leader so many times.
+     * Kills the leader repeatedly.
      *
-     * @param kills how often.
-     * @return for each kill the milliseconds from the last answer before to the first after, over all sessions.
-     * @throws EverbookException if the sites didn't come through it.
+     * @param kills the number of kills.
+     * @return for each kill, the milliseconds from the last response before it to the first after it.
+     * @throws EverbookException if the sites did not recover.
      */
     public double[] run(final int kills) {
         return run(Collections.nCopies(kills, Failover.Cause.KILL));
     }
 
     /**
-     * Moves the leadership to the next site so many times.
+     * Performs switchovers to the next site.
      *
-     * @param moves how often.
-     * @return for each move the milliseconds from the last answer before to the first after, over all sessions.
-     * @throws EverbookException if a move came to nothing.
+     * @param moves the number of switchovers.
+     * @return for each switchover, the milliseconds from the last response before it to the first after it.
+     * @throws EverbookException if a switchover failed.
      */
     public double[] move(final int moves) {
         return run(Collections.nCopies(moves, Failover.Cause.MOVE));
@@ -74,11 +74,7 @@ public final class FailoverRun {
         }
     }
 
-    /**
-     * The commands whose fate a session did not know when it was logged on with a new leader.
-     *
-     * @return the count, over all that was run.
-     */
+    /** {@return the total number of commands that were in doubt when their session logged on to a new leader} */
     public long inDoubt() {
         return inDoubt;
     }
@@ -100,10 +96,9 @@ public final class FailoverRun {
     }
 
     /**
-     * The middle value.
+     * {@return the median}
      *
-     * @param values at least one; left as they are.
-     * @return the median.
+     * @param values at least one value; the array is not modified.
      */
     public static double median(final double... values) {
         final double[] sorted = values.clone();

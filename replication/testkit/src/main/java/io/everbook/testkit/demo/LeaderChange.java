@@ -16,7 +16,7 @@ import io.everbook.testkit.verify.client.Clients;
  * between the count and the kill.
  */
 final class LeaderChange {
-    /** The stop point where the command is committed and applied, and its answer has not left. */
+    /** The stop point at which a command is committed and applied, but its response has not been sent. */
     static final String BEFORE_EGRESS = "AFTER_COMMIT_BEFORE_EGRESS";
     private static final int BURST_EACH = 96;
     private static final int WANTED_IN_FLIGHT = 3 * DemoConfig.MIN_IN_FLIGHT;
@@ -38,8 +38,8 @@ final class LeaderChange {
     /**
      * Ends the leadership.
      *
-     * @param cause of its end.
-     * @return what happened.
+     * @param cause the cause of the leader change.
+     * @return the record of the leader change.
      */
     Failover begin(final Failover.Cause cause) {
         final SiteProcess leader = leader();
@@ -58,10 +58,10 @@ final class LeaderChange {
     }
 
     /**
-     * Waits until the sites answer again, starts the killed one again, and waits until it has caught up; a planned move
-     * is complete already.
+     * Waits for responses to resume, restarts the killed site and waits until it has caught up. A switchover needs none
+     * of these steps.
      *
-     * @param failover to complete.
+     * @param failover the failover to complete.
      */
     void complete(final Failover failover) {
         if (failover.cause() == Failover.Cause.MOVE) {

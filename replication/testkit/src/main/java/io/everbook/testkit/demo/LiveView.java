@@ -29,10 +29,10 @@ final class LiveView implements AutoCloseable {
     private int drawn;
 
     /**
-     * Starts showing.
+     * Starts the display.
      *
-     * @param run      to show.
-     * @param out      to draw on.
+     * @param run the run to show.
+     * @param out receives the display.
      * @param terminal whether that is a terminal.
      */
     LiveView(final DemoRun run, final PrintWriter out, final boolean terminal) {

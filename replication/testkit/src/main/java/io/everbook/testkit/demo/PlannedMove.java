@@ -14,12 +14,12 @@ final class PlannedMove {
     }
 
     /**
-     * Moves it.
+     * Performs the switchover.
      *
-     * @param leader    that leads now.
-     * @param workspace of the run.
-     * @param driver    directory of the media driver to use.
-     * @return what happened.
+     * @param leader the leader that leads now.
+     * @param workspace the directories of the run.
+     * @param driver directory of the media driver to use.
+     * @return the record of the leader change.
      */
     static Failover from(final SiteProcess leader, final Workspace workspace, final String driver) {
         final SiteConfig config = SiteConfig.load(workspace.configuration(leader.name()));

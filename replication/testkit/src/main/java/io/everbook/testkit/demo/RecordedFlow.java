@@ -42,9 +42,9 @@ final class RecordedFlow implements OrderFlow {
     /**
      * Creates the flow of one session.
      *
-     * @param rows     of the file.
-     * @param session  whose flow it is.
-     * @param share    which share of the orders it is, from 0.
+     * @param rows the rows of the file.
+     * @param session the session id.
+     * @param share which share of the orders it is, from 0.
      * @param sessions how many shares there are.
      */
     RecordedFlow(final List<Row> rows, final int session, final int share, final int sessions) {

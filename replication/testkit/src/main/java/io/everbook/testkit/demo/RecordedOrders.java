@@ -16,14 +16,14 @@ final class RecordedOrders {
     }
 
     /**
-     * What a row asks for.
+     * One recorded request.
      *
-     * @param action   NEW and SEED enter a limit order, IOC one that doesn't rest, CANCEL ends one, every other takes
-     *                 the quantity off one.
-     * @param order    the order it enters or names.
-     * @param buy      its side.
-     * @param price    in the file's unit.
-     * @param quantity in shares.
+     * @param action NEW and SEED enter a limit order, IOC enters an immediate-or-cancel order, CANCEL cancels an order,
+     *     and any other action reduces one.
+     * @param order the order id.
+     * @param buy whether it is a buy order.
+     * @param price the price in the file's unit.
+     * @param quantity the number of shares.
      */
     record Row(Action action, long order, boolean buy, long price, long quantity) {
     }

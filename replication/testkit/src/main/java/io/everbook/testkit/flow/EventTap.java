@@ -60,18 +60,18 @@ public abstract class EventTap implements EventListener {
     }
 
     /**
-     * A numbered event.
+     * Called for each numbered event.
      *
-     * @param session whose event it is.
-     * @param event what it says.
+     * @param session the session id.
+     * @param event the event.
      */
     protected abstract void onSeen(int session, SeenEvent event);
 
     /**
-     * A fill, after its event.
+     * Called for each fill, after its event.
      *
-     * @param session whose fill it is.
-     * @param fill what it says.
+     * @param session the session id.
+     * @param fill the fill.
      */
     protected abstract void onFill(int session, Fill fill);
 
@@ -288,7 +288,7 @@ public abstract class EventTap implements EventListener {
     /**
      * Hashes the bytes of an event.
      *
-     * @param header of it.
+     * @param header the event's header.
      * @return the hash, message header included.
      */
     protected final long hash(final EventHeaderDecoder header) {

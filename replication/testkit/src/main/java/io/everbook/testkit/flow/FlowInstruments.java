@@ -25,7 +25,7 @@ public final class FlowInstruments {
     /**
      * Defines an instrument of the generated flow.
      *
-     * @param instrument its id.
+     * @param instrument the instrument id.
      * @return the command.
      */
     public static DefineInstrument generated(final int instrument) {

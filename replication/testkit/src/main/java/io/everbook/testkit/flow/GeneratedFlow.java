@@ -40,8 +40,9 @@ public final class GeneratedFlow implements OrderFlow {
     /**
      * Creates the flow of one session.
      *
-     * @param seed    of the run: sessions of one seed share the wandering touch, so that they trade with each other.
-     * @param session whose flow it is.
+     * @param seed the seed of the run: sessions of one seed share the wandering touch, so that they trade with each
+     *     other.
+     * @param session the session id.
      */
     public GeneratedFlow(final long seed, final int session) {
         this.random = new SplittableRandom(seed * 31 + session);

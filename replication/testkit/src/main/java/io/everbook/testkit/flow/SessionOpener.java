@@ -9,9 +9,9 @@ import io.everbook.client.ClientConfig;
 @FunctionalInterface
 public interface SessionOpener {
     /**
-     * Opens it; it connects and logs on while it is polled.
+     * Opens a client, which connects and logs on while it is polled.
      *
-     * @param config of the client, not concluded.
+     * @param config the config of the client, not concluded.
      * @return the session.
      */
     TradingSession open(ClientConfig config);

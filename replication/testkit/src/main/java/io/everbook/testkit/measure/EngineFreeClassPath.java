@@ -23,9 +23,9 @@ final class EngineFreeClassPath {
     private final Path directory;
 
     /**
-     * Prepares it.
+     * Prepares the class path without copying anything.
      *
-     * @param directory for the copies; made here.
+     * @param directory the directory to create for the copies.
      */
     EngineFreeClassPath(final Path directory) {
         this.directory = directory;

@@ -24,10 +24,10 @@ public final class HostStalls implements AutoCloseable {
     private final ChildProcess process;
 
     /**
-     * Starts to watch.
+     * Starts the probe.
      *
-     * @param shares of the machine's processors.
-     * @param logs   directory for the process's output.
+     * @param shares the shares of the machine's processors.
+     * @param logs directory for the process's output.
      */
     public HostStalls(final CpuShares shares, final Path logs) {
         process = ChildProcess.start(NAME, shares.inside(NAME, new JavaCommand()

@@ -23,21 +23,21 @@ public final class JournalComparison {
     private final Workspace workspace;
 
     /**
-     * Prepares it.
+     * Prepares the comparison.
      *
-     * @param workspace of the sites.
+     * @param workspace the directories of the run.
      */
     public JournalComparison(final Workspace workspace) {
         this.workspace = workspace;
     }
 
     /**
-     * Compares. Sites that are killed may have records of their own behind the last that all hold: a site's report to
-     * the log, say, that was committed in that moment.
+     * Compares the journals. A killed site may have additional records after the last common one, such as a site report
+     * that was committed just before the kill.
      *
-     * @param sites whose journals.
-     * @param upTo  the sequence that each must have.
-     * @return what is wrong, or null if they are equal as far as they go.
+     * @param sites the names of the sites.
+     * @param upTo the sequence that every journal must reach.
+     * @return a description of the difference, or null if the common records are equal.
      */
     public String difference(final List<String> sites, final long upTo) {
         final List<String> said = new CopyOnWriteArrayList<>();

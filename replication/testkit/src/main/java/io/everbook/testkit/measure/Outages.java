@@ -13,7 +13,7 @@ import java.util.stream.Stream;
  * on that thread or after that thread has ended.
  */
 public final class Outages {
-    /** Shorter ones are not noted. */
+    /** Shorter outages are not recorded. */
     public static final long SHORTEST_NS = TimeUnit.MILLISECONDS.toNanos(50);
 
     private final List<TimeSpan> ended = new ArrayList<>();
@@ -22,9 +22,9 @@ public final class Outages {
     private long lookedNs;
 
     /**
-     * Begins, with nothing answered.
+     * Starts with no responses.
      *
-     * @param nowNs of {@link System#nanoTime()}, as all times here.
+     * @param nowNs the current {@link System#nanoTime()}.
      */
     public Outages(final long nowNs) {
         sinceNs = nowNs;
@@ -32,11 +32,11 @@ public final class Outages {
     }
 
     /**
-     * Looks once.
+     * Records one sample.
      *
-     * @param nowNs    the time.
-     * @param answered commands up to now, over all clients.
-     * @param waiting  whether a client waits for an answer, or for its command to be taken.
+     * @param nowNs the current time.
+     * @param answered the total number of responses across all clients.
+     * @param waiting whether a client is waiting for a response or to submit a command.
      */
     public void look(final long nowNs, final long answered, final BooleanSupplier waiting) {
         lookedNs = nowNs;
@@ -49,20 +49,12 @@ public final class Outages {
         }
     }
 
-    /**
-     * All of them, one that lasts still included as far as it has lasted.
-     *
-     * @return in order.
-     */
+    /** {@return all outages in order, including one that is still in progress} */
     public List<TimeSpan> all() {
         return Stream.concat(ended.stream(), current()).toList();
     }
 
-    /**
-     * The longest.
-     *
-     * @return it.
-     */
+    /** {@return the longest outage} */
     public TimeSpan longest() {
         return all().stream().max(Comparator.comparingLong(TimeSpan::lengthNs)).orElseThrow();
     }

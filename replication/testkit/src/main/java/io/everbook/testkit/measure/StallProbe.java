@@ -20,10 +20,10 @@ final class StallProbe {
     }
 
     /**
-     * Runs it.
+     * Runs the probe.
      *
      * @param args none.
-     * @throws IOException if its standard input can't be read.
+     * @throws IOException if its standard input cannot be read.
      */
     public static void main(final String[] args) throws IOException {
         final Thread ticker = new Thread(StallProbe::tick, "ticker");

@@ -23,7 +23,7 @@ public final class StallReport implements AutoCloseable {
     /**
      * Adds the stalls so far to a report, under the key {@code standstills}.
      *
-     * @param report of the benchmark.
+     * @param report the report of the benchmark.
      */
     public void addTo(final Report report) {
         final Map<String, Long> stalls = standstills.told();

@@ -7,20 +7,15 @@ package io.everbook.testkit.measure;
  * @param toNs the end, which is not before the start.
  */
 public record TimeSpan(long fromNs, long toNs) {
-    /**
-     * How long it is.
-     *
-     * @return nanoseconds.
-     */
+    /** {@return the length in nanoseconds} */
     public long lengthNs() {
         return toNs - fromNs;
     }
 
     /**
-     * How much of it another shares.
+     * {@return the length of the overlap with another interval in nanoseconds, or 0 if there is none}
      *
-     * @param other time.
-     * @return nanoseconds, 0 if they don't meet.
+     * @param other the other interval.
      */
     public long sharedNs(final TimeSpan other) {
         return Math.max(0, Math.min(toNs, other.toNs) - Math.max(fromNs, other.fromNs));

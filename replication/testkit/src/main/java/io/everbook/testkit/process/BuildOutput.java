@@ -18,11 +18,11 @@ import java.util.stream.Stream;
  * with the libraries that they compare against. Commands that need these classes run them in a child process.
  */
 public enum BuildOutput {
-    /** Of the matching engine. */
+    /** The test classes of the matching engine. */
     ENGINE("../../matching-engine/target/test-classes"),
-    /** Of replication, with this launcher's commands. */
+    /** The test classes of the replication modules, with this launcher's commands. */
     REPLICATION("../rehearsal/target/test-classes"),
-    /** Of the benchmarks. */
+    /** The classes of the benchmarks. */
     BENCHMARKS("../../jmh/target/benchmarks.jar");
 
     private final List<String> besideTheJar;
@@ -32,10 +32,10 @@ public enum BuildOutput {
     }
 
     /**
-     * Runs a main class of them on this process's own input and output.
+     * Runs one of these classes in a child process that inherits standard input and output.
      *
-     * @param main      the class.
-     * @param arguments of it.
+     * @param main the class.
+     * @param arguments the program arguments.
      * @return the exit code.
      */
     public int run(final String main, final List<String> arguments) {
@@ -99,10 +99,10 @@ public enum BuildOutput {
     }
 
     /**
-     * Puts the classes before all others of a command line: those of the build that the jar of this process comes from.
+     * Puts these classes first on a class path. They come from the build that produced this process's jar.
      *
      * @param java the command line.
-     * @return the same.
+     * @return the same command line.
      * @throws EverbookException if the build is not there.
      */
     public JavaCommand addTo(final JavaCommand java) {

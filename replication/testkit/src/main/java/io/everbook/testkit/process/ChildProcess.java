@@ -35,12 +35,12 @@ public final class ChildProcess implements AutoCloseable {
     }
 
     /**
-     * Starts it.
+     * Starts a child process.
      *
-     * @param name    of the child, and of its files: {@code name.out}, {@code name.err}, which are appended to.
-     * @param command to run.
-     * @param logs    directory of its files.
-     * @param onLine  called with every line of its standard output, on a thread of the child's own.
+     * @param name the name of the child, and of its files: {@code name.out}, {@code name.err}, which are appended to.
+     * @param command the command to run.
+     * @param logs directory of its files.
+     * @param onLine called with every line of its standard output, on a thread of the child's own.
      * @return the running child.
      */
     public static ChildProcess start(
@@ -55,29 +55,17 @@ public final class ChildProcess implements AutoCloseable {
         }
     }
 
-    /**
-     * Its process id.
-     *
-     * @return the id.
-     */
+    /** {@return the process id} */
     public long pid() {
         return process.pid();
     }
 
-    /**
-     * Whether it runs.
-     *
-     * @return true until it has ended.
-     */
+    /** {@return whether the process is running} */
     public boolean isAlive() {
         return process.isAlive();
     }
 
-    /**
-     * How it ended.
-     *
-     * @return the exit code.
-     */
+    /** {@return the exit code} */
     public int exitCode() {
         return process.exitValue();
     }
@@ -97,25 +85,17 @@ public final class ChildProcess implements AutoCloseable {
         }
     }
 
-    /**
-     * Whether something said did not reach it, since it was gone or going.
-     *
-     * @return true once that has happened.
-     */
+    /** {@return whether a line could not be written because the child was exiting or had exited} */
     boolean isDeaf() {
         return deaf;
     }
 
-    /**
-     * Sends the kill that cannot be caught and returns at once; the instant of the call is the instant of the kill.
-     */
+    /** Sends SIGKILL and returns without waiting. */
     public void killNow() {
         process.destroyForcibly();
     }
 
-    /**
-     * Kills it outright and waits until it is gone and its output is read to the end.
-     */
+    /** Kills the child, and waits until it has exited and all its output has been read. */
     public void kill() {
         killNow();
         if (!awaitExit(POLITE_MS)) {
@@ -124,10 +104,10 @@ public final class ChildProcess implements AutoCloseable {
     }
 
     /**
-     * Waits until it is gone and its output is read to the end.
+     * Waits until the child has exited and all its output has been read.
      *
-     * @param timeoutMs how long at most.
-     * @return whether it went in time.
+     * @param timeoutMs the maximum time to wait.
+     * @return whether the child exited before the timeout.
      */
     public boolean awaitExit(final long timeoutMs) {
         try {
@@ -142,9 +122,7 @@ public final class ChildProcess implements AutoCloseable {
         }
     }
 
-    /**
-     * Ends its standard input, waits for it to go, and kills it if it does not.
-     */
+    /** Closes the child's standard input and waits for it to exit. Kills it after a timeout. */
     @Override
     public void close() {
         try {

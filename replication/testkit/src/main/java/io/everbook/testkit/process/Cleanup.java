@@ -18,7 +18,7 @@ public final class Cleanup implements AutoCloseable {
     /**
      * Installs the hook.
      *
-     * @param workspace whose memory is removed.
+     * @param workspace the workspace whose memory is removed.
      */
     public Cleanup(final Workspace workspace) {
         this.workspace = workspace;
@@ -26,7 +26,7 @@ public final class Cleanup implements AutoCloseable {
     }
 
     /**
-     * Names the sites that are to be killed too.
+     * Registers sites to kill.
      *
      * @param running the sites.
      */
@@ -35,9 +35,9 @@ public final class Cleanup implements AutoCloseable {
     }
 
     /**
-     * Names something else that is to be closed, the last one first.
+     * Registers a resource. Resources are closed in reverse order of registration.
      *
-     * @param resource to close; closing it twice does no harm.
+     * @param resource the resource to close; closing it twice does no harm.
      */
     public void alsoClose(final AutoCloseable resource) {
         toClose.add(0, resource);

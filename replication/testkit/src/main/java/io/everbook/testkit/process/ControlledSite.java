@@ -52,11 +52,11 @@ public final class ControlledSite {
     @FunctionalInterface
     interface Launcher {
         /**
-         * Starts it.
+         * Starts the site.
          *
-         * @param config of the site.
-         * @param gate   its stop points.
-         * @param clock  in place of the machine's.
+         * @param config the config of the site.
+         * @param gate its stop points.
+         * @param clock the clock that replaces the system clock.
          * @return the running site.
          */
         Site launch(SiteConfig config, StopGate gate, SteppedClock clock);

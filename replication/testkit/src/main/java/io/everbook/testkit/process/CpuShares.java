@@ -31,17 +31,15 @@ public final class CpuShares implements AutoCloseable {
     private final String prefix = "everbook-" + ProcessHandle.current().pid() + "-";
     private final Path parent;
 
-    /**
-     * Removes what dead processes left of theirs.
-     */
+    /** Removes the control groups that dead processes left behind. */
     public CpuShares() {
         this(true);
     }
 
     /**
-     * Does the same, or nothing at all.
+     * Creates the shares, or an instance that does nothing.
      *
-     * @param isWanted false: hosts share as processes do.
+     * @param isWanted false to let hosts compete as ordinary processes.
      */
     public CpuShares(final boolean isWanted) {
         parent = isWanted ? parent() : null;
@@ -50,11 +48,7 @@ public final class CpuShares implements AutoCloseable {
         }
     }
 
-    /**
-     * Why there can be no equal shares here.
-     *
-     * @return the reason, or null if there can be.
-     */
+    /** {@return why this host cannot provide equal shares, or null if it can} */
     public static String unavailable() {
         return parent() != null ? null
             : "this process cannot create a CPU control group under " + VERSION_2;
@@ -63,7 +57,7 @@ public final class CpuShares implements AutoCloseable {
     /**
      * The command line that runs a command within a host's share, under the same process id.
      *
-     * @param host    by name.
+     * @param host the name of the host.
      * @param command and its arguments.
      * @return the command line; without control groups the command alone.
      */
@@ -78,9 +72,9 @@ public final class CpuShares implements AutoCloseable {
     }
 
     /**
-     * Counts this process, too, as one on a host.
+     * Moves this process into a host's share.
      *
-     * @param host by name.
+     * @param host the name of the host.
      */
     public void join(final String host) {
         if (parent != null) {
@@ -89,19 +83,19 @@ public final class CpuShares implements AutoCloseable {
     }
 
     /**
-     * Leaves a host at most half of the processors, whatever runs there. A share alone lets it take all that others
-     * leave for a moment, and keeps them waiting when they want it back, as no host of its own would.
+     * Limits a host to half of the CPUs. With only a share, it could take all idle CPU time and then delay the other
+     * hosts, which a separate machine cannot do.
      *
-     * @param host by name.
+     * @param host the name of the host.
      */
     public void confine(final String host) {
         limit(host, Math.max(1, Runtime.getRuntime().availableProcessors() / 2) * PERIOD_US);
     }
 
     /**
-     * Ends that.
+     * Removes the limit that {@link #confine} set.
      *
-     * @param host by name.
+     * @param host the name of the host.
      */
     public void release(final String host) {
         limit(host, 0);
@@ -120,9 +114,7 @@ public final class CpuShares implements AutoCloseable {
         }
     }
 
-    /**
-     * Removes the groups; end the processes inside before, but for this one. Closing it again does nothing.
-     */
+    /** Removes the control groups. Stop all other processes inside them first. Idempotent. */
     @Override
     public void close() {
         if (parent != null) {

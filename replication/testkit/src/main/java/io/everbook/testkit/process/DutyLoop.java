@@ -26,8 +26,8 @@ public final class DutyLoop implements AutoCloseable {
     /**
      * Prepares the thread.
      *
-     * @param name  of the thread.
-     * @param duty  gives the work it did, 0 if none.
+     * @param name the name of the thread.
+     * @param duty the duty cycle, which returns the amount of work done.
      * @param atEnd called at last, on the thread, whatever ended it.
      */
     public DutyLoop(final String name, final IntSupplier duty, final Runnable atEnd) {
@@ -45,10 +45,10 @@ public final class DutyLoop implements AutoCloseable {
     }
 
     /**
-     * Runs a task between two rounds of the duty and waits for its result; at once if this is the loop's own thread.
+     * Runs a task between two duty cycles and waits for its result. On the loop's own thread it runs immediately.
      *
-     * @param task to run on the loop's thread.
-     * @param <T>  of the result.
+     * @param task the task to run on the loop's thread.
+     * @param <T> the result type.
      * @return the result.
      */
     public <T> T call(final Callable<T> task) {
@@ -70,7 +70,7 @@ public final class DutyLoop implements AutoCloseable {
     /**
      * Runs a task as {@link #call} does.
      *
-     * @param task to run on the loop's thread.
+     * @param task the task to run on the loop's thread.
      */
     public void perform(final Runnable task) {
         call(() -> {
@@ -88,11 +88,7 @@ public final class DutyLoop implements AutoCloseable {
         return thread.isAlive();
     }
 
-    /**
-     * What ended the thread besides {@link #close()}.
-     *
-     * @return null if nothing did.
-     */
+    /** {@return the exception that ended the thread, or null} */
     public Throwable failure() {
         return failure;
     }

@@ -27,7 +27,7 @@ public interface Hosts {
     /**
      * The address of a host.
      *
-     * @param host by name.
+     * @param host the name of the host.
      * @return an IP address.
      */
     String address(String host);
@@ -44,11 +44,10 @@ public interface Hosts {
     }
 
     /**
-     * The command line that runs a command on a host, under the process id that its first word is started with.
+     * {@return a command line that runs a command on a host without changing its process id}
      *
-     * @param host    by name.
+     * @param host the name of the host.
      * @param command and its arguments.
-     * @return the command line.
      */
     List<String> inside(String host, List<String> command);
 }

@@ -42,7 +42,7 @@ public final class JavaCommand {
     /**
      * Adds a flag.
      *
-     * @param flag of the Java virtual machine.
+     * @param flag the flag of the Java virtual machine.
      * @return this.
      */
     public JavaCommand flag(final String flag) {
@@ -64,7 +64,7 @@ public final class JavaCommand {
     /**
      * Puts a directory of classes before all others.
      *
-     * @param directory of the classes.
+     * @param directory the directory of the classes.
      * @return this.
      */
     public JavaCommand classPathFirst(final Path directory) {
@@ -76,8 +76,8 @@ public final class JavaCommand {
      * The command line.
      *
      * @param mainClass to run.
-     * @param arguments of it.
-     * @return its words.
+     * @param arguments the program arguments.
+     * @return the executable and its arguments.
      */
     public List<String> of(final String mainClass, final String... arguments) {
         final List<String> command = new ArrayList<>();

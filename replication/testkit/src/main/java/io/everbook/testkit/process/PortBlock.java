@@ -21,8 +21,8 @@ final class PortBlock {
     /**
      * Finds free ports.
      *
-     * @param count how many, one after the other.
-     * @param salt  spreads two runs on one machine; any number.
+     * @param count the number of consecutive ports.
+     * @param salt any number, which separates concurrent runs on one machine.
      * @return the first of them.
      */
     static int find(final int count, final long salt) {

@@ -13,16 +13,16 @@ public final class ReleasedBuild {
     private ReleasedBuild() {
     }
 
-    /** {@return where it is said to be} */
+    /** {@return the configured path of the jar} */
     public static Path jar() {
         return Path.of(System.getenv().getOrDefault(VARIABLE, "../shared/released/47fd193/everbook.jar"))
             .toAbsolutePath().normalize();
     }
 
     /**
-     * {@return whether a file is its jar, by whatever links it is reached}
+     * {@return whether a file is the released jar, after resolving links}
      *
-     * @param file any.
+     * @param file the file to test.
      */
     public static boolean is(final Path file) {
         try {
@@ -32,13 +32,13 @@ public final class ReleasedBuild {
         }
     }
 
-    /** {@return why it can't be run, and what to do about it; null if it can} */
+    /** {@return why the released build cannot run and how to fix that, or null if it can} */
     public static String unavailable() {
         return Files.isRegularFile(jar()) ? null : "no " + jar() + ": set " + VARIABLE + " to the path of the released"
             + " everbook.jar";
     }
 
-    /** {@return the command line of a site that has nothing of this build} */
+    /** {@return the command line of a site that uses only the released build} */
     public static JavaCommand siteJava() {
         return RunComponents.siteJava().classPath(jar().toString());
     }

@@ -16,30 +16,25 @@ import java.util.Map;
  */
 public record RunComponents(JavaCommand java, String siteMain, SessionOpener opener, Map<String, String> settings) {
     /**
-     * Parts without further settings.
+     * Creates components without additional settings.
      *
-     * @param java     command line of a site's process.
+     * @param java command line of a site's process.
      * @param siteMain main class of a site's process.
-     * @param opener   of clients.
+     * @param opener creates the clients.
      */
     public RunComponents(final JavaCommand java, final String siteMain, final SessionOpener opener) {
         this(java, siteMain, opener, Map.of());
     }
 
-    /**
-     * The real ones.
-     *
-     * @return the parts.
-     */
+    /** {@return the production components} */
     public static RunComponents real() {
         return new RunComponents(siteJava(), ControlledSite.class.getName(), ExchangeClient::new);
     }
 
     /**
-     * The same parts with more settings.
+     * {@return a copy with additional settings}
      *
-     * @param more settings of every site.
-     * @return the parts.
+     * @param more additional configuration properties for every site.
      */
     public RunComponents with(final Map<String, String> more) {
         final Map<String, String> all = new HashMap<>(settings);
@@ -48,10 +43,9 @@ public record RunComponents(JavaCommand java, String siteMain, SessionOpener ope
     }
 
     /**
-     * Parts with sites that have a mistake in them, as the test classes of the build make them.
+     * {@return components whose sites have an injected bug from the test classes}
      *
-     * @param mistake by name.
-     * @return the parts.
+     * @param mistake the name of the bug.
      */
     public static RunComponents mistaken(final String mistake) {
         return new RunComponents(
@@ -60,9 +54,8 @@ public record RunComponents(JavaCommand java, String siteMain, SessionOpener ope
     }
 
     /**
-     * The command line of a site's process among several on one machine. Each time one starts, the optimizing compiler
-     * would take the cores for seconds, from all of them: on two cores a new leader then gave its first answer after
-     * 0.5 s instead of 0.35.
+     * Returns the command line of a site that shares its machine with other sites. It disables the optimising compiler,
+     * which would take the CPUs from all sites for seconds after each start.
      *
      * @return the command line.
      */
@@ -70,11 +63,7 @@ public record RunComponents(JavaCommand java, String siteMain, SessionOpener ope
         return measuredSiteJava().flag("-XX:TieredStopAtLevel=1");
     }
 
-    /**
-     * The same for a site whose throughput is measured, once it is warm: with every compiler.
-     *
-     * @return the command line.
-     */
+    /** {@return the command line of a site whose throughput is measured, with all JIT compilers enabled} */
     public static JavaCommand measuredSiteJava() {
         return new JavaCommand().flag("-Xmx256m").flag("-Xmn8m").flag("-XX:+UseSerialGC")
             .flag("-XX:MetaspaceSize=128m");

@@ -32,12 +32,12 @@ final class SiteFiles {
     /**
      * Prepares the files of some sites.
      *
-     * @param names     of the sites, in the order of their members.
-     * @param hosts     one for each site, by its name.
-     * @param firstPort of {@link #PORTS_EACH} for each.
-     * @param workspace to write to.
-     * @param secrets   of the participants.
-     * @param settings  of every site besides those written here; an empty one leaves its key out.
+     * @param names the names of the sites, in the order of their members.
+     * @param hosts one for each site, by its name.
+     * @param firstPort the first port; each site uses {@link #PORTS_EACH} ports.
+     * @param workspace the directories of the run.
+     * @param secrets the secrets of the participants.
+     * @param settings the settings of every site besides those written here; an empty one leaves its key out.
      */
     SiteFiles(
         final List<String> names, final Hosts hosts, final int firstPort, final Workspace workspace,
@@ -74,7 +74,7 @@ final class SiteFiles {
     /**
      * Writes a site's file.
      *
-     * @param member of the site.
+     * @param member the site's member id.
      * @return the file.
      */
     Path write(final int member) {
@@ -96,7 +96,7 @@ final class SiteFiles {
         properties.setProperty("site.aeronDir", workspace.shm().resolve(name).toString());
         properties.setProperty("cluster.members", members());
         properties.setProperty("cluster.secret", "trial-" + firstPort);
-        properties.setProperty("site.warmUp", "0"); // it would take the cores from the sites that trade meanwhile
+        properties.setProperty("site.warmUp", "0"); // A warm-up would take CPU time from the running sites.
         properties.setProperty("engine.maxOrders", "131072");
         secrets.forEach((participant, secret) -> properties.setProperty("auth." + participant, digest(secret)));
         if (!standbys().isEmpty()) {

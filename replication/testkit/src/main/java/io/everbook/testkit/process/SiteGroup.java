@@ -38,11 +38,11 @@ public final class SiteGroup implements AutoCloseable {
     /**
      * Prepares the sites; nothing runs yet.
      *
-     * @param names     of the sites.
-     * @param workspace for their files.
-     * @param secrets   of the participants.
-     * @param parts     the command line, main class and settings of a site's process.
-     * @param hosts     one for each site, by its name.
+     * @param names the names of the sites.
+     * @param workspace the directories of the run.
+     * @param secrets the secrets of the participants.
+     * @param parts the command line, main class and settings of a site's process.
+     * @param hosts one for each site, by its name.
      */
     public SiteGroup(
         final List<String> names, final Workspace workspace, final Map<Integer, String> secrets,
@@ -63,9 +63,7 @@ public final class SiteGroup implements AutoCloseable {
         }
     }
 
-    /**
-     * Starts every site but the spare ones, and waits until all take part and one leads.
-     */
+    /** Starts all sites except spares, and waits until all are ready and one is the leader. */
     public void start() {
         atFirst().forEach(SiteProcess::start);
         Waiting.until(this::isUp, 3 * START_MS, () -> {
@@ -91,7 +89,7 @@ public final class SiteGroup implements AutoCloseable {
     /**
      * {@return whether a site begins as a standby}
      *
-     * @param name of the site, which says so.
+     * @param name the name of the site, whose prefix determines its role.
      */
     public static boolean isStandby(final String name) {
         return name.startsWith("standby-");
@@ -109,7 +107,7 @@ public final class SiteGroup implements AutoCloseable {
     /**
      * {@return whether a site begins as a member}
      *
-     * @param name of the site, which says so.
+     * @param name the name of the site, whose prefix determines its role.
      */
     public static boolean isMember(final String name) {
         return !isStandby(name) && !isSpare(name);
@@ -118,17 +116,13 @@ public final class SiteGroup implements AutoCloseable {
     /**
      * The sites.
      *
-     * @return in the order of their members.
+     * @return the sites, ordered by member id.
      */
     public List<SiteProcess> sites() {
         return sites;
     }
 
-    /**
-     * The site that says it leads, in the newest epoch if two say so.
-     *
-     * @return the leader, if there is one.
-     */
+    /** {@return the site that reports being the leader in the newest epoch, if there is one} */
     public Optional<SiteProcess> leader() {
         return sites.stream().filter(site -> site.isAlive() && site.state().isLeader())
             .max((a, b) -> Long.compare(a.state().epoch(), b.state().epoch()));
@@ -151,9 +145,9 @@ public final class SiteGroup implements AutoCloseable {
     }
 
     /**
-     * Waits until a site that was away takes part and has applied what the leader had applied by then.
+     * Waits until a restarted site is ready and has reached the sequence that the leader had at that time.
      *
-     * @param site that was started again.
+     * @param site the site that was started again.
      */
     public void awaitCaughtUp(final SiteProcess site) {
         await(() -> site.state().ready(), site.name() + " to rejoin");
@@ -163,11 +157,11 @@ public final class SiteGroup implements AutoCloseable {
     }
 
     /**
-     * Has a leader take a snapshot with all the others, as an operator does, and waits until it is there. Aeron's own
-     * tool yields a processor again and again meanwhile, and so keeps it from the sites.
+     * Requests a snapshot on all sites and waits for it. This does not use Aeron's tool, whose busy waiting would take
+     * a CPU from the sites.
      *
-     * @param leader of the sites.
-     * @return whether it was taken.
+     * @param leader the leader of the sites.
+     * @return whether it was accepted for sending.
      * @throws RuntimeException if the leader could not be asked.
      */
     public boolean snapshot(final SiteProcess leader) {
@@ -179,9 +173,7 @@ public final class SiteGroup implements AutoCloseable {
             && leader.isAlive();
     }
 
-    /**
-     * Waits until all sites say that they are at one sequence, and say so still a while later.
-     */
+    /** Waits until all sites report the same sequence and stay there briefly. */
     public void awaitLevel() {
         await(() -> isLevel() && !Waiting.holds(() -> !isLevel(), STILL_MS), "all sites to reach the same sequence");
     }
@@ -198,9 +190,7 @@ public final class SiteGroup implements AutoCloseable {
         }, START_MS, () -> what + "; see " + workspace.logs());
     }
 
-    /**
-     * Kills every site at once, so that none outlives the others to write a record more, and waits until all are gone.
-     */
+    /** Kills all sites at once, so that none writes a further record, and waits until they have exited. */
     public void killAll() {
         sites.stream().filter(SiteProcess::isAlive).forEach(SiteProcess::killNow);
         sites.forEach(SiteProcess::kill);

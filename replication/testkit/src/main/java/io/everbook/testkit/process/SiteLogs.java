@@ -29,11 +29,11 @@ public final class SiteLogs {
         "WARN .*",
         LIBRARY_WARNING.pattern(),
         "(NOTE: )?Picked up (JDK_JAVA_OPTIONS|JAVA_TOOL_OPTIONS).*",
-        // A follower that gave its catch-up up and began another: the archive still holds the first for a moment.
+        // A follower restarted its catch-up while the archive still held the previous session.
         "ERROR .*existing publication has clashing sessionId.*alias=catchup-.*",
         // A site replicated missing log entries but received no confirmation in time, so its election restarts.
         "ERROR \\S+ consensus module: .* ERROR - log replication failed to stop",
-        // A site that was to be sent the log fell silent before it was.
+        // A site became unreachable before its log replay had started.
         "ERROR \\S+ archive: .* ERROR - no connection established for replayChannel=.*",
         "ERROR \\S+ archive: .*ArchiveEvent: ERROR - response publication is closed: .*")
         .map(Pattern::compile).toList();
@@ -42,23 +42,21 @@ public final class SiteLogs {
     }
 
     /**
-     * The first line of every error of a site that nothing explains.
+     * {@return the first line of each unexpected error of a site}
      *
-     * @param name of the site.
+     * @param name the name of the site.
      * @param logs directory of its output.
-     * @return the lines.
      */
     public static List<String> unexplained(final String name, final Path logs) {
         return unexplained(name, logs, (number, line) -> false);
     }
 
     /**
-     * The first line of every error of a site that nothing explains.
+     * {@return the first line of each unexpected error of a site}
      *
-     * @param name     of the site.
-     * @param logs     directory of its output.
+     * @param name the name of the site.
+     * @param logs directory of its output.
      * @param expected whether a line, counted from 0, is what must be there.
-     * @return the lines.
      */
     public static List<String> unexplained(
         final String name, final Path logs, final BiPredicate<Integer, String> expected) {
@@ -68,7 +66,7 @@ public final class SiteLogs {
     /**
      * How many lines a site has written to its error output.
      *
-     * @param name of the site.
+     * @param name the name of the site.
      * @param logs directory of its output.
      * @return the count.
      */
@@ -77,10 +75,9 @@ public final class SiteLogs {
     }
 
     /**
-     * The first line of every error that nothing explains.
+     * {@return the first line of each unexpected error}
      *
-     * @param lines of a site's error output.
-     * @return the lines.
+     * @param lines the lines of a site's error output.
      */
     static List<String> unexplained(final List<String> lines) {
         return unexplained(lines, (number, line) -> false);

@@ -23,13 +23,13 @@ public final class SiteProcess implements AutoCloseable {
     private ChildProcess process;
 
     /**
-     * Prepares it; nothing runs yet.
+     * Prepares the site without starting it.
      *
-     * @param name    of the site.
-     * @param member  its number among the sites.
-     * @param java    of the build that it begins on.
-     * @param command that runs it on a build.
-     * @param logs    directory of its output.
+     * @param name the name of the site.
+     * @param member the site's member id.
+     * @param java the command line of the initial build.
+     * @param command builds the site's command line for a given build.
+     * @param logs directory of its output.
      */
     SiteProcess(final String name, final int member, final JavaCommand java,
         final Function<JavaCommand, List<String>> command, final Path logs) {
@@ -43,30 +43,28 @@ public final class SiteProcess implements AutoCloseable {
     /**
      * Chooses the build of its next start.
      *
-     * @param build its command line.
+     * @param build the JVM command line.
      */
     public void runOn(final JavaCommand build) {
         java = build;
     }
 
-    /**
-     * Starts it, on the files that an earlier process left.
-     */
+    /** Starts the site on its existing files. */
     public void start() {
         start(List.of());
     }
 
     /**
-     * Starts it on a machine whose clock is off.
+     * Starts the site with a clock offset.
      *
-     * @param clockOffsetMs how far; positive: ahead.
+     * @param clockOffsetMs the clock offset in milliseconds, which is positive for a fast clock.
      */
     public void start(final long clockOffsetMs) {
         start(List.of("--clock", Long.toString(clockOffsetMs)));
     }
 
     /**
-     * Starts it on an empty directory, to get its log from a peer.
+     * Starts the site on an empty directory and seeds it from a peer.
      *
      * @param peer the peer's name.
      */
@@ -91,29 +89,17 @@ public final class SiteProcess implements AutoCloseable {
         return name;
     }
 
-    /**
-     * Its number among the sites.
-     *
-     * @return the number.
-     */
+    /** {@return the site's member id} */
     public int member() {
         return member;
     }
 
-    /**
-     * What it last said of itself.
-     *
-     * @return the state.
-     */
+    /** {@return the state that the site last reported} */
     public SiteState state() {
         return state;
     }
 
-    /**
-     * Whether its process runs.
-     *
-     * @return true if it does.
-     */
+    /** {@return whether the process is running} */
     public boolean isAlive() {
         return process != null && process.isAlive();
     }
@@ -127,9 +113,7 @@ public final class SiteProcess implements AutoCloseable {
         return process.pid();
     }
 
-    /**
-     * Asks it for its state, which arrives in {@link #state()} a little later.
-     */
+    /** Requests the site's state, which {@link #state()} returns once the response has arrived. */
     public void askState() {
         if (isAlive()) {
             process.say(ControlledSite.STATUS);
@@ -139,7 +123,7 @@ public final class SiteProcess implements AutoCloseable {
     /**
      * Steps the machine's clock, as the site sees it.
      *
-     * @param offsetMs how far it is off from now on; positive: ahead.
+     * @param offsetMs the clock offset in milliseconds, which is positive for a fast clock.
      */
     public void clock(final long offsetMs) {
         process.say(ControlledSite.CLOCK + " " + offsetMs);
@@ -153,7 +137,7 @@ public final class SiteProcess implements AutoCloseable {
     }
 
     /**
-     * Makes it stop, all its matching, when it comes to a point next.
+     * Suspends matching when the site next reaches a stop point.
      *
      * @param point the stop point's name.
      */
@@ -161,11 +145,7 @@ public final class SiteProcess implements AutoCloseable {
         process.say(ControlledSite.ARM + " " + point);
     }
 
-    /**
-     * Whether it has come to the armed point and stands there.
-     *
-     * @return true if so.
-     */
+    /** {@return whether the site is suspended at the armed stop point} */
     public boolean isStopped() {
         return stoppedAt != NOT_STOPPED;
     }
@@ -188,16 +168,12 @@ public final class SiteProcess implements AutoCloseable {
         return promisedGapMs;
     }
 
-    /**
-     * Kills it outright, without waiting for it to be gone.
-     */
+    /** Kills the process without waiting for it to exit. */
     public void killNow() {
         process.killNow();
     }
 
-    /**
-     * Kills it, if it runs, and waits until it is gone.
-     */
+    /** Kills the process if it is running, and waits for it to exit. */
     public void kill() {
         if (process != null) {
             process.kill();
@@ -205,9 +181,7 @@ public final class SiteProcess implements AutoCloseable {
         }
     }
 
-    /**
-     * Lets it end in order.
-     */
+    /** Shuts the site down cleanly. */
     @Override
     public void close() {
         if (process != null) {

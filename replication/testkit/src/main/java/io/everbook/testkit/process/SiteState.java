@@ -13,15 +13,11 @@ import java.util.Map;
  * @param caughtUp whether the site has caught up with the leader since it started.
  */
 public record SiteState(String role, long epoch, long sequence, boolean ready, boolean caughtUp) {
-    /** Of a site without a process. */
+    /** The state of a site that is not running. */
     public static final SiteState DOWN = new SiteState("DOWN", 0, 0, false, false);
     static final SiteState STARTING = new SiteState("STARTING", 0, 0, false, false);
 
-    /**
-     * Whether it leads.
-     *
-     * @return true if it said so.
-     */
+    /** {@return whether the site reported being the leader} */
     public boolean isLeader() {
         return ready && "LEADER".equals(role);
     }
@@ -30,7 +26,7 @@ public record SiteState(String role, long epoch, long sequence, boolean ready, b
      * The state after a line that the site printed: {@code SITE name key=value …} or {@code READY …}; others leave it
      * as it was.
      *
-     * @param line of the site's output.
+     * @param line the line of the site's output.
      * @return the new state.
      */
     SiteState after(final String line) {
@@ -50,12 +46,6 @@ public record SiteState(String role, long epoch, long sequence, boolean ready, b
             fields.containsKey("role") ? sequence : number(fields, "sequence", sequence), ready, caughtUp);
     }
 
-    /**
-     * The fields of a line: its words of the form {@code key=value}.
-     *
-     * @param line to take apart.
-     * @return value by key.
-     */
     /**
      * Parses the key=value pairs of a line.
      *

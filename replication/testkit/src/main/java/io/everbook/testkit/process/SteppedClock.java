@@ -11,16 +11,14 @@ import java.util.concurrent.TimeUnit;
 public final class SteppedClock implements EpochNanoClock {
     private volatile long offsetNs;
 
-    /**
-     * Creates a clock that is right.
-     */
+    /** Creates a clock without an offset. */
     public SteppedClock() {
     }
 
     /**
-     * Sets how far it is off, at once.
+     * Sets the offset, with immediate effect.
      *
-     * @param offsetMs milliseconds; positive: ahead.
+     * @param offsetMs the clock offset in milliseconds, which is positive for a fast clock.
      */
     public void offset(final long offsetMs) {
         offsetNs = TimeUnit.MILLISECONDS.toNanos(offsetMs);

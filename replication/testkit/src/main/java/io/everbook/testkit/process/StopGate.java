@@ -15,16 +15,16 @@ final class StopGate implements StopPoints {
     private volatile StopPoint armed;
 
     /**
-     * Creates it with no point armed.
+     * Creates a gate with no armed stop point.
      *
-     * @param out to say {@code STOPPED point sequence=n} on.
+     * @param out receives the line {@code STOPPED point sequence=n}.
      */
     StopGate(final PrintStream out) {
         this.out = out;
     }
 
     /**
-     * Arms a point; any thread may.
+     * Arms a stop point. Any thread may call this.
      *
      * @param point where to stop next.
      */

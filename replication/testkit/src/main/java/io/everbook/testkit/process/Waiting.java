@@ -19,9 +19,9 @@ public final class Waiting {
     /**
      * Waits until a condition holds.
      *
-     * @param condition to hold.
-     * @param timeoutMs how long at most.
-     * @param what      was waited for, for the failure.
+     * @param condition the condition to wait for.
+     * @param timeoutMs the maximum time to wait.
+     * @param what describes the condition in the timeout message.
      */
     public static void until(final BooleanSupplier condition, final long timeoutMs, final Supplier<String> what) {
         if (!holds(condition, timeoutMs)) {
@@ -32,9 +32,9 @@ public final class Waiting {
     /**
      * Waits until a condition holds or the time is over.
      *
-     * @param condition to hold.
-     * @param timeoutMs how long at most.
-     * @return whether it came to hold.
+     * @param condition the condition to wait for.
+     * @param timeoutMs the maximum time to wait.
+     * @return whether the condition held before the timeout.
      */
     public static boolean holds(final BooleanSupplier condition, final long timeoutMs) {
         final long deadlineNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMs);

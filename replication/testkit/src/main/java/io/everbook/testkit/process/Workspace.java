@@ -28,7 +28,7 @@ public final class Workspace {
     /**
      * Makes the directories.
      *
-     * @param command whose run it is, for their names.
+     * @param command the name of the command, which is used in directory names.
      * @param given directory on disk; null for a temporary one.
      */
     public Workspace(final String command, final Path given) {
@@ -67,7 +67,7 @@ public final class Workspace {
     /**
      * A site's directory.
      *
-     * @param name of the site.
+     * @param name the name of the site.
      * @return the directory.
      */
     public Path site(final String name) {
@@ -75,10 +75,9 @@ public final class Workspace {
     }
 
     /**
-     * Where a site's directory stands, and a disk of its own may be mounted.
+     * {@return the parent of a site's directory, where its disk may be mounted}
      *
-     * @param name of the site.
-     * @return the directory.
+     * @param name the name of the site.
      */
     public Path home(final String name) {
         return disk.resolve("sites").resolve(name);
@@ -87,7 +86,7 @@ public final class Workspace {
     /**
      * A site's journal.
      *
-     * @param name of the site.
+     * @param name the name of the site.
      * @return its directory.
      */
     public Path journal(final String name) {
@@ -106,7 +105,7 @@ public final class Workspace {
     /**
      * A site's properties file.
      *
-     * @param name of the site.
+     * @param name the name of the site.
      * @return the file.
      */
     public Path configuration(final String name) {
@@ -134,9 +133,7 @@ public final class Workspace {
         remove(shm);
     }
 
-    /**
-     * Removes what only a failed run is asked about; the report stays.
-     */
+    /** Removes the files that are needed only to analyse a failure, and keeps the report. */
     public void removeFiles() {
         Stream.of("sites", "logs", "conf").map(disk::resolve).forEach(Workspace::remove);
     }
@@ -151,10 +148,9 @@ public final class Workspace {
     }
 
     /**
-     * Removes a directory and everything below it, as far as it is there; what others remove or add meanwhile is dealt
-     * with by another round.
+     * Removes a directory tree if it exists, and retries if other processes change it concurrently.
      *
-     * @param directory to remove.
+     * @param directory the directory to remove.
      */
     public static void remove(final Path directory) {
         for (int round = 0; round < ROUNDS && Files.exists(directory); round++) {

@@ -50,7 +50,7 @@ public final class FlowReport {
     /**
      * Adds a line of the current sequence.
      *
-     * @param kind    of the line.
+     * @param kind the kind of the line.
      * @param columns after the first, the sequence leading.
      */
     public void add(final Line kind, final long... columns) {

@@ -51,10 +51,10 @@ final class ReplayExchange implements AutoCloseable {
     /**
      * Opens an exchange that has not been used before.
      *
-     * @param directory of its journal, empty.
-     * @param tick      of the instrument.
-     * @param state     that it begins in.
-     * @param listener  of the trader's events, and of the operator's Uncrossed.
+     * @param directory an empty directory for the journal.
+     * @param tick the tick of the instrument.
+     * @param state the state that it begins in.
+     * @param listener the listener of the trader's events, and of the operator's Uncrossed.
      * @return the exchange, ready for orders.
      */
     static ReplayExchange open(
@@ -71,9 +71,9 @@ final class ReplayExchange implements AutoCloseable {
     }
 
     /**
-     * Sends one of the trader's commands and waits for its answer; its events reach the listener meanwhile.
+     * Sends one of the trader's commands and waits for its response; its events reach the listener meanwhile.
      *
-     * @param command to send.
+     * @param command the command to send.
      */
     void send(final Command<?> command) {
         send(trader, command);

@@ -28,7 +28,7 @@ final class Sweeps {
     /**
      * The next row is about to be sent.
      *
-     * @param row of the orders file.
+     * @param row the row of the orders file.
      */
     void onRow(final OrderRow row) {
         if (last != null && !last.sameSweep(row)) {
@@ -45,8 +45,8 @@ final class Sweeps {
     /**
      * A trade happened.
      *
-     * @param resting   the maker.
-     * @param quantity  that was exchanged.
+     * @param resting the maker.
+     * @param quantity the quantity that was exchanged.
      * @param aggressor the taker.
      */
     void onTrade(final long resting, final long quantity, final long aggressor) {

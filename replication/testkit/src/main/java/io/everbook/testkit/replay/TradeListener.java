@@ -36,9 +36,9 @@ abstract class TradeListener implements EventListener {
     /**
      * A trade happened.
      *
-     * @param price     it was made at.
-     * @param quantity  that was exchanged.
-     * @param resting   client order id of the maker.
+     * @param price the trade price.
+     * @param quantity the quantity that was exchanged.
+     * @param resting client order id of the maker.
      * @param aggressor client order id of the taker.
      */
     abstract void onTrade(long price, long quantity, long resting, long aggressor);
@@ -46,10 +46,10 @@ abstract class TradeListener implements EventListener {
     /**
      * A trade of an auction happened, which has no aggressor.
      *
-     * @param price    it was made at.
-     * @param quantity that was exchanged.
-     * @param buyer    client order id of the one side.
-     * @param seller   client order id of the other.
+     * @param price the trade price.
+     * @param quantity the quantity that was exchanged.
+     * @param buyer client order id of the one side.
+     * @param seller client order id of the other.
      */
     abstract void onAuctionTrade(long price, long quantity, long buyer, long seller);
 

@@ -36,11 +36,11 @@ final class FaultSequence {
     private long liftedNs;
 
     /**
-     * Creates a lane.
+     * Creates the sequence.
      *
-     * @param kinds  that it deals.
-     * @param random of this lane alone.
-     * @param stage  to strike on.
+     * @param kinds the kinds of fault to inject.
+     * @param random a dedicated source of randomness.
+     * @param stage the running test.
      */
     FaultSequence(final List<FaultKind> kinds, final SplittableRandom random, final RunContext stage) {
         this.kinds = kinds;
@@ -51,27 +51,19 @@ final class FaultSequence {
     /**
      * Begins a period.
      *
-     * @param count of faults that are to strike in it.
+     * @param count the number of faults in the period.
      */
     void begin(final int count) {
         quota = kinds.isEmpty() ? 0 : count;
         nextNs = System.nanoTime();
     }
 
-    /**
-     * Whether a fault is in force or being recovered from.
-     *
-     * @return true if so.
-     */
+    /** {@return whether a fault is active or in recovery} */
     boolean isFaulty() {
         return fault != null;
     }
 
-    /**
-     * How often every kind was dealt, at least.
-     *
-     * @return the count; as often as one likes if there is no kind to deal.
-     */
+    /** {@return how many times every kind has been injected, which is unbounded if there are no kinds} */
     int rounds() {
         return kinds.isEmpty() ? Integer.MAX_VALUE : dealt / kinds.size();
     }
@@ -81,10 +73,10 @@ final class FaultSequence {
     }
 
     /**
-     * Strikes, lifts, and sees whether all is well again, whatever is due.
+     * Injects a fault, ends it or checks its recovery, whichever is due.
      *
      * @param nowNs the time.
-     * @param other the other lane, whose fault may delay the next one here.
+     * @param other the concurrent sequence, whose fault may delay the next one here.
      */
     void duty(final long nowNs, final FaultSequence other) {
         if (fault == null) {

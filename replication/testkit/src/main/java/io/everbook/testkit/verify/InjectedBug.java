@@ -10,19 +10,19 @@ import java.util.Locale;
  * code exists only in the test classes.
  */
 enum InjectedBug {
-    /** A leader answers what no quorum holds yet. */
+    /** The leader responds before the commit. */
     ACK_BEFORE_COMMIT("a command is acknowledged before a quorum holds it"),
-    /** A repeat is decided again. */
+    /** Duplicates are not detected. */
     NO_DEDUPE("a resent command is decided a second time"),
-    /** A client forgets what the log does not hold. */
+    /** Uncommitted commands are not resent. */
     RESEND_LOST("a client does not resend commands that are missing from the log"),
-    /** A gap's refusal takes the command's place. */
+    /** A refusal for a gap replaces the command. */
     GAP_AS_OUTCOME("a refusal for a gap in command numbers is stored as the command's outcome"),
-    /** A reject does not count. */
+    /** A reject does not consume its command number. */
     REJECT_KEEPS_NUMBER("a reject does not advance the session's command number"),
     /** An earlier connection stays usable after a new logon. */
     NO_FENCE("a logon does not fence earlier connections"),
-    /** A client passes missed events over. */
+    /** A client skips missed events. */
     EGRESS_HOLE_UNNOTICED("a client does not detect a gap in its event numbers"),
     /** A restored site has forgotten what was decided. */
     WINDOW_NOT_IN_SNAPSHOT("the window of decided commands is not in the snapshot"),
@@ -36,7 +36,7 @@ enum InjectedBug {
     TIME_NOT_CLAMPED("engine time decreases when log timestamps decrease"),
     /** Sites decide at different times. */
     WALL_CLOCK("the engine reads the wall clock"),
-    /** Sites loop in different orders. */
+    /** Sites iterate in different orders. */
     HASH_ORDER("a loop runs in the order of identity hashes"),
     /** Snapshots cause an outage. */
     STANDSTILL("matching pauses for two seconds during every snapshot"),
@@ -59,7 +59,7 @@ enum InjectedBug {
         return words;
     }
 
-    /** Those of promotions show in a scenario, all others in the random schedule. */
+    /** The promotion bugs need a scenario. All others are detected with random faults. */
     List<String> options() {
         return compareTo(NO_GENERATION_CHECK) < 0 ? List.of() : List.of("--scenario", Scenario.SUPERSEDED.label());
     }

@@ -29,8 +29,8 @@ final class InjectedBugRuns {
     /**
      * Prepares the runs.
      *
-     * @param options of each.
-     * @param report  to print on.
+     * @param options the options of each run.
+     * @param report the report to print on.
      */
     InjectedBugRuns(final List<String> options, final Report report) {
         this.options = options;
@@ -38,9 +38,9 @@ final class InjectedBugRuns {
     }
 
     /**
-     * Runs them.
+     * Performs the runs.
      *
-     * @param bugs to plant, one a run.
+     * @param bugs the bugs to inject, one per run.
      * @return the exit code: 0 if every one was caught.
      */
     int run(final List<InjectedBug> bugs) {

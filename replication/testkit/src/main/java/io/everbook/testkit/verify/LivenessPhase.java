@@ -23,9 +23,7 @@ final class LivenessPhase {
         this.stage = stage;
     }
 
-    /**
-     * Runs it; the first fault stays in force.
-     */
+    /** Runs the phase. The first fault stays active afterwards. */
     void run() {
         final ActiveFault forGood = strike(PERMANENT);
         stage.excuse(forGood.target());

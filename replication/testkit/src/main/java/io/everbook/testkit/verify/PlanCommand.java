@@ -39,7 +39,8 @@ public final class PlanCommand implements Callable<Integer> {
             + " 3.")
     private List<Double> roundTripsMs;
 
-    @Option(names = "--rate", defaultValue = "1000", description = "Commands per second (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--rate", paramLabel = "N", defaultValue = "1000",
+        description = "Commands per second (default: ${DEFAULT-VALUE}).")
     private int rate;
 
     @Mixin

@@ -20,7 +20,7 @@ final class SafetyPhase {
     private static final long RESOLVE_MS = 30_000;
     private static final int MIN_ROUNDS = 3;
     private static final long ROUND_NS = TimeUnit.MINUTES.toNanos(10);
-    /** Time without a fault extends a run by at most so much. */
+    /** The maximum time by which periods without a fault extend a run. */
     private static final long MAX_EXTENSION_NS = TimeUnit.SECONDS.toNanos(30);
     private static final int MAX_SITE_FAULTS = 4;
     private static final int MAX_OTHER_FAULTS = 5;
@@ -51,10 +51,10 @@ final class SafetyPhase {
     }
 
     /**
-     * Runs it, until every kind has struck as often as it should in that time.
+     * Runs the phase until the time is over and every kind of fault has been injected often enough.
      *
-     * @param wantedNs time with a fault in force or being recovered from.
-     * @return false if it was ended before.
+     * @param wantedNs the total time with a fault active or in recovery.
+     * @return false if the phase was stopped early.
      */
     boolean run(final long wantedNs) {
         final int rounds = (int) Math.min(MIN_ROUNDS, (wantedNs + ROUND_NS / 2) / ROUND_NS);

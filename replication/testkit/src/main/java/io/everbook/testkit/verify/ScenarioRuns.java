@@ -48,9 +48,9 @@ final class ScenarioRuns {
     }
 
     /**
-     * Plays them.
+     * Runs the scenarios.
      *
-     * @param scenarios to play.
+     * @param scenarios the scenarios to run.
      * @return the exit code: 0 if every one is valid.
      */
     int run(final List<Scenario> scenarios) {

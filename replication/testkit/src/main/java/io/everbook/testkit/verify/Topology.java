@@ -94,7 +94,7 @@ final class Topology implements RunScript {
         return (count.getAsLong() - before) * 1e9 / (System.nanoTime() - startNs);
     }
 
-    /** Clients talk to the leader alone, so what the others send and get is what crosses between providers. */
+    /** Clients communicate only with the leader, so the followers' traffic is the traffic between providers. */
     private static long followersBytes(final RunContext stage, final SiteProcess leader) {
         return stage.rig().sites().stream().filter(site -> site != leader).mapToLong(Topology::bytes).sum();
     }

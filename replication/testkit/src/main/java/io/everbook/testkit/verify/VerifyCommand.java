@@ -48,7 +48,7 @@ public final class VerifyCommand implements Callable<Integer> {
     @Mixin
     private Report report;
 
-    @Option(names = "--minutes", defaultValue = "5",
+    @Option(names = "--minutes", paramLabel = "MINUTES", defaultValue = "5",
         description = "Minutes with a fault active or in recovery (default: ${DEFAULT-VALUE}). With 5 or more, every"
             + " kind of fault is injected at least once; with 25 or more, at least three times.")
     private double minutes;
@@ -57,10 +57,12 @@ public final class VerifyCommand implements Callable<Integer> {
         description = "Inject only these kinds of fault, such as pause-leader,loss.")
     private List<String> faults = List.of();
 
-    @Option(names = "--seed", description = "Seed for the fault schedule and the order flow (default: random).")
+    @Option(names = "--seed", paramLabel = "SEED",
+        description = "Seed for the fault schedule and the order flow (default: random).")
     private Long seed;
 
-    @Option(names = "--rate", defaultValue = "300", description = "Commands per second (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--rate", paramLabel = "N", defaultValue = "300",
+        description = "Commands per second (default: ${DEFAULT-VALUE}).")
     private int rate;
 
     @Option(names = "--dir", paramLabel = "DIR",
@@ -79,7 +81,7 @@ public final class VerifyCommand implements Callable<Integer> {
         description = "Run the named failure scenario, or the cluster scenarios in turn, instead of random faults.")
     private String scenario;
 
-    @Option(names = "--runs", defaultValue = "1",
+    @Option(names = "--runs", paramLabel = "N", defaultValue = "1",
         description = "Number of runs of each scenario (default: ${DEFAULT-VALUE}).")
     private int runs;
 
@@ -98,16 +100,16 @@ public final class VerifyCommand implements Callable<Integer> {
             + " exceptions. Checks the invariants only, without the reference engine.")
     private boolean hostilePolicies;
 
-    @Option(names = "--commands", defaultValue = "20000000",
+    @Option(names = "--commands", paramLabel = "N", defaultValue = "20000000",
         description = "With --engine: number of random commands (default: ${DEFAULT-VALUE}).")
     private long commands;
 
-    @Option(names = "--kills", defaultValue = "100",
+    @Option(names = "--kills", paramLabel = "N", defaultValue = "100",
         description = "Number of process kills with --journal (default: ${DEFAULT-VALUE}), or in the scenarios"
             + " fix-failover and json-failover (default: 20).")
     private int kills;
 
-    @Option(names = "--cuts", defaultValue = "20",
+    @Option(names = "--cuts", paramLabel = "N", defaultValue = "20",
         description = "With --journal: number of power cuts for each durability mode (default: ${DEFAULT-VALUE}).")
     private int cuts;
 
@@ -117,7 +119,7 @@ public final class VerifyCommand implements Callable<Integer> {
             + " a known bug.")
     private boolean simulate;
 
-    @Option(names = "--seeds", defaultValue = "10000",
+    @Option(names = "--seeds", paramLabel = "N", defaultValue = "10000",
         description = "With --simulate: number of consecutive seeds to run (default: ${DEFAULT-VALUE}).")
     private long seeds;
 
@@ -131,9 +133,9 @@ public final class VerifyCommand implements Callable<Integer> {
     }
 
     /**
-     * Creates the command with other parts than the real ones.
+     * Creates the command with replaced components.
      *
-     * @param parts to use; null for the real ones.
+     * @param parts the components, or null for the production components.
      */
     VerifyCommand(final RunComponents parts) {
         this.parts = parts;
@@ -242,7 +244,7 @@ public final class VerifyCommand implements Callable<Integer> {
         return options;
     }
 
-    /** Without a play, the random schedule. */
+    /** Runs a script, or the random schedule if the script is null. */
     private int run(final VerifyConfig config, final RunScript play) {
         final long startNs = System.nanoTime();
         final Workspace workspace = new Workspace("verify", config.directory());

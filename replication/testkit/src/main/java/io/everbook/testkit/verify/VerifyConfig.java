@@ -33,10 +33,7 @@ record VerifyConfig(
     Scenario scenario) {
     /** Sites, by provider. */
     static final List<String> SITES = List.of("aws-tokyo", "azure-singapore", "onprem-equinix");
-    /**
-     * Of every site: snapshots are taken all the time, besides those that faults ask for, and so many are kept that no
-     * site is away for longer.
-     */
+    /** Every site takes snapshots frequently, and keeps enough of them to cover the longest absence of a site. */
     static final Map<String, String> SETTINGS =
         Map.of("snapshot.interval", "10000", "snapshot.keep", "60");
 

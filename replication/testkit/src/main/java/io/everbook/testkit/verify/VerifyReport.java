@@ -27,10 +27,10 @@ final class VerifyReport {
     /**
      * Creates the report.
      *
-     * @param run       that ended.
-     * @param workspace of the run.
-     * @param repeat    the command that repeats the schedule.
-     * @param seconds   from start to end.
+     * @param run the finished run.
+     * @param workspace the directories of the run.
+     * @param repeat the command that repeats the schedule.
+     * @param seconds the elapsed time.
      */
     VerifyReport(final VerifyRun run, final Workspace workspace, final String repeat, final double seconds) {
         this.run = run;
@@ -42,7 +42,7 @@ final class VerifyReport {
     /**
      * Fills the command's JSON object, and writes the file.
      *
-     * @param report to fill.
+     * @param report the report to fill.
      */
     void write(final Report report) {
         final Map<String, Object> fields = fields();
@@ -56,9 +56,9 @@ final class VerifyReport {
     }
 
     /**
-     * Prints it for a person.
+     * Prints the report as text.
      *
-     * @param report to print on.
+     * @param report the report to print on.
      */
     void print(final Report report) {
         report.line("");

@@ -121,9 +121,9 @@ final class VerifyRun implements AutoCloseable {
     }
 
     /**
-     * Runs to the end of the sites, then checks.
+     * Runs a script, stops the sites and checks the results.
      *
-     * @param play what happens in between.
+     * @param play the script.
      */
     void play(final RunScript play) {
         try {
@@ -205,9 +205,7 @@ final class VerifyRun implements AutoCloseable {
         config.sites().forEach(this::keepFiles);
     }
 
-    /**
-     * What stands on a disk of its own is gone with it, but for a copy.
-     */
+    /** Copies the sites' files, which would otherwise be deleted with their disk images. */
     private void copyFiles(final String site) {
         SystemCommand.succeeds("cp", "-a", "--sparse=always",
             workspace.site(site).toString(), workspace.home(site) + KEPT);
@@ -219,9 +217,7 @@ final class VerifyRun implements AutoCloseable {
         }
     }
 
-    /**
-     * Everything is asked for and answered; then the sites that are well come to one sequence.
-     */
+    /** Resolves all commands, and waits until the healthy sites have reached the same sequence. */
     private void end() {
         clients.flow(false);
         settle();

@@ -43,7 +43,7 @@ final class ConsoleCost {
         }
     }
 
-    /** Without, with, with, without: a rate that drifts favours neither. */
+    /** Each round runs without, with, with and without the console, so that drift favours neither. */
     private double[] rounds(final MeasuredCluster side, final LoadClient client, final Supplier<Console> consoles) {
         watched(consoles, () -> {
             side.warmUp(client, 1);

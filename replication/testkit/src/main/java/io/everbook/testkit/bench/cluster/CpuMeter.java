@@ -11,7 +11,7 @@ import java.util.function.Supplier;
 final class CpuMeter {
     private static final double NS_PER_US = 1_000;
     private static final double HUNDREDTHS = 100;
-    /** In a second. */
+    /** The CPU microseconds per second that equal one percent of a core. */
     private static final double US_A_PERCENT = 10_000;
     private final Supplier<Map<String, Long>> readings;
     private Map<String, Long> before;
@@ -19,7 +19,7 @@ final class CpuMeter {
     /**
      * Starts to measure.
      *
-     * @param pids by the process's name.
+     * @param pids the process ids, by name.
      */
     CpuMeter(final Map<String, Long> pids) {
         this(() -> read(pids));
@@ -36,10 +36,9 @@ final class CpuMeter {
     }
 
     /**
-     * What was used since the last call, or the start.
+     * {@return the CPU microseconds per command since the last call or the start, by process name}
      *
-     * @param commands that it was used for.
-     * @return microseconds a command, by the process's name.
+     * @param commands the number of commands.
      */
     Map<String, Double> perCommand(final double commands) {
         final Map<String, Long> now = readings.get();
@@ -51,10 +50,9 @@ final class CpuMeter {
     }
 
     /**
-     * What was used since the last call, or the start.
+     * {@return the CPU usage in percent of one core since the last call or the start, by process name}
      *
-     * @param seconds since then.
-     * @return percent of one core, by the process's name.
+     * @param seconds the elapsed time.
      */
     Map<String, Double> percent(final double seconds) {
         return perCommand(seconds * US_A_PERCENT);

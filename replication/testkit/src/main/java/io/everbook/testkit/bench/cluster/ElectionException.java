@@ -11,7 +11,7 @@ final class ElectionException extends EverbookException {
     /**
      * Creates the exception.
      *
-     * @param what was seen of it.
+     * @param what the evidence of the election.
      */
     ElectionException(final String what) {
         super("an election interrupted the measurement: " + what);

@@ -29,21 +29,24 @@ public final class FailoverCommand implements Callable<Integer> {
     @Mixin
     private Report report;
 
-    @Option(names = "--kills", defaultValue = "50", description = "Number of leader kills (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--kills", paramLabel = "N", defaultValue = "50",
+        description = "Number of leader kills (default: ${DEFAULT-VALUE}).")
     private int kills;
 
-    @Option(names = "--default-kills", defaultValue = "1",
+    @Option(names = "--default-kills", paramLabel = "N", defaultValue = "1",
         description = "Number of leader kills with Aeron's default timers (default: ${DEFAULT-VALUE}).")
     private int defaultKills;
 
-    @Option(names = "--moves", defaultValue = "10",
+    @Option(names = "--moves", paramLabel = "N", defaultValue = "10",
         description = "Number of planned switchovers (default: ${DEFAULT-VALUE}).")
     private int moves;
 
-    @Option(names = "--rate", defaultValue = "1000", description = "Commands per second (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--rate", paramLabel = "N", defaultValue = "1000",
+        description = "Commands per second (default: ${DEFAULT-VALUE}).")
     private int rate;
 
-    @Option(names = "--steady", description = "Milliseconds of trading before each kill (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--steady", paramLabel = "MS",
+        description = "Milliseconds of trading before each kill (default: ${DEFAULT-VALUE}).")
     private long steadyMs = FailoverTable.STEADY_MS;
 
     @Option(names = "--set", paramLabel = "KEY=VALUE",

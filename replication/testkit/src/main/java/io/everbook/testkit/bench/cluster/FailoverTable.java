@@ -17,7 +17,7 @@ import java.util.Map;
 final class FailoverTable {
     private static final int MILLISECOND_DIGITS = 10;
 
-    /** Of flow before each kill. */
+    /** The default trading time before each kill. */
     static final long STEADY_MS = 1_000;
 
     private final Report report;
@@ -49,11 +49,11 @@ final class FailoverTable {
     }
 
     /**
-     * Measures.
+     * Runs the measurements.
      *
-     * @param kills        with the sites' timers.
-     * @param moves        of the leadership on purpose, with the sites' timers.
-     * @param defaultKills with Aeron's.
+     * @param kills the number of kills with the sites' timers.
+     * @param moves the number of switchovers.
+     * @param defaultKills the number of kills with Aeron's default timers.
      */
     void measure(final int kills, final int moves, final int defaultKills) {
         measure("failoverMs", "kill -9 of the leader", kills, settings);

@@ -21,9 +21,9 @@ final class IdleBenchmark {
     }
 
     /**
-     * Runs it.
+     * Runs the benchmark.
      *
-     * @param seconds of quiet.
+     * @param seconds the idle time.
      */
     void run(final double seconds) {
         try (LoadDriver driver = new LoadDriver()) {

@@ -48,9 +48,7 @@ final class JournalFollowers implements AutoCloseable {
         return pids;
     }
 
-    /**
-     * Waits until each has read all that its site has applied, as the site says.
-     */
+    /** Waits until each reader has reached the sequence that its site reports. */
     void awaitCaughtUp() {
         Waiting.until(() -> {
             sites.forEach(SiteProcess::askState);

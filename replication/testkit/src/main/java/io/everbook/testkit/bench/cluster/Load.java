@@ -34,21 +34,19 @@ final class Load {
     }
 
     /**
-     * Commands.
+     * {@return a load of exchange commands}
      *
-     * @param block of them.
-     * @return the load.
+     * @param block the encoded commands.
      */
     static Load commands(final List<byte[]> block) {
         return new Load(block, true);
     }
 
     /**
-     * Messages of the echo, as long as commands.
+     * {@return a load of echo requests with the same lengths as the commands}
      *
-     * @param block         of commands.
-     * @param answerLengths to ask for.
-     * @return the load.
+     * @param block the encoded commands.
+     * @param answerLengths the response length for each command in the block.
      */
     static Load echoes(final List<byte[]> block, final int... answerLengths) {
         final Load load = new Load(block, false);
@@ -65,8 +63,8 @@ final class Load {
     /**
      * Makes a message ready to be sent.
      *
-     * @param count of the messages before it.
-     * @return its place in the block.
+     * @param count the count of the messages before it.
+     * @return the message's index in the block.
      */
     int prepare(final long count) {
         final int place = (int) (count % offsets.length);

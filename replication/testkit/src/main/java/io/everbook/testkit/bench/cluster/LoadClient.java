@@ -49,11 +49,11 @@ final class LoadClient implements EgressListener, AutoCloseable {
     /**
      * Connects.
      *
-     * @param aeron       to use.
-     * @param endpoints   of the members' ingress.
-     * @param participant to be.
-     * @param secret      of the participant.
-     * @param answers     what counts as an answer.
+     * @param aeron the load generator's Aeron client.
+     * @param endpoints the endpoints of the members' ingress.
+     * @param participant the participant id.
+     * @param secret the secret of the participant.
+     * @param answers counts the responses.
      */
     LoadClient(
         final Aeron aeron, final String endpoints, final int participant, final String secret,
@@ -76,9 +76,9 @@ final class LoadClient implements EgressListener, AutoCloseable {
     }
 
     /**
-     * Sends messages one by one, each after the answer to the one before.
+     * Sends messages one at a time, waiting for each response.
      *
-     * @param messages to send.
+     * @param messages the messages to send.
      */
     void converse(final List<byte[]> messages) {
         for (final byte[] message : messages) {
@@ -104,7 +104,7 @@ final class LoadClient implements EgressListener, AutoCloseable {
     }
 
     /**
-     * Begins a load; what was answered so far no longer counts.
+     * Starts a load and resets the count of responses.
      *
      * @param begun the load.
      */
@@ -115,23 +115,23 @@ final class LoadClient implements EgressListener, AutoCloseable {
     }
 
     /**
-     * Sends as fast as answers allow.
+     * Sends as fast as the window allows.
      *
-     * @param seconds how long.
-     * @param window  unanswered messages at most.
-     * @return answers a second.
+     * @param seconds the duration.
+     * @param window the maximum number of commands in flight.
+     * @return responses per second.
      */
     double windowed(final double seconds, final int window) {
         return windowed(seconds, window, Double.MAX_VALUE);
     }
 
     /**
-     * Sends as fast as answers allow, but no faster than a rate.
+     * Sends as fast as the window allows, up to a maximum rate.
      *
-     * @param seconds how long.
-     * @param window  unanswered messages at most.
-     * @param rate    messages a second at most.
-     * @return answers a second.
+     * @param seconds the duration.
+     * @param window the maximum number of commands in flight.
+     * @param rate the maximum messages per second.
+     * @return responses per second.
      */
     double windowed(final double seconds, final int window, final double rate) {
         final long from = answered;
@@ -150,10 +150,10 @@ final class LoadClient implements EgressListener, AutoCloseable {
     }
 
     /**
-     * Sends at a steady rate, whatever comes back, and times every answer from the instant its message was due.
+     * Sends open loop at a fixed rate, and times each response from the intended send time.
      *
-     * @param seconds how long.
-     * @param rate    messages a second.
+     * @param seconds the duration.
+     * @param rate messages per second.
      * @return the times in nanoseconds.
      */
     Histogram paced(final double seconds, final int rate) {
@@ -177,9 +177,9 @@ final class LoadClient implements EgressListener, AutoCloseable {
     }
 
     /**
-     * Sends nothing but that it lives, once a second.
+     * Sends only a keep-alive message every second.
      *
-     * @param seconds how long.
+     * @param seconds the duration.
      */
     void rest(final double seconds) {
         for (long leftMs = (long) (seconds * TimeUnit.SECONDS.toMillis(1)); leftMs > 0; leftMs -= REST_MS) {
@@ -189,9 +189,7 @@ final class LoadClient implements EgressListener, AutoCloseable {
         }
     }
 
-    /**
-     * Waits until everything sent is answered.
-     */
+    /** Waits until every sent command has a response. */
     void drain() {
         while (answered < sent) {
             poll();
@@ -227,7 +225,7 @@ final class LoadClient implements EgressListener, AutoCloseable {
         cluster.close();
     }
 
-    /** Sends the next message, of no more commands than are allowed. */
+    /** Sends the next message, which contains at most the allowed number of commands. */
     private boolean offer(final long most) {
         batch.clear();
         fill(together ? most : Math.min(most, 1));

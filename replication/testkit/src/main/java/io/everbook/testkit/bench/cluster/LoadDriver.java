@@ -19,9 +19,7 @@ final class LoadDriver implements AutoCloseable {
     private final MediaDriver driver;
     private final Aeron aeron;
 
-    /**
-     * Starts it.
-     */
+    /** Starts the driver. */
     LoadDriver() {
         driver = MediaDriver.launch(new MediaDriver.Context()
             .aeronDirectoryName(workspace.shm().resolve("load").toString())

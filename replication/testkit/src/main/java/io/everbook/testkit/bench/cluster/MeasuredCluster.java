@@ -32,9 +32,9 @@ abstract class MeasuredCluster {
         Map.of(Genesis.OPERATOR_PARTICIPANT, SECRET, Script.TRADERS, SECRET);
     private static final double PACED_PART = 0.8;
     private static final double PACED_RATE = 30_000;
-    /** Of the warm-up, where another kind of load follows. */
+    /** The fraction of the warm-up that is repeated when the kind of load changes. */
     private static final double ANEW = 0.3;
-    /** Round trips take longer to measure than a rate: one pause of the machine holds up more than one in a hundred. */
+    /** Latency is measured for longer than throughput, because one machine stall would otherwise dominate p99. */
     private static final double LONGER = 4;
     private final ReplicationSettings settings;
     private final Aeron aeron;
@@ -51,12 +51,11 @@ abstract class MeasuredCluster {
     }
 
     /**
-     * The exchange, on the real processes of a site.
+     * {@return a cluster of real sites}
      *
-     * @param settings of the comparison.
-     * @param aeron    of the load.
-     * @param block    of commands.
-     * @return the side.
+     * @param settings the settings of the comparison.
+     * @param aeron the load generator's Aeron client.
+     * @param block the encoded commands.
      */
     static MeasuredCluster exchange(
         final ReplicationSettings settings, final Aeron aeron, final List<byte[]> block) {
@@ -64,13 +63,12 @@ abstract class MeasuredCluster {
     }
 
     /**
-     * The echo.
+     * {@return a cluster that runs the echo baseline}
      *
-     * @param settings      of the comparison.
-     * @param aeron         of the load.
-     * @param block         of commands, in whose place messages of the same length are sent.
-     * @param answerLengths by place in the block.
-     * @return the side.
+     * @param settings the settings of the comparison.
+     * @param aeron the load generator's Aeron client.
+     * @param block the encoded commands.
+     * @param answerLengths the response length for each command in the block.
      */
     static MeasuredCluster echo(
         final ReplicationSettings settings, final Aeron aeron, final List<byte[]> block, final int... answerLengths) {
@@ -88,10 +86,10 @@ abstract class MeasuredCluster {
     }
 
     /**
-     * Starts it, keeps it under full load of one message a command, and ends it.
+     * Starts the cluster, runs it at full load without batching, and stops it.
      *
-     * @param seconds how long.
-     * @return commands answered a second.
+     * @param seconds the duration.
+     * @return responses per second.
      * @throws ElectionException if the leader changed meanwhile.
      */
     final double throughput(final double seconds) {
@@ -99,10 +97,10 @@ abstract class MeasuredCluster {
     }
 
     /**
-     * Starts it, and ends it when something was done with it.
+     * Starts the cluster, runs a task and stops the cluster.
      *
      * @param task with a client whose load has begun.
-     * @param <T>  of the task's result.
+     * @param <T> the result type.
      * @return the result.
      * @throws ElectionException if the leader changed meanwhile.
      */
@@ -145,7 +143,7 @@ abstract class MeasuredCluster {
     /** Whether commands that may be sent at the same instant share a message. */
     abstract boolean sendsTogether();
 
-    /** The throughput where each command is a message of its own; 0 where it always is. */
+    /** Measures the throughput without batching, or returns 0 if this cluster never batches. */
     abstract double oneByOne(LoadClient client);
 
     abstract double withReaders(LoadClient client, SiteGroup sites, Workspace workspace);
@@ -165,9 +163,8 @@ abstract class MeasuredCluster {
     }
 
     /**
-     * At a moderate rate while the compilers are at work, then under full load. Full load alone would fill gigabytes of
-     * the page cache before anything is measured, and a guest whose host hands out memory only when it is touched pays
-     * several times as much for each further page.
+     * Warms up at a moderate rate while the JIT compilers work, and then at full load. Full load throughout would fill
+     * gigabytes of page cache, and new pages are expensive on a virtual machine with lazily provided memory.
      */
     final void warmUp(final LoadClient client, final double part) {
         client.windowed(settings.warmUpSeconds() * part * PACED_PART, settings.window(), PACED_RATE);

@@ -44,36 +44,36 @@ public final class ReplicationCommand implements Callable<Integer> {
     @Mixin
     private Report report;
 
-    @Option(names = "--rounds", defaultValue = "5",
+    @Option(names = "--rounds", paramLabel = "N", defaultValue = "5",
         description = "Number of rounds; each measures the exchange and the echo (default: ${DEFAULT-VALUE}).")
     private int rounds;
 
-    @Option(names = "--warm-up", defaultValue = "30",
+    @Option(names = "--warm-up", paramLabel = "SECONDS", defaultValue = "30",
         description = "Seconds of warm-up load before a measurement (default: ${DEFAULT-VALUE}).")
     private double warmUpSeconds;
 
-    @Option(names = "--seconds", defaultValue = "6",
+    @Option(names = "--seconds", paramLabel = "SECONDS", defaultValue = "6",
         description = "Seconds per throughput measurement; round trips are measured for four times as long (default:"
             + " ${DEFAULT-VALUE}).")
     private double seconds;
 
-    @Option(names = "--window", defaultValue = "256",
+    @Option(names = "--window", paramLabel = "N", defaultValue = "256",
         description = "Commands in flight while throughput is measured (default: ${DEFAULT-VALUE}).")
     private int window;
 
-    @Option(names = "--rate", defaultValue = "1000",
+    @Option(names = "--rate", paramLabel = "N", defaultValue = "1000",
         description = "Commands per second while round trips are measured (default: ${DEFAULT-VALUE}).")
     private int rate;
 
-    @Option(names = "--quiet", defaultValue = "60",
+    @Option(names = "--quiet", paramLabel = "SECONDS", defaultValue = "60",
         description = "Seconds for which to measure the CPU usage of idle sites (default: ${DEFAULT-VALUE}).")
     private double quietSeconds;
 
-    @Option(names = "--kills", defaultValue = "50",
+    @Option(names = "--kills", paramLabel = "N", defaultValue = "50",
         description = "Number of leader kills for the failover measurement (default: ${DEFAULT-VALUE}).")
     private int kills;
 
-    @Option(names = "--default-kills", defaultValue = "1",
+    @Option(names = "--default-kills", paramLabel = "N", defaultValue = "1",
         description = "Number of leader kills with Aeron's default timers (default: ${DEFAULT-VALUE}).")
     private int defaultKills;
 

@@ -29,9 +29,7 @@ final class ReplicationRounds {
         this.report = report;
     }
 
-    /**
-     * Runs them and reports.
-     */
+    /** Runs the rounds and reports the results. */
     void run() {
         final List<byte[]> block = Script.block();
         final ScriptDryRun rehearsal = new ScriptDryRun();

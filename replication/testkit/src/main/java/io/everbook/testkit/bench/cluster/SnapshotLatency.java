@@ -91,7 +91,7 @@ public final class SnapshotLatency {
         return client.paced(1, RATE).getMaxValue() / NS_A_MS;
     }
 
-    /** Sites take them at the multiples of the interval. */
+    /** Sites take snapshots at multiples of the interval. */
     private static void awaitSnapshot() {
         final long leftMs = INTERVAL_MS - (System.currentTimeMillis() + BEFORE_MS) % INTERVAL_MS;
         LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(leftMs));

@@ -32,10 +32,10 @@ final class StabilityBenchmark {
     }
 
     /**
-     * Runs it.
+     * Runs the benchmark.
      *
-     * @param minutes how long.
-     * @return the elections that came.
+     * @param minutes the duration.
+     * @return the number of elections.
      */
     int run(final double minutes) {
         try (LoadDriver driver = new LoadDriver()) {

@@ -14,7 +14,7 @@ import java.util.Objects;
  */
 final class ThreadTimes {
     private static final String OTHERS = "others";
-    /** How the names of threads begin. The driver's is named by its directory. */
+    /** The prefixes of the thread names. The driver's thread is named after its directory. */
     private static final List<Map.Entry<String, String>> STAGES = List.of(
         Map.entry("/", "driver"), Map.entry("consensus", "consensus"), Map.entry("archive", "archive"),
         Map.entry("clustered", "service"), Map.entry("snapshot-f", "snapshots"), Map.entry("C1 ", "compilers"),
@@ -23,7 +23,7 @@ final class ThreadTimes {
     private ThreadTimes() {
     }
 
-    /** Nanoseconds so far, by stage; all are 0 on another system. */
+    /** Returns the CPU nanoseconds so far by stage, or zeros on a system other than Linux. */
     static Map<String, Long> of(final long pid) {
         final Map<String, Long> times = new LinkedHashMap<>();
         STAGES.forEach(stage -> times.put(stage.getValue(), 0L));

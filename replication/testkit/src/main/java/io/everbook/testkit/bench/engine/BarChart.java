@@ -36,10 +36,10 @@ final class BarChart {
     /**
      * Draws a chart.
      *
-     * @param title  above it.
+     * @param title the title.
      * @param groups values by series, by the name under them.
      * @param series in the order of their bars, at most five.
-     * @param format of a value.
+     * @param format the format of a value.
      * @return the SVG document.
      */
     static String draw(

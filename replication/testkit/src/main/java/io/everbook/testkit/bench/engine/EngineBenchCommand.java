@@ -36,7 +36,7 @@ import java.util.regex.Pattern;
         + " their outputs differ, or if the engine allocates memory or is slower than --floor.")
 public final class EngineBenchCommand implements Callable<Integer> {
     private static final Pattern MADE_HERE = Pattern.compile("wide|(resting|levels|instruments)-[1-9]\\d{0,6}");
-    /** Tables that grow take a few bytes a message, an object for each would take 16 and more. */
+    /** Growing tables allocate a few bytes per message, whereas one object per message would take 16 or more. */
     private static final double MOST_BYTES = 4;
 
     @Spec
@@ -53,14 +53,15 @@ public final class EngineBenchCommand implements Callable<Integer> {
     private List<String> flows;
 
     @Option(names = "--data", paramLabel = "DIR", defaultValue = "${env:EVERBOOK_DATA:-../shared/data}",
-        description = "Directory whose subdirectory 'flow' contains the recorded flows (default: ${DEFAULT-VALUE}).")
+        description = "Directory whose subdirectory 'flow' contains the recorded flows"
+            + " (default: the environment variable EVERBOOK_DATA).")
     private Path data;
 
-    @Option(names = "--forks", defaultValue = "1",
+    @Option(names = "--forks", paramLabel = "N", defaultValue = "1",
         description = "Number of JVM forks per engine (default: ${DEFAULT-VALUE}).")
     private int forks;
 
-    @Option(names = "--rounds", defaultValue = "8",
+    @Option(names = "--rounds", paramLabel = "N", defaultValue = "8",
         description = "Rounds per fork; the first half are warm-up rounds (default: ${DEFAULT-VALUE}).")
     private int rounds;
 

@@ -70,7 +70,7 @@ final class EngineBenchmark {
         return JsonParser.parseString(lines.get(lines.size() - 1)).getAsJsonObject();
     }
 
-    /** Whether all gave the same answers in every process. */
+    /** Returns whether all engines produced the same output in every fork. */
     boolean isAgreed() {
         return results.values().stream().flatMap(List::stream)
             .map(trial -> trial.get("sha256").getAsString()).distinct().count() == 1;

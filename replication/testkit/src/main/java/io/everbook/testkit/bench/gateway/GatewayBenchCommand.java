@@ -39,15 +39,15 @@ public final class GatewayBenchCommand implements Callable<Integer> {
         description = "Run only one part: ${COMPLETION-CANDIDATES} (default: SITES and EMBEDDED).")
     private Part only;
 
-    @Option(names = "--rounds", defaultValue = "5",
+    @Option(names = "--rounds", paramLabel = "N", defaultValue = "5",
         description = "Number of round-trip measurements or restarts (default: ${DEFAULT-VALUE}).")
     private int rounds;
 
-    @Option(names = "--orders", defaultValue = "500000",
+    @Option(names = "--orders", paramLabel = "N", defaultValue = "500000",
         description = "Orders per protocol; each causes two reports (default: ${DEFAULT-VALUE}).")
     private int orders;
 
-    @Option(names = "--records", defaultValue = "1000000",
+    @Option(names = "--records", paramLabel = "N", defaultValue = "1000000",
         description = "With --only start: records in the short journal; the long journal has ten times as many"
             + " (default: ${DEFAULT-VALUE}).")
     private int records;

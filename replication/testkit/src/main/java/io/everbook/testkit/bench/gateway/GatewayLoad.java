@@ -100,7 +100,7 @@ final class GatewayLoad {
         }
     }
 
-    /** Of all but the first fifth, which is the compiler's; one burst is always on its way. */
+    /** Measures the rate after the first fifth of the orders, which is a warm-up. One burst is always in flight. */
     private void rate(
         final String door, final int orders, final BiConsumer<Integer, Boolean> send, final Runnable read) {
         final int warm = orders / 5 / BURST * BURST;
@@ -139,7 +139,7 @@ final class GatewayLoad {
             CONNECTIONS, CONNECTIONS * BURST, heaps);
     }
 
-    /** On the heap and in direct buffers. */
+    /** Returns the memory used on the heap and in direct buffers. */
     private static long heapMb() {
         System.gc();
         return ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed()

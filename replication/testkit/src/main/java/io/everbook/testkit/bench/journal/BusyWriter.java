@@ -22,12 +22,12 @@ public final class BusyWriter {
     }
 
     /**
-     * Starts it, and waits until it writes.
+     * Starts the process and waits until it is writing.
      *
-     * @param journal      its directory.
-     * @param records      that are there.
+     * @param journal the directory of the journal.
+     * @param records the number of existing records.
      * @param recordsAFile how many of them a file holds.
-     * @param logs         directory of the process's output.
+     * @param logs directory of the process's output.
      * @return the process.
      */
     static ChildProcess start(final Path journal, final long records, final long recordsAFile, final Path logs) {
@@ -44,10 +44,10 @@ public final class BusyWriter {
     }
 
     /**
-     * Writes.
+     * Runs the writer.
      *
-     * @param args directory, records that are there, records a file.
-     * @throws IOException if its standard input can't be read.
+     * @param args the directory, the number of existing records, and the records per file.
+     * @throws IOException if standard input cannot be read.
      */
     public static void main(final String[] args) throws IOException {
         final GrownJournal more = GrownJournal.behind(Long.parseLong(args[1]), Long.parseLong(args[2]));

@@ -16,7 +16,7 @@ final class CpuWait {
     private CpuWait() {
     }
 
-    /** Nanoseconds so far. */
+    /** Returns the total wait of the calling thread in nanoseconds. */
     static long ofThisThread() {
         try {
             return Long.parseLong(Files.readString(COUNTS).split(" ")[1]);

@@ -28,7 +28,7 @@ final class GrownJournal {
     private long timeNs;
 
     /**
-     * Prepares it.
+     * Creates the writer.
      *
      * @param recordsAFile how many records one file holds.
      */
@@ -61,9 +61,9 @@ final class GrownJournal {
     }
 
     /**
-     * Writes a journal, forces all but its newest records, and ends as if it were killed.
+     * Writes a journal, syncs all but its newest records, and exits as if it had been killed.
      *
-     * @param args directory, run of the machine, records a file, forced records, records behind them.
+     * @param args the directory, the boot id, the records per file, and the numbers of synced and unsynced records.
      */
     public static void main(final String[] args) {
         final GrownJournal journal = new GrownJournal(Long.parseLong(args[2]));

@@ -45,19 +45,19 @@ public final class JournalBenchCommand implements Callable<Integer> {
     @Mixin
     private Report report;
 
-    @Option(names = "--rounds", defaultValue = "5",
+    @Option(names = "--rounds", paramLabel = "N", defaultValue = "5",
         description = "Measured rounds, after one warm-up round (default: ${DEFAULT-VALUE}).")
     private int rounds;
 
-    @Option(names = "--records", defaultValue = "2000000",
+    @Option(names = "--records", paramLabel = "N", defaultValue = "2000000",
         description = "Records per measurement (default: ${DEFAULT-VALUE}).")
     private long records;
 
-    @Option(names = "--seeks", defaultValue = "200000",
+    @Option(names = "--seeks", paramLabel = "N", defaultValue = "200000",
         description = "Number of seeks to measure (default: ${DEFAULT-VALUE}).")
     private int seeks;
 
-    @Option(names = "--syncs", defaultValue = "300",
+    @Option(names = "--syncs", paramLabel = "N", defaultValue = "300",
         description = "Number of syncs to measure for each batch size (default: ${DEFAULT-VALUE}).")
     private int syncs;
 
@@ -127,8 +127,8 @@ public final class JournalBenchCommand implements Callable<Integer> {
     }
 
     /**
-     * Each round begins with the next side, so that none has the same place in all, and each comes after a bare queue
-     * that is not counted: what a host took back of the memory that the one before gave free costs the next its speed.
+     * Rotates the order of the measurements between rounds. An unmeasured run of the bare queue precedes each, because
+     * the hypervisor may have reclaimed the memory that the previous measurement freed.
      */
     private void play(final int round, final JournalBenchmarks sides) {
         final List<DoubleSupplier> measurements =
@@ -146,7 +146,7 @@ public final class JournalBenchCommand implements Callable<Integer> {
         report.line("%s", line);
     }
 
-    /** Each stage by itself, and what the exchange takes beyond their sum. */
+    /** Returns the time of each stage in isolation, and the exchange's overhead beyond their sum. */
     private Map<String, Object> stages() {
         final Map<String, Object> stages = new LinkedHashMap<>();
         SIDES.forEach(side -> stages.put(side, ns(side)));

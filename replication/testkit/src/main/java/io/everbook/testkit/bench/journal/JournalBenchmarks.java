@@ -39,10 +39,10 @@ final class JournalBenchmarks {
     private final int[] lengths;
 
     /**
-     * Prepares it.
+     * Prepares the measurements.
      *
-     * @param root    directory, on the disk that is measured.
-     * @param records of each measurement.
+     * @param root a directory on the disk to measure.
+     * @param records the number of records per measurement.
      */
     JournalBenchmarks(final Path root, final long records) {
         this.root = root;
@@ -64,7 +64,7 @@ final class JournalBenchmarks {
         return Arrays.stream(lengths).average().orElseThrow();
     }
 
-    /** Messages a second that a bare queue takes, as long as the exchange's records. */
+    /** Returns the messages per second that a bare queue appends, with the sizes of the exchange's records. */
     double bareQueue() {
         final Path directory = make("bare");
         final UnsafeBuffer message = longestRecord();
@@ -79,7 +79,7 @@ final class JournalBenchmarks {
         }
     }
 
-    /** Commands a second that the exchange takes, each a record in its journal. */
+    /** Returns the commands per second that the exchange processes and journals. */
     double exchange() {
         final Path directory = make("exchange");
         try (JournaledScript exchange = new JournaledScript(directory)) {
@@ -89,7 +89,7 @@ final class JournalBenchmarks {
         }
     }
 
-    /** Commands a second that the engine takes without a journal. */
+    /** Returns the commands per second that the engine processes without a journal. */
     double engine() {
         final MatchingEngine engine = new MatchingEngine(EngineConfig.defaults());
         final EventBuffer events = new EventBuffer();
@@ -107,7 +107,7 @@ final class JournalBenchmarks {
         engine.apply(engine.sequence() + 1, engine.sequence(), connection, command, 0, command.capacity(), events);
     }
 
-    /** Records a second that are hashed, each with the checksum of the one before. */
+    /** Returns the records per second for which the chained checksum is computed. */
     double checksum() {
         final UnsafeBuffer record = longestRecord();
         final long startNs = System.nanoTime();
@@ -161,7 +161,7 @@ final class JournalBenchmarks {
         return Timed.perSecond(commands, System.nanoTime() - startNs);
     }
 
-    /** Nanoseconds of seeks to random sequences of a journal, each with the reading of its record. */
+    /** Measures seeks to random sequences in nanoseconds, including the read of each record. */
     Histogram seeks(final int count) {
         final Path directory = make("seek");
         try {
@@ -195,7 +195,7 @@ final class JournalBenchmarks {
         return histogram;
     }
 
-    /** Nanoseconds of forcing to the disk what so many commands left. */
+    /** Measures fsync after a given number of commands, in nanoseconds. */
     Histogram syncs(final int count, final int commands) {
         final Path directory = make("sync");
         final Histogram histogram = new Histogram(PRECISION);

@@ -28,7 +28,7 @@ final class JournalOrders {
     /**
      * Reads a journal from end to end.
      *
-     * @param directory of the journal.
+     * @param directory the directory of the journal.
      * @return its orders.
      */
     static JournalOrders read(final Path directory) {
@@ -77,7 +77,7 @@ final class JournalOrders {
         return count;
     }
 
-    /** How many of them are known by their ids here; their places are from 0. */
+    /** Returns the number of orders whose ids were kept. They are indexed from 0. */
     int kept() {
         return (int) Math.min(count, KEPT);
     }

@@ -26,9 +26,9 @@ final class JournaledScript implements AutoCloseable {
     private final CommandPipeline pipeline;
 
     /**
-     * Begins a journal, and takes the exchange to where the block can begin.
+     * Creates a journal and applies the commands that precede the repeated block.
      *
-     * @param directory of the journal.
+     * @param directory the directory of the journal.
      */
     JournaledScript(final Path directory) {
         this(directory, StopPoints.NONE);
@@ -51,9 +51,9 @@ final class JournaledScript implements AutoCloseable {
     }
 
     /**
-     * Plays the next commands.
+     * Applies the next commands.
      *
-     * @param commands how many.
+     * @param commands the number of commands.
      */
     void play(final long commands) {
         for (long i = 0; i < commands; i++) {
@@ -71,7 +71,7 @@ final class JournaledScript implements AutoCloseable {
         return pipeline.sequence();
     }
 
-    /** Forces to the disk what was played. */
+    /** Syncs the journal to disk. */
     void force() {
         journal.force();
     }

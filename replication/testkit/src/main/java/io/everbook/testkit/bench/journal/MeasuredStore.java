@@ -15,21 +15,21 @@ final class MeasuredStore implements AutoCloseable {
     private String said = "no error was reported";
 
     /**
-     * Creates it; it opens in its first turn.
+     * Creates the store, which opens in its first duty cycle.
      *
-     * @param directory of the store.
-     * @param journal   directory of the journal.
+     * @param directory the directory of the store.
+     * @param journal directory of the journal.
      */
     MeasuredStore(final Path directory, final Path journal) {
         this(directory, journal, builder -> { });
     }
 
     /**
-     * Creates one with a setting of its own.
+     * Creates a store with a modified setting.
      *
-     * @param directory of the store.
-     * @param journal   directory of the journal.
-     * @param setting   changes what is built.
+     * @param directory the directory of the store.
+     * @param journal directory of the journal.
+     * @param setting modifies the store's settings.
      */
     MeasuredStore(final Path directory, final Path journal, final Consumer<OutcomeConfig.Builder> setting) {
         final OutcomeConfig.Builder builder = OutcomeConfig.builder()
@@ -39,10 +39,10 @@ final class MeasuredStore implements AutoCloseable {
     }
 
     /**
-     * Opens the store, or has it apply what there is, up to what it takes at a time.
+     * Opens the store, or applies one batch of records.
      *
-     * @return how many records were applied; 1 for an opening.
-     * @throws EverbookException if it isn't open behind that.
+     * @return the number of records applied, or 1 if the store was opened.
+     * @throws EverbookException if the store is not open afterwards.
      */
     int turn() {
         final int work = store.doWork();

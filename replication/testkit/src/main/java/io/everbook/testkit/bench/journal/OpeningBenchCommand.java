@@ -60,11 +60,11 @@ public final class OpeningBenchCommand implements Callable<Integer> {
     @Mixin
     private Report report;
 
-    @Option(names = "--records", defaultValue = "50000000",
+    @Option(names = "--records", paramLabel = "N", defaultValue = "50000000",
         description = "Records in the largest journal (default: ${DEFAULT-VALUE}).")
     private long records;
 
-    @Option(names = "--torn", defaultValue = "300000",
+    @Option(names = "--torn", paramLabel = "N", defaultValue = "300000",
         description = "Records that are not yet synced at the power cut (default: ${DEFAULT-VALUE}).")
     private long torn;
 
@@ -72,7 +72,7 @@ public final class OpeningBenchCommand implements Callable<Integer> {
         description = "Run only one part: ${COMPLETION-CANDIDATES} (default: both).")
     private Part only;
 
-    @Option(names = "--warm-up", defaultValue = "3000",
+    @Option(names = "--warm-up", paramLabel = "MS", defaultValue = "3000",
         description = "Value of site.warmUp in milliseconds (default: ${DEFAULT-VALUE}).")
     private int warmUpMs;
 
@@ -162,8 +162,8 @@ public final class OpeningBenchCommand implements Callable<Integer> {
     }
 
     /**
-     * Nanoseconds of opening a reader and of asking it, while a process appends, and of asking without the time in
-     * which others had the processors; the first half isn't counted.
+     * Measures opening a reader and reading the last sequence while another process appends, the latter also without
+     * CPU wait time. The first half of the samples is a warm-up.
      */
     private static void ask(
         final Path journal, final Histogram opened, final Histogram asked, final Histogram running) {

@@ -18,10 +18,10 @@ final class PausedReader implements AutoCloseable {
     private final ChildProcess process;
 
     /**
-     * Starts it, waits until it follows the journal, and stops it.
+     * Starts the reader, waits until it tails the journal, and suspends it.
      *
      * @param journal directory of the journal.
-     * @param logs    directory of the process's output.
+     * @param logs directory of the process's output.
      */
     PausedReader(final Path journal, final Path logs) {
         final AtomicBoolean reads = new AtomicBoolean();
@@ -36,14 +36,14 @@ final class PausedReader implements AutoCloseable {
         }
     }
 
-    /** Makes sure that it has not ended meanwhile. */
+    /** Fails if the reader has exited. */
     void requireThere() {
         if (!process.isAlive()) {
             throw new EverbookException("the paused reader has exited");
         }
     }
 
-    /** Ends it before its time. */
+    /** Stops the reader early. */
     void leave() {
         process.kill();
     }

@@ -26,8 +26,8 @@ final class StoreBenchmark implements AutoCloseable {
     /**
      * Makes the journal.
      *
-     * @param root     directory, on the disk that is measured.
-     * @param commands so many of traders are in the journal.
+     * @param root a directory on the disk to measure.
+     * @param commands the number of commands.
      */
     StoreBenchmark(final Path root, final long commands) {
         this.commands = commands;
@@ -59,7 +59,7 @@ final class StoreBenchmark implements AutoCloseable {
         return figures;
     }
 
-    /** How long it took, in seconds. */
+    /** Builds one store and returns the time in seconds. */
     private double takeOnce() {
         Workspace.remove(store);
         try (MeasuredStore taker = new MeasuredStore(store, journal)) {
@@ -72,7 +72,7 @@ final class StoreBenchmark implements AutoCloseable {
         }
     }
 
-    /** The longest turn of a store that copies itself on the way. */
+    /** Returns the longest duty cycle of a store that copies itself while it is built. */
     private double copyPauseMs() {
         Workspace.remove(store);
         long longestNs = 0;
@@ -91,7 +91,7 @@ final class StoreBenchmark implements AutoCloseable {
     /**
      * Opens the store that {@link #take} left for queries.
      *
-     * @return to be closed before this is.
+     * @return the queries, which must be closed before this object.
      */
     StoreQueries queries() {
         return new StoreQueries(store, commands, orders);

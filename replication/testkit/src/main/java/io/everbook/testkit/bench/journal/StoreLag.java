@@ -23,9 +23,9 @@ final class StoreLag implements AutoCloseable {
     private static final long SECOND_NS = TimeUnit.SECONDS.toNanos(1);
     private static final long IDLE_MAX_NS = TimeUnit.MILLISECONDS.toNanos(1);
     private static final long REACH_MS = 60_000;
-    /** More than there are commands before the block. */
+    /** An upper bound for the number of commands before the block. */
     private static final int BEGINNING = 1_024;
-    /** What these bring is not counted. */
+    /** The unmeasured warm-up time. */
     private static final int FIRST_SECONDS = 1;
 
     private final AtomicReference<Throwable> failure = new AtomicReference<>();
@@ -35,11 +35,11 @@ final class StoreLag implements AutoCloseable {
     private final AtomicLongArray appendedNs;
 
     /**
-     * Prepares it.
+     * Prepares the measurement.
      *
-     * @param root    directory, on the disk that is measured.
-     * @param rate    commands a second.
-     * @param seconds that are counted.
+     * @param root a directory on the disk to measure.
+     * @param rate commands per second.
+     * @param seconds the measured duration.
      */
     StoreLag(final Path root, final int rate, final int seconds) {
         this.rate = rate;
@@ -50,7 +50,7 @@ final class StoreLag implements AutoCloseable {
     }
 
     /**
-     * Runs both.
+     * Runs the exchange and the store.
      *
      * @return the lag, and how long the exchange took for its commands.
      */

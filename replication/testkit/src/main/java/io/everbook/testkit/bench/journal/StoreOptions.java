@@ -19,19 +19,19 @@ final class StoreOptions {
     @Spec(Spec.Target.MIXEE)
     private CommandSpec command;
 
-    @Option(names = "--queries", defaultValue = "200000",
+    @Option(names = "--queries", paramLabel = "N", defaultValue = "200000",
         description = "Number of outcome store queries of each kind to measure (default: ${DEFAULT-VALUE}).")
     private int queries;
 
-    @Option(names = "--lag-rate", defaultValue = "20000",
+    @Option(names = "--lag-rate", paramLabel = "N", defaultValue = "20000",
         description = "Commands per second while the outcome store's lag is measured (default: ${DEFAULT-VALUE}).")
     private int lagRate;
 
-    @Option(names = "--lag-seconds", defaultValue = "10",
+    @Option(names = "--lag-seconds", paramLabel = "SECONDS", defaultValue = "10",
         description = "Seconds for which to measure that lag, after one second of warm-up (default: ${DEFAULT-VALUE}).")
     private int lagSeconds;
 
-    /** Refuses what cannot be measured. */
+    /** Rejects option values that are out of range. */
     void check() {
         OptionRange.positive(command, "--queries");
         OptionRange.within(command, 1, MAX_RATE, "--lag-rate");

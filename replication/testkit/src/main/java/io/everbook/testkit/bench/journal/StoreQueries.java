@@ -33,11 +33,11 @@ final class StoreQueries implements AutoCloseable {
     private final long sequence;
 
     /**
-     * Opens it.
+     * Opens the store for queries.
      *
-     * @param directory of the store.
-     * @param commands  of the script that the journal holds.
-     * @param orders    of the journal.
+     * @param directory the directory of the store.
+     * @param commands the number of commands.
+     * @param orders the orders of the journal.
      */
     StoreQueries(final Path directory, final long commands, final JournalOrders orders) {
         this.commands = commands;
@@ -51,7 +51,7 @@ final class StoreQueries implements AutoCloseable {
         }
     }
 
-    /** What became of commands, by session and command number. */
+    /** Queries command outcomes by session and command number. */
     Timed outcomes(final int count) {
         return measure(count, this::isOutcomeKnown);
     }

@@ -19,11 +19,11 @@ final class TimedStore implements Agent {
     private volatile long reached;
 
     /**
-     * Creates it; it opens in its first turn.
+     * Creates the agent. The store opens in the first duty cycle.
      *
-     * @param store      to work; closed with this.
-     * @param appendedNs when each record was appended, by its sequence, of the clock that {@link System#nanoTime} is.
-     * @param first      sequence that is counted.
+     * @param store the store, which is closed with this agent.
+     * @param appendedNs the {@link System#nanoTime} of each append, by sequence.
+     * @param first sequence that is counted.
      */
     TimedStore(final MeasuredStore store, final AtomicLongArray appendedNs, final long first) {
         this.store = store;
@@ -48,7 +48,7 @@ final class TimedStore implements Agent {
         return reached;
     }
 
-    /** Nanoseconds, one for each record from the first that is counted; when the thread has ended. */
+    /** Returns the lag of each measured record in nanoseconds. Call this after the store's thread has ended. */
     Histogram lag() {
         return lag;
     }

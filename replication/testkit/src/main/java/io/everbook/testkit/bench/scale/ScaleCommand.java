@@ -49,11 +49,11 @@ public final class ScaleCommand implements Callable<Integer> {
         description = "Run only these cases: ${COMPLETION-CANDIDATES} (default: all).")
     private List<String> only;
 
-    @Option(names = "--rounds", defaultValue = "3",
+    @Option(names = "--rounds", paramLabel = "N", defaultValue = "3",
         description = "Measured runs at each size (default: ${DEFAULT-VALUE}).")
     private int rounds;
 
-    @Option(names = "--scale", defaultValue = "1",
+    @Option(names = "--scale", paramLabel = "FACTOR", defaultValue = "1",
         description = "Factor by which to multiply every size (default: ${DEFAULT-VALUE}).")
     private double scale;
 

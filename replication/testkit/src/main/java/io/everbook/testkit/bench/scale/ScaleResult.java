@@ -12,8 +12,8 @@ import java.util.stream.Stream;
 /**
  * The results of a {@link ScaleCase} at two sizes, and the limits that they are checked against.
  *
- * @param small at one size.
- * @param large at ten times that size.
+ * @param small the result at the base size.
+ * @param large the result at ten times that size.
  */
 record ScaleResult(AtSize small, AtSize large) {
     static final double MAX_RATIO = 1.5;

@@ -23,11 +23,11 @@ public final class SnapshotOptions {
     @Spec(Spec.Target.MIXEE)
     private CommandSpec command;
 
-    @Option(names = "--orders", defaultValue = "1000000",
+    @Option(names = "--orders", paramLabel = "N", defaultValue = "1000000",
         description = "Number of resting orders in each snapshot (default: ${DEFAULT-VALUE}).")
     private int orders;
 
-    @Option(names = "--snapshots", defaultValue = "5",
+    @Option(names = "--snapshots", paramLabel = "N", defaultValue = "5",
         description = "Number of snapshots to measure (default: ${DEFAULT-VALUE}).")
     private int snapshots;
 
@@ -58,11 +58,7 @@ public final class SnapshotOptions {
         }
     }
 
-    /**
-     * Takes as many with three sites.
-     *
-     * @return how long their clients waited.
-     */
+    /** {@return the response times of three sites during the same number of snapshots} */
     SnapshotLatency answers() {
         return SnapshotLatency.measure(snapshots);
     }

@@ -30,7 +30,7 @@ import java.util.concurrent.locks.LockSupport;
  * slowest command without a snapshot. It runs on one thread, which pauses between commands.
  */
 final class SnapshotPause implements AutoCloseable {
-    /** So many more can rest than do. */
+    /** The engine's capacity beyond the resting orders. */
     static final int SPARE_ORDERS = 1 << 16;
 
     private static final int SESSION = 10;
@@ -52,8 +52,8 @@ final class SnapshotPause implements AutoCloseable {
     /**
      * Fills a book.
      *
-     * @param directory empty.
-     * @param orders    that rest.
+     * @param directory an empty directory for the journal.
+     * @param orders the number of resting orders.
      */
     SnapshotPause(final Path directory, final int orders) {
         this.directory = directory;
@@ -71,11 +71,11 @@ final class SnapshotPause implements AutoCloseable {
     }
 
     /**
-     * One snapshot.
+     * The timing of one snapshot.
      *
-     * @param askNs    that the question took.
-     * @param worstNs  of the commands taken until the snapshot was finished.
-     * @param commands so many there were.
+     * @param askNs the time to request it.
+     * @param worstNs the time of the slowest command while it was written.
+     * @param commands the number of commands in that period.
      */
     record Taken(long askNs, long worstNs, long commands) {
         long pauseNs() {
@@ -83,9 +83,7 @@ final class SnapshotPause implements AutoCloseable {
         }
     }
 
-    /**
-     * Has the follower write a snapshot while commands are taken.
-     */
+    /** Writes a background snapshot while commands are processed. */
     Taken take() {
         slowest(System.nanoTime() + BETWEEN_SNAPSHOTS_NS, null);
         final long before = entered + cancelled;
@@ -97,17 +95,15 @@ final class SnapshotPause implements AutoCloseable {
         return new Taken(askNs, worstNs, entered + cancelled - before);
     }
 
-    /**
-     * The slowest command of some time without a snapshot, ns.
-     */
+    /** Returns the time of the slowest command in a period without a snapshot, in nanoseconds. */
     long undisturbed(final long forNs) {
         return slowest(System.nanoTime() + forNs, null);
     }
 
     /**
-     * Writes the same state on this thread, as matching threads did before there was a follower.
+     * Writes the same snapshot on the calling thread, as a baseline.
      *
-     * @return how long it took, ns.
+     * @return the time in nanoseconds.
      */
     long onThisThread() {
         final SnapshotFile newest = SnapshotFile.load(follower.newest().file());

@@ -9,10 +9,10 @@ import java.nio.ByteOrder;
  * The layout of a request to the echo baseline and of its response. A request has the same length as the command that
  * it replaces.
  * <pre>
- *   0    int32  length of the answer        (a command has its message header here)
+ *   0    int32  length of the response        (a command has its message header here)
  *   16   int64  counter, given back         (a command has its number here)
  *
- *   16   int64  counter of the answer
+ *   16   int64  counter of the response
  * </pre>
  */
 public final class EchoMessage {

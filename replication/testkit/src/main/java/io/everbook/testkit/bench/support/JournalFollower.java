@@ -27,7 +27,7 @@ public final class JournalFollower {
     /**
      * Follows a journal.
      *
-     * @param args its directory.
+     * @param args the directory of the journal.
      * @throws IOException if standard input fails.
      */
     public static void main(final String[] args) throws IOException {

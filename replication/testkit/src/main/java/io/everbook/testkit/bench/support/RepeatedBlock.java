@@ -52,7 +52,7 @@ public final class RepeatedBlock {
         }
     }
 
-    /** Where a command names an order by the client's id; 0 if it doesn't. */
+    /** Returns the offset of a command's client order id, or 0 if it has none. */
     private static int nameOffset(final DirectBuffer command) {
         return switch (new MessageHeaderDecoder().wrap(command, 0).templateId()) {
             case NewOrderDecoder.TEMPLATE_ID ->

@@ -9,10 +9,10 @@ public interface ResponseCounter {
     /**
      * Takes what came.
      *
-     * @param buffer holding it.
-     * @param offset of its first byte.
+     * @param buffer contains the message.
+     * @param offset the offset of its first byte.
      * @param length in bytes.
-     * @return how many answers it completes.
+     * @return the number of responses that the message completes.
      * @throws io.everbook.api.EverbookException if something before it is missing.
      */
     int completed(DirectBuffer buffer, int offset, int length);

@@ -29,14 +29,14 @@ public final class LoopDisk implements AutoCloseable {
     private static final AtomicInteger COUNT = new AtomicInteger();
     private static final long MEBIBYTE = 1L << 20;
     private static final int COPIES = 50;
-    /** Two writes within it may leave the same time. */
+    /** Two writes within this interval may have the same modification time. */
     private static final long TICK_MS = 20;
     private static final int FILLINGS = 20;
     private static final int BLOCK = 4_096;
     private static final String FILLER = "filler";
     private static final List<String> PROGRAMS =
         List.of("mount", "umount", "losetup", "fallocate", "fsfreeze", "mkfs.ext4", "e2fsck");
-    /** An end from outside in between would leave it frozen. */
+    /** The script ignores signals, because an interruption would leave the file system frozen. */
     private static final String STALL =
         "trap '' HUP INT TERM; fsfreeze --freeze \"$0\" && { sleep \"$1\"; fsfreeze --unfreeze \"$0\"; }";
     private final Path images;
@@ -52,11 +52,7 @@ public final class LoopDisk implements AutoCloseable {
         this.image = nextImage();
     }
 
-    /**
-     * Why there can be no such disk here.
-     *
-     * @return the reason and what to do about it, or null if there can be one.
-     */
+    /** {@return why this host cannot create such a disk and how to fix that, or null if it can} */
     public static String unavailable() {
         if (!SystemCommand.isRoot()) {
             return "mounting a disk requires root: run this as root";
@@ -73,11 +69,11 @@ public final class LoopDisk implements AutoCloseable {
     }
 
     /**
-     * Makes a disk and mounts it, after removing what dead processes left of theirs.
+     * Creates and mounts a disk, after removing the disks that dead processes left behind.
      *
-     * @param images    directory of the image, best in memory ({@code /dev/shm}); made if it is not there.
-     * @param directory where the disk is mounted; made if it is not there.
-     * @param mebibytes of the disk.
+     * @param images directory of the image, best in memory ({@code /dev/shm}); made if it is not there.
+     * @param directory the mount point, which is created if necessary.
+     * @param mebibytes the size of the disk in MiB.
      * @return the empty disk, but for {@code lost+found}.
      * @throws EverbookException if it cannot be made.
      */
@@ -94,18 +90,12 @@ public final class LoopDisk implements AutoCloseable {
         }
     }
 
-    /**
-     * Where it is mounted.
-     *
-     * @return the directory.
-     */
+    /** {@return the mount point} */
     public Path directory() {
         return directory;
     }
 
-    /**
-     * Has the kernel write what it has in memory, as it does by itself every so many seconds.
-     */
+    /** Writes the page cache back to the image, as the kernel does periodically. */
     public void flush() {
         SystemCommand.run("sync", "-f", directory.toString());
     }
@@ -130,8 +120,8 @@ public final class LoopDisk implements AutoCloseable {
     }
 
     /**
-     * Comes back with what was in the image when power was cut: whatever was not forced is lost, unless the kernel had
-     * written it by itself. Processes that use the disk must have ended or be about to.
+     * Restores the image from the moment of the power cut. Unsynced data is lost unless the kernel had written it back.
+     * Processes that use the disk must have exited or be about to exit.
      */
     public void restorePower() {
         final Path old = swap();
@@ -139,11 +129,11 @@ public final class LoopDisk implements AutoCloseable {
     }
 
     /**
-     * Comes back as {@link #restorePower()} does, but for torn writes: of the pages of 4 KiB that were not in the image
-     * when power was cut, a random half is there, in no order, as a disk may have been about to write them.
+     * Works like {@link #restorePower()}, but simulates torn writes by also keeping a random half of the 4 KiB pages
+     * that had not reached the image.
      *
-     * @param seed of the choice.
-     * @return how many pages that were not forced are there.
+     * @param seed the seed for choosing the pages.
+     * @return the number of unsynced pages kept.
      */
     public int restorePower(final long seed) {
         final Path old = swap();

@@ -40,9 +40,9 @@ final class LoopMount {
     }
 
     /**
-     * Unmounts, and waits a while for those that still use it to be gone.
+     * Unmounts a disk, waiting briefly for its remaining users to exit.
      *
-     * @param directory where it is mounted.
+     * @param directory the mount point.
      * @throws EverbookException if it stays in use.
      */
     static void unmount(final Path directory) {
@@ -56,9 +56,7 @@ final class LoopMount {
         }
     }
 
-    /**
-     * Unmounts and removes the images of processes that are no more.
-     */
+    /** Unmounts and removes the images of processes that have exited. */
     static void removeLeftovers() {
         try (Stream<Path> devices = Files.list(DEVICES)) {
             devices.filter(LoopMount::isLeftover).forEach(LoopMount::removeLeftover);

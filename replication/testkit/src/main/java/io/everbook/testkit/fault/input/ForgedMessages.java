@@ -44,7 +44,7 @@ final class ForgedMessages implements AutoCloseable {
         channel.configureBlocking(false);
     }
 
-    /** One to each of the two ports. Terms and connections count up from 0, so that many a guess is right. */
+    /** Sends one message to each of the two ports. Terms and connection ids count up from 0, so many are valid. */
     void send() throws IOException {
         while (channel.receive(packet.byteBuffer().clear()) != null) {
             ingress.onStatus(packet.byteBuffer().flip());

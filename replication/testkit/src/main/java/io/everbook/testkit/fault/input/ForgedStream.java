@@ -47,7 +47,7 @@ final class ForgedStream {
         isOpen = false;
     }
 
-    /** Takes what the receiver said. */
+    /** Processes a status message from the receiver. */
     void onStatus(final ByteBuffer packet) {
         status.wrap(packet);
         if (packet.limit() >= StatusMessageFlyweight.HEADER_LENGTH && status.sessionId() == session
@@ -59,11 +59,11 @@ final class ForgedStream {
     }
 
     /**
-     * Writes the next packet: a setup frame first, then frames with what they are given to carry.
+     * Writes the next packet, which is a setup frame at first and a data frame afterwards.
      *
-     * @param packet  to write to, from its start.
-     * @param message to carry, at most a packet long.
-     * @param flags   that say which part of a message it is.
+     * @param packet the packet to write to, from its start.
+     * @param message the message to carry, at most a packet long.
+     * @param flags the fragmentation flags.
      * @return the packet's length.
      */
     int write(final UnsafeBuffer packet, final byte[] message, final int flags) {

@@ -52,7 +52,7 @@ public final class MalformedMessages implements AutoCloseable {
         this(site, SitePort.OWN, from, seed);
     }
 
-    /** The ports are the first so many. */
+    /** Creates a sender for only the given number of leading ports. */
     MalformedMessages(final SiteMember site, final List<SitePort> ports, final String from, final long seed) {
         random = new SplittableRandom(seed);
         for (final SitePort port : ports) {
@@ -75,17 +75,17 @@ public final class MalformedMessages implements AutoCloseable {
     }
 
     /**
-     * Sends so many messages to each port, and waits between them as the rate demands.
+     * Sends messages to every port at a limited rate.
      *
-     * @param toEachPort how many.
-     * @param perSecond  to each port, at most.
+     * @param toEachPort the number of messages for each port.
+     * @param perSecond the maximum rate for each port.
      * @return how many were sent to all ports together.
      */
     public long send(final int toEachPort, final int perSecond) {
         return send(targets, toEachPort, perSecond);
     }
 
-    /** The same to one port. */
+    /** Sends messages to one port at a limited rate. */
     long send(final SitePort port, final int count, final int perSecond) {
         return send(List.of(targets.get(port.ordinal())), count, perSecond);
     }
@@ -110,7 +110,7 @@ public final class MalformedMessages implements AutoCloseable {
         CloseHelper.quietCloseAll(targets);
     }
 
-    /** One port, and the streams that it takes for ordinary ones. */
+    /** One port, and the streams that it has accepted as valid. */
     private final class Target implements AutoCloseable {
         private final ByteBuffer answer = ByteBuffer.allocateDirect(1 << 12);
         private final List<ForgedStream> streams = new ArrayList<>();
@@ -166,7 +166,7 @@ public final class MalformedMessages implements AutoCloseable {
             };
         }
 
-        /** From some place on; before it a length of 0 and what else opens a frame. */
+        /** Writes random bytes from some offset, after a zero length and the other leading fields of a frame. */
         private int randomBytes(final int from) {
             final byte[] bytes = new byte[1 + random.nextInt(MESSAGE_MAX)];
             random.nextBytes(bytes);
@@ -178,13 +178,13 @@ public final class MalformedMessages implements AutoCloseable {
             return bytes.length;
         }
 
-        /** One byte of the frame's header is another, or the packet ends too early. */
+        /** Changes one byte of the frame header, or truncates the packet. */
         private int damaged(final int length) {
             packet.putByte(random.nextInt(24), (byte) random.nextInt());
             return random.nextBoolean() ? length : 1 + random.nextInt(length);
         }
 
-        /** A message of the port that claims a text longer than it brings, or a block. */
+        /** Builds a message that declares a longer block or variable-length field than it contains. */
         private byte[] message() {
             final int[] kind = port.messages[random.nextInt(port.messages.length)];
             final int texts = Long.BYTES + kind[2];

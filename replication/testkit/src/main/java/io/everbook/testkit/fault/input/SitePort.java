@@ -22,7 +22,7 @@ enum SitePort {
     LIVE(site -> beside(site, SiteGroup.LIVE_PORT), 31, new int[][] {{17_730, 304, 8, 2}}),
     REQUESTS(site -> beside(site, SiteGroup.REQUESTS_PORT), 40, new int[][] {{17_730, 304, 8, 2}});
 
-    /** Those that every site has. */
+    /** The ports that every site has. */
     static final List<SitePort> OWN = List.of(INGRESS, CONSENSUS, LOG, CATCHUP, ARCHIVE, INQUIRY);
 
     private final Function<SiteMember, String> endpoint;

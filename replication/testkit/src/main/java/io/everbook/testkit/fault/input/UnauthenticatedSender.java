@@ -35,7 +35,7 @@ import java.util.stream.Stream;
 public final class UnauthenticatedSender {
     /** The term in the forged vote requests, which is far above any term that a run reaches. */
     public static final long TERM = 1_000_000;
-    /** Datagrams a second to each port whose turn it is: enough to make 20,000 with the pauses of a busy machine. */
+    /** The datagrams per second for each port, chosen so that a busy machine still reaches 20,000. */
     public static final int FLOOD = 22_000;
 
     private static final int SECONDS_AT_ONCE = 3;
@@ -150,7 +150,7 @@ public final class UnauthenticatedSender {
         return Credentials.of(text.getBytes(StandardCharsets.US_ASCII));
     }
 
-    /** Passes a logon on the first time, and says the same again ever after. */
+    /** Captures the first logon and replays it on every later attempt. */
     private static final class HeardLogon implements CredentialsSupplier {
         private final Credentials owner;
         private byte[] answer = {};

@@ -21,7 +21,7 @@ final class Bypasses {
         this.hosts = hosts;
     }
 
-    /** From now on those links pass the relay by, and no others. */
+    /** Makes exactly these links bypass the relay. */
     void only(final Set<Link> links) {
         final String rules = Stream.concat(
             open.stream().filter(link -> !links.contains(link)).map(link -> rule("del", link)),

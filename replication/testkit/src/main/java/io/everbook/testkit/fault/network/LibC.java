@@ -14,7 +14,7 @@ public interface LibC {
     /** Nothing to read now. */
     int EAGAIN = 11;
 
-    /** A signal came between. */
+    /** The call was interrupted by a signal. */
     int EINTR = 4;
 
     /** The library. */
@@ -23,8 +23,8 @@ public interface LibC {
     /**
      * Opens a file.
      *
-     * @param path  of it.
-     * @param flags how.
+     * @param path the path of the file.
+     * @param flags the open flags.
      * @return the descriptor, or -1.
      */
     int open(String path, int flags);
@@ -32,29 +32,29 @@ public interface LibC {
     /**
      * Controls a device.
      *
-     * @param fd      its descriptor.
-     * @param request to it.
-     * @param address of the request's argument.
+     * @param fd the file descriptor.
+     * @param request the request code.
+     * @param address the address of the request's argument.
      * @return 0, or -1.
      */
     int ioctl(int fd, long request, long address);
 
     /**
-     * Reads.
+     * Calls {@code read(2)}.
      *
-     * @param fd      from where.
-     * @param address to where.
-     * @param length  of the room there.
+     * @param fd the file descriptor.
+     * @param address the address of the buffer.
+     * @param length the capacity of the buffer.
      * @return how many bytes, 0 at the end, or -1.
      */
     long read(int fd, long address, long length);
 
     /**
-     * Writes.
+     * Calls {@code write(2)}.
      *
-     * @param fd      to where.
-     * @param address from where.
-     * @param length  in bytes.
+     * @param fd the file descriptor.
+     * @param address the address of the buffer.
+     * @param length in bytes.
      * @return how many bytes, or -1.
      */
     long write(int fd, long address, long length);
@@ -63,18 +63,14 @@ public interface LibC {
      * Waits until a descriptor is ready or the time is over.
      *
      * @param descriptors address of an array of {@code struct pollfd}.
-     * @param count       of these.
-     * @param timeout     address of a {@code struct timespec}, 0 for as long as it takes.
-     * @param signals     address of a signal mask, or 0.
+     * @param count the number of descriptors.
+     * @param timeout address of a {@code struct timespec}, 0 for as long as it takes.
+     * @param signals address of a signal mask, or 0.
      * @return how many are ready, or -1.
      */
     int ppoll(long descriptors, long count, long timeout, long signals);
 
-    /**
-     * Why the last call of this thread failed.
-     *
-     * @return {@code errno}.
-     */
+    /** {@return the {@code errno} of this thread's last failed call} */
     static int errno() {
         return Runtime.getSystemRuntime().getLastError();
     }

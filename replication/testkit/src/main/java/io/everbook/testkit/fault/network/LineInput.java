@@ -22,7 +22,7 @@ final class LineInput {
     }
 
     /**
-     * Reads what there is.
+     * Reads the available input.
      *
      * @param onLine called with every line that is complete.
      * @return whether there is more to come; false at the end.

@@ -19,10 +19,9 @@ public record LinkCounts(long forwarded, long dropped, long duplicated, long reo
     }
 
     /**
-     * Adds.
+     * {@return the sums of these counters and others}
      *
      * @param other counts.
-     * @return the sums.
      */
     public LinkCounts plus(final LinkCounts other) {
         return new LinkCounts(forwarded + other.forwarded, dropped + other.dropped,

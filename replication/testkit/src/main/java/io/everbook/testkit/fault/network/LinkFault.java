@@ -26,73 +26,63 @@ public record LinkFault(
     static final int FIELDS = 9;
     static final int MILLION = 1_000_000;
 
-    /**
-     * Nothing passes, one way.
-     *
-     * @return the fault.
-     */
+    /** {@return a fault that drops all packets in one direction} */
     public static LinkFault cutOff() {
         return new LinkFault(true, 0, 0, 0, 0, 0, 0, 0, 0);
     }
 
     /**
-     * Packets come late.
+     * {@return a fault that delays packets}
      *
-     * @param delay  of every packet.
-     * @param jitter by which it varies, evenly, up and down.
-     * @return the fault.
+     * @param delay the delay of every packet.
+     * @param jitter the maximum uniform variation in either direction.
      */
     public static LinkFault delayed(final Duration delay, final Duration jitter) {
         return new LinkFault(false, delay.toNanos(), jitter.toNanos(), 0, 0, 0, 0, 0, 0);
     }
 
     /**
-     * Packets are lost.
+     * {@return a fault that drops some packets}
      *
-     * @param ppm parts per million of them.
-     * @return the fault.
+     * @param ppm the probability in parts per million.
      */
     public static LinkFault lossy(final int ppm) {
         return new LinkFault(false, 0, 0, ppm, 0, 0, 0, 0, 0);
     }
 
     /**
-     * Packets arrive twice.
+     * {@return a fault that duplicates some packets}
      *
-     * @param ppm parts per million of them.
-     * @return the fault.
+     * @param ppm the probability in parts per million.
      */
     public static LinkFault duplicating(final int ppm) {
         return new LinkFault(false, 0, 0, 0, ppm, 0, 0, 0, 0);
     }
 
     /**
-     * Packets are overtaken by later ones.
+     * {@return a fault that reorders some packets}
      *
-     * @param ppm  parts per million of them.
+     * @param ppm the probability in parts per million.
      * @param hold how long they are held back.
-     * @return the fault.
      */
     public static LinkFault reordering(final int ppm, final Duration hold) {
         return new LinkFault(false, 0, 0, 0, 0, ppm, hold.toNanos(), 0, 0);
     }
 
     /**
-     * The link carries little.
+     * {@return a fault that limits the bandwidth}
      *
-     * @param bytesPerSecond that pass, packets counted with their IP headers.
-     * @param queueBytes     that may wait.
-     * @return the fault.
+     * @param bytesPerSecond the bandwidth, including IP headers.
+     * @param queueBytes the size of the queue.
      */
     public static LinkFault narrow(final long bytesPerSecond, final int queueBytes) {
         return new LinkFault(false, 0, 0, 0, 0, 0, 0, bytesPerSecond, queueBytes);
     }
 
     /**
-     * Joins two faults of one link: delays and shares add up, the narrower bandwidth holds.
+     * {@return the combination of two faults, with summed delays and probabilities and the lower bandwidth}
      *
      * @param other fault.
-     * @return both.
      */
     public LinkFault and(final LinkFault other) {
         final LinkFault narrower = narrower(other) ? this : other;

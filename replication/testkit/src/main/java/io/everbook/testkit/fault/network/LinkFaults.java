@@ -33,8 +33,8 @@ public final class LinkFaults {
     }
 
     /**
-     * From now on a link passes the relay only while it has a fault, which leaves the processors to a busy exchange.
-     * Its other packets aren't counted, and may overtake those that a delay still holds.
+     * Routes links through the relay only while they have a fault, to save CPU time. Packets that bypass the relay are
+     * not counted, and may overtake packets that are still delayed.
      */
     public synchronized void bypassSoundLinks() {
         isBypassing = true;
@@ -44,9 +44,9 @@ public final class LinkFaults {
     /**
      * Imposes a fault on links.
      *
-     * @param fault of each of them.
+     * @param fault the fault to apply to each link.
      * @param links between hosts of this network.
-     * @return what lifts it.
+     * @return the handle that lifts the fault.
      * @throws IllegalArgumentException if a number is negative, a share beyond a million, or a host unknown.
      */
     public ActiveLinkFault impose(final LinkFault fault, final Collection<Link> links) {
@@ -74,8 +74,8 @@ public final class LinkFaults {
     /**
      * Cuts a host off from all others, both ways.
      *
-     * @param host to isolate.
-     * @return what lifts it.
+     * @param host the host to isolate.
+     * @return the handle that lifts the fault.
      */
     public ActiveLinkFault isolate(final String host) {
         return partition(List.of(host), hosts.stream().filter(other -> !other.equals(host)).toList());
@@ -84,9 +84,9 @@ public final class LinkFaults {
     /**
      * Cuts two groups off from each other, both ways. Hosts in neither group reach both, as bridges do.
      *
-     * @param some   one group.
+     * @param some one group.
      * @param others the other.
-     * @return what lifts it.
+     * @return the handle that lifts the fault.
      */
     public ActiveLinkFault partition(final Collection<String> some, final Collection<String> others) {
         return impose(LinkFault.cutOff(), Link.between(some, others));
@@ -108,35 +108,25 @@ public final class LinkFaults {
     /**
      * Pulls a host's cable: its interface loses its carrier.
      *
-     * @param host whose cable it is.
-     * @return what plugs it in again.
+     * @param host the host whose cable it is.
+     * @return the handle that lifts the fault.
      */
     public ActiveLinkFault unplug(final String host) {
         cables.unplug(host);
         return new ActiveLinkFault(() -> cables.plug(host));
     }
 
-    /**
-     * Faults of the hosts at the links' ends.
-     *
-     * @return the one object for them.
-     */
+    /** {@return the injector of send errors on the hosts} */
     public SendFaults sends() {
         return sends;
     }
 
-    /**
-     * Tunnels between the hosts; there are none until they are raised.
-     *
-     * @return the one object for them.
-     */
+    /** {@return the tunnels between the hosts, which do not exist until they are raised} */
     public Tunnels tunnels() {
         return tunnels;
     }
 
-    /**
-     * Lifts every fault, those of hosts too, plugs every cable in, and forwards at once what links still hold.
-     */
+    /** Lifts all link and host faults, reconnects all cables, and immediately forwards queued packets. */
     public synchronized void heal() {
         imposed.clear();
         relay.order(RelayControl.HEAL);
@@ -166,10 +156,7 @@ public final class LinkFaults {
     }
 
     /**
-     * Packets that the relay did not read in time, so that they were lost without a plan: none, unless the machine is
-     * overloaded.
-     *
-     * @return how many since the network was made.
+     * {@return the total number of packets lost because the relay was too slow, which indicates an overloaded machine}
      */
     public long unread() {
         return Long.parseLong(relay.ask(RelayControl.UNREAD));

@@ -22,7 +22,7 @@ final class Namespaces implements AutoCloseable {
     static final String DEVICE = "tun0";
     static final String INTERFACE = "eth0";
     static final int QUEUE_PACKETS = 10_000;
-    /** The group of interfaces that a process behind them keeps alive. */
+    /** The interface group of the tunnels, which a user-space process may keep alive. */
     static final String TUNNELS = "88";
     private static final Path DIRECTORY = Path.of("/run/netns");
     private static final Pattern NAME = Pattern.compile("everbook-(\\d+)-\\d+(-.*)?");
@@ -48,11 +48,10 @@ final class Namespaces implements AutoCloseable {
     }
 
     /**
-     * The command that runs another in a namespace. It changes the network alone; files and mounts stay those of all.
+     * {@return a command line that runs a command in a network namespace, with shared files and mounts}
      *
-     * @param namespace to run it in.
-     * @param command   to run.
-     * @return the command line.
+     * @param namespace the namespace to run it in.
+     * @param command the command to run.
      */
     static List<String> inside(final String namespace, final List<String> command) {
         final List<String> line = new ArrayList<>(List.of("nsenter", "--net=" + DIRECTORY.resolve(namespace), "--"));
@@ -71,7 +70,7 @@ final class Namespaces implements AutoCloseable {
     /**
      * Makes a host's cable, its interface and its routes.
      *
-     * @param host by number.
+     * @param host the index of the host.
      */
     void plugIn(final int host) {
         batch(cableLines(host), "-n", router);
@@ -86,9 +85,7 @@ final class Namespaces implements AutoCloseable {
         remove(all().stream().filter(name -> Files.exists(DIRECTORY.resolve(name))).toList());
     }
 
-    /**
-     * Removes what processes left behind that are no more.
-     */
+    /** Removes the namespaces of processes that have exited. */
     static void removeLeftovers() {
         if (Files.isDirectory(DIRECTORY)) {
             try (Stream<Path> files = Files.list(DIRECTORY)) {

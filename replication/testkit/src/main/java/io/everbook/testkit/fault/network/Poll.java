@@ -33,9 +33,9 @@ final class Poll {
     }
 
     /**
-     * Waits until there is something to read, or an end, on any of them.
+     * Waits until any descriptor has input or is closed.
      *
-     * @param timeoutNs how long at most.
+     * @param timeoutNs the maximum time to wait.
      */
     void await(final long timeoutNs) {
         time.putLong(0, timeoutNs / SECOND_NS);

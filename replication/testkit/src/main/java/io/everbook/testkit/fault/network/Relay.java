@@ -42,7 +42,7 @@ final class Relay {
     }
 
     /**
-     * Forwards what is due.
+     * Forwards the packets that are due.
      *
      * @param nowNs the time, which the packets received after it are given too.
      */
@@ -69,9 +69,7 @@ final class Relay {
         return length != 0;
     }
 
-    /**
-     * Takes every fault away and forwards at once what was held.
-     */
+    /** Removes all faults and immediately forwards queued packets. */
     void heal() {
         for (final RelayedLink link : links) {
             link.clear();

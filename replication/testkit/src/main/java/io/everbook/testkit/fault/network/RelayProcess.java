@@ -30,7 +30,7 @@ final class RelayProcess implements AutoCloseable {
     }
 
     /**
-     * Starts it and waits until it carries packets.
+     * Starts the relay and waits until it is ready.
      *
      * @param command line.
      * @return the running process.
@@ -47,19 +47,19 @@ final class RelayProcess implements AutoCloseable {
     }
 
     /**
-     * Gives an order and waits until it is done.
+     * Sends a command and waits until it has taken effect.
      *
-     * @param order of {@link RelayControl}.
+     * @param order a {@link RelayControl} command.
      */
     synchronized void order(final String order) {
         expectOk(ask(order));
     }
 
     /**
-     * Asks and waits for the answer.
+     * Sends a query and waits for the response.
      *
-     * @param question of {@link RelayControl}.
-     * @return the answer.
+     * @param question a {@link RelayControl} command.
+     * @return the response.
      */
     synchronized String ask(final String question) {
         try {

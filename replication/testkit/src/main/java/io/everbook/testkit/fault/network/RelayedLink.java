@@ -33,9 +33,7 @@ final class RelayedLink {
         fault = changed;
     }
 
-    /**
-     * Forgets what waits, so that nothing waits behind it.
-     */
+    /** Resets the link's queue, so that new packets do not wait for earlier ones. */
     void clear() {
         fault = LinkFault.NONE;
         lastDueNs = NEVER;
@@ -58,9 +56,9 @@ final class RelayedLink {
     /**
      * When a packet is to be forwarded.
      *
-     * @param number of the packet.
-     * @param nowNs  when it came.
-     * @param length of it.
+     * @param number the number of the packet.
+     * @param nowNs the arrival time.
+     * @param length the length in bytes.
      * @return the time, not before now, or {@link #LOST}.
      */
     long dueNs(final long number, final long nowNs, final int length) {

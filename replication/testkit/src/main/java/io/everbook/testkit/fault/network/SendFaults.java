@@ -19,11 +19,7 @@ public final class SendFaults {
         this.hosts = hosts;
     }
 
-    /**
-     * Why no firewall rule can be made here.
-     *
-     * @return the reason and what to do about it, or null if one can be made.
-     */
+    /** {@return why this host cannot create firewall rules and how to fix that, or null if it can} */
     public static String firewallUnavailable() {
         if (!SystemCommand.exists("nft")) {
             return "nft is not on the PATH: install nftables";
@@ -33,11 +29,11 @@ public final class SendFaults {
     }
 
     /**
-     * Takes a host's route to another away, as a VPN does that removes a peer.
+     * Removes a host's route to another host, as a VPN does when it removes a peer.
      *
      * @param from the host that has no route.
-     * @param to   the host that it can't send to; whatever that sends arrives.
-     * @return what brings it back.
+     * @param to the unreachable host, whose own packets still arrive.
+     * @return the handle that lifts the fault.
      */
     public ActiveLinkFault loseRoute(final String from, final String to) {
         final String route = "unreachable " + address(to) + "/32";
@@ -57,11 +53,11 @@ public final class SendFaults {
     }
 
     /**
-     * Has a host's firewall refuse what it sends to another.
+     * Makes a host's firewall reject its packets to another host.
      *
      * @param from the host with the rule.
-     * @param to   the host that it can't send to; whatever that sends arrives.
-     * @return what removes the rule.
+     * @param to the unreachable host, whose own packets still arrive.
+     * @return the handle that lifts the fault.
      */
     public ActiveLinkFault refuse(final String from, final String to) {
         final String table = "inet to_" + hosts.indexOf(to);

@@ -34,7 +34,7 @@ final class TunDevice implements Wire {
     /**
      * Attaches to a device, which is made if it is not there.
      *
-     * @param name of it.
+     * @param name the name of the device.
      * @return the device.
      */
     static TunDevice attach(final String name) {
@@ -52,11 +52,7 @@ final class TunDevice implements Wire {
         return fd;
     }
 
-    /**
-     * Packets that the kernel dropped since its queue before the device was full.
-     *
-     * @return how many since the device was made.
-     */
+    /** {@return the total number of packets that the kernel dropped because the device's queue was full} */
     long unread() {
         try {
             return Files.readAllLines(STATISTICS).stream().map(String::strip)

@@ -23,11 +23,7 @@ public final class Tunnels {
         publicKeys = new String[hosts.size()];
     }
 
-    /**
-     * Why there can be no tunnels here.
-     *
-     * @return the reason and what to do about it, or null if there can be some.
-     */
+    /** {@return why this host cannot create tunnels and how to fix that, or null if it can} */
     public static String unavailable() {
         if (!SystemCommand.exists(WG)) {
             return "wg is not on the PATH: install wireguard-tools";
@@ -47,9 +43,9 @@ public final class Tunnels {
     /**
      * Takes the tunnel between two hosts away, at both ends.
      *
-     * @param one   host.
+     * @param one one host.
      * @param other host.
-     * @return what brings it back.
+     * @return the handle that lifts the fault.
      */
     public ActiveLinkFault cut(final String one, final String other) {
         final int first = hosts.indexOf(one);
@@ -63,9 +59,9 @@ public final class Tunnels {
     }
 
     /**
-     * Gives a host a new key as the manual says: the others learn it first.
+     * Rotates a host's key in the documented order, in which its peers learn the new key first.
      *
-     * @param host whose key it is.
+     * @param host the host whose key it is.
      */
     public void changeKey(final String host) {
         final int index = hosts.indexOf(host);
@@ -81,7 +77,7 @@ public final class Tunnels {
     /**
      * Puts a host behind a firewall.
      *
-     * @param host  its name.
+     * @param host the name of the host.
      * @param rules as {@code everbook network} writes them.
      */
     public void guard(final String host, final String rules) {
@@ -124,7 +120,7 @@ public final class Tunnels {
         SystemCommand.feed(input, inside(host, command));
     }
 
-    /** A name of its own on the whole machine: wireguard-go listens at a file of that name. */
+    /** The name must be unique on the machine, because wireguard-go listens on a socket file with that name. */
     private static String device(final int host) {
         return WG + ProcessHandle.current().pid() + "-" + host;
     }

@@ -46,11 +46,7 @@ public final class VirtualNetwork implements Hosts, AutoCloseable {
         this.faults = new LinkFaults(hosts, relay, namespaces);
     }
 
-    /**
-     * Why there can be no virtual network here.
-     *
-     * @return the reason and what to do about it, or null if there can be one.
-     */
+    /** {@return why this host cannot create a virtual network and how to fix that, or null if it can} */
     public static String unavailable() {
         if (!SystemCommand.isRoot()) {
             return "network namespaces require root: run this as root";
@@ -68,10 +64,10 @@ public final class VirtualNetwork implements Hosts, AutoCloseable {
     }
 
     /**
-     * Makes a network, after removing what dead processes left of theirs.
+     * Creates a network, after removing the networks that dead processes left behind.
      *
      * @param hosts names of its hosts: letters, digits, {@code -} and {@code _}.
-     * @param seed  of the relay's plan.
+     * @param seed the seed of the relay's plan.
      * @return the network, without faults.
      * @throws EverbookException if it cannot be made.
      */
@@ -115,18 +111,12 @@ public final class VirtualNetwork implements Hosts, AutoCloseable {
             OUTSIDE.equals(host) ? namespaces.router() : namespaces.of(hosts.get(index(host))), command);
     }
 
-    /**
-     * The faults of its links.
-     *
-     * @return the one object for them.
-     */
+    /** {@return the injector of link faults} */
     public LinkFaults faults() {
         return faults;
     }
 
-    /**
-     * Ends the relay and removes the namespaces; end the processes inside before. Closing it again does nothing.
-     */
+    /** Stops the relay and removes the namespaces. Stop the processes inside them first. Idempotent. */
     @Override
     public void close() {
         relay.close();
@@ -155,10 +145,7 @@ public final class VirtualNetwork implements Hosts, AutoCloseable {
             .of(RelayMain.class.getName(), Namespaces.DEVICE, Integer.toString(hosts), Long.toString(seed)));
     }
 
-    /**
-     * Puts a process before all ordinary ones, or as far ahead of them as may be: the device drops what the relay does
-     * not read in time.
-     */
+    /** Raises a process's priority as far as permitted, because the device drops packets that are not read in time. */
     private static List<String> urgent(final List<String> command) {
         final List<String> line = new ArrayList<>(
             SystemCommand.succeeds(FIFO.toArray(String[]::new)) ? FIFO : LEAST_NICE);

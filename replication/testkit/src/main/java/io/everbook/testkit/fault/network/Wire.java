@@ -7,8 +7,8 @@ interface Wire {
     /**
      * Reads one packet, if there is one.
      *
-     * @param address to put it.
-     * @param length  of the room there.
+     * @param address the address of the buffer.
+     * @param length the capacity of the buffer.
      * @return its length, or 0 if there is none.
      */
     int read(long address, int length);
@@ -16,9 +16,9 @@ interface Wire {
     /**
      * Writes one packet.
      *
-     * @param address of it.
-     * @param length  of it.
-     * @return whether it was taken.
+     * @param address the address of the buffer.
+     * @param length the length in bytes.
+     * @return whether it was accepted for sending.
      */
     boolean write(long address, int length);
 }

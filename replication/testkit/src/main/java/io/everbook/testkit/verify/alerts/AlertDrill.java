@@ -33,7 +33,7 @@ import java.util.concurrent.locks.LockSupport;
  * expected alerts and no others, and the alerts must clear when the cause is removed.
  */
 public final class AlertDrill {
-    /** Of the scenario. */
+    /** The name of the scenario. */
     public static final String NAME = "alerts";
 
     private static final List<String> SITES = List.of("aws-tokyo", "azure-singapore", "onprem-equinix", "standby-a");
@@ -176,7 +176,7 @@ public final class AlertDrill {
         awaitQuiet();
     }
 
-    /** Looks until these have fired, and a little longer. */
+    /** Polls until the expected alerts have fired, and slightly longer to detect unexpected ones. */
     private void expect(final String cause, final String... alerts) {
         final Set<String> expected = Set.of(alerts);
         final Set<String> seen = new TreeSet<>();

@@ -25,11 +25,11 @@ public final class Consoles {
     }
 
     /**
-     * {@return a console on loopback that has all the sites for its own}
+     * {@return a console on the loopback interface that treats all sites as local}
      *
-     * @param sites needn't run yet.
-     * @param workspace has their files.
-     * @param port 0 takes a free one.
+     * @param sites the sites, which need not be running yet.
+     * @param workspace the directories of the run.
+     * @param port the port, or 0 for any free port.
      */
     public static Console launch(final SiteGroup sites, final Workspace workspace, final int port) {
         final ConsoleConfig config =
@@ -39,9 +39,9 @@ public final class Consoles {
     }
 
     /**
-     * {@return the status, a blank and the body of an answer on loopback; "0" and the cause where none comes}
+     * {@return the status code, a space and the body of an HTTP response, or "0" and the cause of a failure}
      *
-     * @param port of the server.
+     * @param port the port of the server.
      * @param path with its first slash.
      */
     public static String get(final int port, final String path) {

@@ -203,7 +203,7 @@ final class DecisionCheck {
             () -> at(record) + "template " + record.template() + " caused events");
     }
 
-    /** From an outage on, any record may bring what the engine does by itself. */
+    /** After an outage, any record may contain events that the engine generates itself. */
     private boolean isQuiet(final ParsedRecord record) {
         return hasHadOutage ? record.terminals() == 0 : record.events().isEmpty();
     }

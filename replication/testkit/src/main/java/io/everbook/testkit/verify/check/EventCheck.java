@@ -15,12 +15,12 @@ final class EventCheck {
     private long fillsDifferent;
 
     /**
-     * Creates it.
+     * Creates the check.
      *
-     * @param history   of the clients.
-     * @param decisions that follows the sessions.
-     * @param tally     to count in.
-     * @param complete  whether every event must have been seen by now.
+     * @param history the history of the clients.
+     * @param decisions the check that tracks the sessions.
+     * @param tally counts checks and violations.
+     * @param complete whether every event must have been seen by now.
      */
     EventCheck(
         final HistoryFacts history, final DecisionCheck decisions, final Tally tally, final boolean complete) {
@@ -46,7 +46,7 @@ final class EventCheck {
     /**
      * Checks that nothing was seen beyond the records.
      *
-     * @param lastSequence of the records.
+     * @param lastSequence the last sequence in the journal.
      */
     void end(final long lastSequence) {
         tally.check(Invariant.I6, history.signalsLeft(lastSequence) == 0 || !complete,

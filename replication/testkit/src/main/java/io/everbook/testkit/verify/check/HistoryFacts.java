@@ -38,11 +38,7 @@ final class HistoryFacts {
         return sessions.values();
     }
 
-    /**
-     * The facts of a session.
-     *
-     * @return null of a session that is none of the clients'.
-     */
+    /** {@return the history of a session, or null if it does not belong to a client} */
     SessionFacts session(final int session) {
         return sessions.get(session);
     }
@@ -51,17 +47,13 @@ final class HistoryFacts {
         return sessions.values().stream().flatMap(session -> session.submissions().stream());
     }
 
-    /**
-     * Takes the signals that clients were sent as of a sequence.
-     */
+    /** Removes and returns the signals that clients received for a sequence. */
     List<SignalSeen> takeSignals(final long sequence) {
         final List<SignalSeen> taken = signals.remove(sequence);
         return taken == null ? List.of() : taken;
     }
 
-    /**
-     * How many signals were of no sequence that was asked for.
-     */
+    /** Counts the signals that did not match any record. */
     long signalsLeft(final long upToSequence) {
         return signals.keySet().stream().filter(sequence -> sequence <= upToSequence).count();
     }

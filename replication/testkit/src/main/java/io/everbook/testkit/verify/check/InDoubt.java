@@ -11,17 +11,17 @@ package io.everbook.testkit.verify.check;
  * @param answerNs the time from submission to response.
  */
 public record InDoubt(int session, long number, Asked asked, long sequence, int result, long answerNs) {
-    /** How a command in doubt came to its answer. */
+    /** How a command in doubt was resolved. */
     public enum Asked {
-        /** The dead leader's answer was on its way already. */
+        /** The old leader's response was already in flight. */
         UNDER_WAY("no query needed: the response was in flight"),
-        /** The logon said that it was decided; its events came by replay. */
+        /** The logon response showed that the command was decided, and its events were replayed. */
         REPLAY("decided according to the logon response; events replayed"),
-        /** Sent again under its number, and answered with the first result. */
+        /** The command was resent with the same number, and the original result was returned. */
         RESEND("resent, and found to be already decided"),
-        /** The logon said that it was never sequenced; sent again under its number. */
+        /** The logon response showed that the command was never sequenced, so it was resent. */
         NEVER_SEQUENCED("never sequenced according to the logon response; resent"),
-        /** No answer until the end. */
+        /** The command had no response at the end of the run. */
         UNRESOLVED("no response");
 
         private final String words;
@@ -30,7 +30,7 @@ public record InDoubt(int session, long number, Asked asked, long sequence, int 
             this.words = words;
         }
 
-        /** {@return the same in words} */
+        /** {@return a description for reports} */
         public String words() {
             return words;
         }
@@ -60,12 +60,12 @@ public record InDoubt(int session, long number, Asked asked, long sequence, int 
         return submission.alreadyDecided ? Asked.RESEND : Asked.REPLAY;
     }
 
-    /** {@return whether it was committed, and its answer had not left} */
+    /** {@return whether the command was committed but its response had not been sent} */
     public boolean wasCommitted() {
         return asked == Asked.REPLAY || asked == Asked.RESEND;
     }
 
-    /** {@return whether its session knows what became of it} */
+    /** {@return whether the session knows the command's outcome} */
     public boolean isResolved() {
         return asked != Asked.UNRESOLVED;
     }

@@ -4,46 +4,42 @@ package io.everbook.testkit.verify.check;
  * The invariants that every run on real sites checks. They are described in {@code docs/internals/testing.md}.
  */
 public enum Invariant {
-    /** Acknowledged: exactly once in every surviving site's journal. */
+    /** Every acknowledged command is in each surviving site's journal exactly once. */
     I1,
-    /** The sites' journals are prefix-equal, byte for byte, each record chained to the one before. */
+    /** Every journal is a byte-identical prefix of the longest, and its checksums are chained. */
     I2,
-    /** No record that no client sent, the sequencer's own aside. */
+    /** Apart from internal records, a journal contains only commands that a client sent. */
     I3,
-    /** Sequences without gap or repeat; record times never decrease. */
+    /** Sequences have no gaps or duplicates, and record timestamps never decrease. */
     I4,
-    /** Acknowledged and committed positions never go back. */
+    /** Acknowledged and committed positions never decrease. */
     I5,
-    /** One writer a sequence and a session, epochs never decrease, answers come from the log alone. */
+    /** Each sequence and session has one writer, epochs never decrease, and responses come only from the log. */
     I6,
-    /** Failed: absent. In doubt: resolved to applied once or never. */
+    /** A failed command is absent, and a command in doubt is resolved as applied once or not applied. */
     I7,
-    /** A resend changes nothing and returns the first answer. */
+    /** A resend changes nothing and returns the original result. */
     I8,
-    /** Acknowledged before another was sent: sequenced before it. */
+    /** A command that was acknowledged before another was sent has the lower sequence. */
     I9,
-    /** Nothing acknowledged is lost, and after every fault the sites answer within the bound. */
+    /** No acknowledged command is lost, and the sites respond within the limit after every fault. */
     I10,
-    /** Equal full hash at equal sequence, from genesis or any snapshot. */
+    /** A replay from the first record or from any snapshot gives the same full hash at the same sequence. */
     I11,
     /** A decided command has one terminal response; a reject leaves the business hash as it was. */
     I21,
     /** Instruments' states follow from the commands that change them, through every failover. */
     I22,
-    /** What clients saw is what the journal holds, each event once and in order. */
+    /** Clients receive exactly the events in the journal, each once and in order. */
     I23,
     /** No outage exceeds the limit while a majority of sites can reach each other and the clients. */
     I28,
-    /** No error in a site's log that no fault explains. */
+    /** Every error in a site's log is explained by an injected fault. */
     SITE_LOGS,
-    /** The run did what it must: faults struck and healed, no site ended unasked, nothing stayed open. */
+    /** Faults were injected and recovered from, no site exited unexpectedly, and no command stayed open. */
     RUN;
 
-    /**
-     * Whether it is one of the numbered ones that a report lists as invariants.
-     *
-     * @return false of conditions of the run itself.
-     */
+    /** {@return whether this is a numbered invariant rather than a condition of the run itself} */
     public boolean isNumbered() {
         return this != SITE_LOGS && this != RUN;
     }

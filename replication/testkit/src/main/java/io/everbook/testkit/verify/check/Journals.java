@@ -36,12 +36,12 @@ final class Journals {
     }
 
     /**
-     * Reads them to the end of the longest.
+     * Reads the journals to the end of the longest.
      *
-     * @param directories of the journals, by site.
-     * @param level       sites that must have everything up to a sequence.
-     * @param upTo        that sequence.
-     * @param onRecord    given every record of the longest.
+     * @param directories the directories of the journals, by site.
+     * @param level the sites that must have reached {@code upTo}.
+     * @param upTo the sequence that those sites must have reached.
+     * @param onRecord receives each record of the longest journal.
      * @return the last sequence.
      */
     long read(

@@ -45,15 +45,11 @@ final class ParsedRecord extends EventTap {
     private int windowDefined;
     private int acceptedInstrument;
 
-    /**
-     * A numbered event and whom it is for.
-     */
+    /** A numbered event and its session. */
     record Told(int session, SeenEvent event) {
     }
 
-    /**
-     * A signal: its template, its bytes' hash, the command number it names, and what it says of that.
-     */
+    /** A signal with its template, its hash, the command number that it refers to, and that command's result. */
     record Signal(int session, int template, long hash, long number, long decided, Reason reason, long expected) {
     }
 
@@ -110,7 +106,7 @@ final class ParsedRecord extends EventTap {
         return fills;
     }
 
-    /** Those of them of orders that rested. */
+    /** Returns the number of fills of resting orders. */
     long passiveFills() {
         return passiveFills;
     }

@@ -15,7 +15,7 @@ import java.util.function.LongPredicate;
  * Runs all checks on the client history and the journals of a run.
  */
 public final class RunChecks {
-    /** Of a client in another process, which has no history here and keeps its own count. */
+    /** The session of a client in another process, which is not part of the history. */
     public static final int GUEST_SESSION = 119;
 
     private final Tally tally;
@@ -29,36 +29,35 @@ public final class RunChecks {
     /**
      * Creates the checks.
      *
-     * @param tally to count in.
+     * @param tally counts checks and violations.
      */
     public RunChecks(final Tally tally) {
         this.tally = tally;
     }
 
     /**
-     * What is to be checked.
+     * The input of the checks.
      *
-     * @param history   file of the clients' history.
-     * @param journals  of the sites, by name.
-     * @param snapshots of the sites, by name.
-     * @param level     sites that must have everything up to a sequence.
-     * @param upTo      that sequence.
-     * @param engine    the sites' bounds of the engine.
-     * @param skipped   whether the command of a sequence is quarantined.
-     * @param complete  whether the run has ended, so that every event must have been seen.
+     * @param history file of the clients' history.
+     * @param journals the journals of the sites, by name.
+     * @param snapshots the snapshots of the sites, by name.
+     * @param level the sites that must have reached {@code upTo}.
+     * @param upTo the sequence that those sites must have reached.
+     * @param engine the sites' bounds of the engine.
+     * @param skipped whether the command of a sequence is quarantined.
+     * @param complete whether the run has ended, so that every event must have been seen.
      */
     public record Evidence(
         Path history, Map<String, Path> journals, Map<String, Path> snapshots, List<String> level, long upTo,
         EngineConfig engine, LongPredicate skipped, boolean complete) {
         /**
-         * What a run leaves in its workspace.
+         * {@return the evidence in a run's workspace}
          *
-         * @param workspace of the run.
-         * @param sites     that took part.
-         * @param level     sites that must have everything up to a sequence.
-         * @param upTo      that sequence.
-         * @param complete  whether the run has ended, so that every event must have been seen.
-         * @return the evidence.
+         * @param workspace the directories of the run.
+         * @param sites the sites that took part.
+         * @param level the sites that must have reached {@code upTo}.
+         * @param upTo the sequence that those sites must have reached.
+         * @param complete whether the run has ended, so that every event must have been seen.
          */
         public static Evidence of(
             final Workspace workspace, final List<String> sites, final List<String> level, final long upTo,
@@ -86,9 +85,9 @@ public final class RunChecks {
     }
 
     /**
-     * Makes the checks.
+     * Runs the checks.
      *
-     * @param evidence to check.
+     * @param evidence the evidence to check.
      */
     public void check(final Evidence evidence) {
         history = HistoryFacts.read(evidence.history(), tally);
@@ -135,29 +134,20 @@ public final class RunChecks {
         return duplicated;
     }
 
-    /**
-     * Sides of trades, as the journal has them.
-     *
-     * @return the counts.
-     */
+    /** {@return the counts of fills in the journal} */
     public Fills fills() {
         return fills;
     }
 
-    /**
-     * What no client ever had an answer to, known as never sequenced or not.
-     *
-     * @return the commands in words.
-     */
+    /** {@return descriptions of the commands that never had a response, including those known as never sequenced} */
     public List<String> unanswered() {
         return history.submissions().filter(each -> !each.answered).map(Submission::toString).toList();
     }
 
     /**
-     * What was unanswered at a time.
+     * {@return the commands without a response at a given time, ordered by session and number}
      *
-     * @param timeNs of {@link System#nanoTime()}.
-     * @return the commands, by session and number.
+     * @param timeNs a {@link System#nanoTime()} value.
      */
     public List<InDoubt> inDoubtAt(final long timeNs) {
         return history.sessions().stream().sorted(Comparator.comparingInt(SessionFacts::session))

@@ -60,16 +60,12 @@ final class SessionFacts {
         return missesNothing;
     }
 
-    /**
-     * How far the events go that were seen.
-     */
+    /** Returns the highest event number received. */
     long lastSeen() {
         return seenHashes.size();
     }
 
-    /**
-     * The hash of an event as it was seen, 0 if it wasn't.
-     */
+    /** Returns the hash of a received event, or 0 if it was not received. */
     long seenHash(final long eventNumber) {
         return eventNumber < 1 || eventNumber > seenHashes.size() ? 0 : seenHashes.getLong((int) eventNumber - 1);
     }
@@ -100,7 +96,7 @@ final class SessionFacts {
         submissions.add(submission);
     }
 
-    /** Whether a number was decided for another client, which logged on again in between, unheard by this one. */
+    /** Returns whether a number was decided for another client that logged on without this one noticing. */
     private static boolean isTaken(final Submission before, final int client) {
         return before != null && before.client != client && before.answered;
     }
@@ -143,13 +139,13 @@ final class SessionFacts {
         }
     }
 
-    /** A logon was answered: so far the session's commands are decided. */
+    /** Records a logon response and the last decided command that it reported. */
     void logonAnswered(final long lastCommandNumber, final long timeNs) {
         lastAtLogons.addLong(lastCommandNumber);
         logonTimes.addLong(timeNs);
     }
 
-    /** What was unanswered at a time, and how it came to its answer. */
+    /** Returns the commands without a response at a given time, and how each was resolved. */
     Stream<InDoubt> inDoubtAt(final long timeNs) {
         int logon = 0;
         while (logon < logonTimes.size() && logonTimes.getLong(logon) - timeNs <= 0) {
@@ -188,9 +184,7 @@ final class SessionFacts {
         seenHashes.setLong((int) number - 1, hash);
     }
 
-    /**
-     * An answer came: a terminal response, or word of an earlier decision.
-     */
+    /** Records a terminal response, or the notification of an earlier decision. */
     void answered(
         final int client, final long number, final long sequence, final int result, final long timeNs) {
         final Submission submission = inEarnest(client, number);
@@ -209,7 +203,7 @@ final class SessionFacts {
         }
     }
 
-    /** One command is decided under a number: what else was submitted under it never will be. */
+    /** Once a command is decided under a number, no other submission with that number can be sequenced. */
     private void othersNeverSequenced(final long number) {
         for (Submission other = newest.get(number); other != null; other = other.earlier) {
             other.neverSequenced |= missesNothing && !other.answered;
@@ -217,8 +211,8 @@ final class SessionFacts {
     }
 
     /**
-     * The submission that a client's answer is for: its own under that number, or else the newest that may be decided;
-     * any, if none may.
+     * Finds the submission to which a response belongs: the client's own with that number, otherwise the newest that
+     * can be decided, otherwise any.
      */
     private Submission inEarnest(final int client, final long number) {
         Submission submission = newest.get(number);

@@ -27,7 +27,7 @@ final class SessionModel {
         return lastDecided;
     }
 
-    /** The first decision on a number counts: another one is a fault, and takes nothing from it. */
+    /** Keeps the first decision for a number. A second decision is a violation and does not replace it. */
     void decided(final long number, final Decision decision) {
         lastDecided = Math.max(lastDecided, number);
         decisions.putIfAbsent(number, decision);

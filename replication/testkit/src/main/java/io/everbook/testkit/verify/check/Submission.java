@@ -20,14 +20,14 @@ final class Submission {
     int result;
 
     /**
-     * Creates it.
+     * Records a submission.
      *
-     * @param session whose it is.
-     * @param number  given to it.
-     * @param client  that submitted it.
-     * @param digest  of the command.
-     * @param tag     of a new order, else 0.
-     * @param sentNs  when.
+     * @param session the session id.
+     * @param number the command number.
+     * @param client the client that submitted it.
+     * @param digest the digest of the command.
+     * @param tag the tag of a new order, else 0.
+     * @param sentNs the time of submission.
      * @param earlier submission under the same number; null if there is none.
      */
     Submission(final int session, final long number, final int client, final long digest, final long tag,
@@ -41,18 +41,12 @@ final class Submission {
         this.earlier = earlier;
     }
 
-    /**
-     * Whether this one or an earlier one under the number is of that content.
-     */
+    /** Returns whether this or an earlier submission with the same number has the given content. */
     boolean isOrWas(final long other) {
         return digest == other || earlier != null && earlier.isOrWas(other);
     }
 
-    /**
-     * This one or an earlier one under the number, of that client.
-     *
-     * @return null if it submitted none.
-     */
+    /** {@return a client's submission with this number, or null if it made none} */
     Submission of(final int other) {
         if (client == other) {
             return this;

@@ -33,9 +33,9 @@ public final class Tally {
     /**
      * Counts one check.
      *
-     * @param invariant checked.
-     * @param holds     whether it held.
-     * @param otherwise what is wrong if it didn't.
+     * @param invariant the invariant.
+     * @param holds whether it held.
+     * @param otherwise the description of the violation.
      * @return whether it held.
      */
     public boolean check(final Invariant invariant, final boolean holds, final Supplier<String> otherwise) {
@@ -47,12 +47,12 @@ public final class Tally {
     }
 
     /**
-     * Counts one check of a tight bound on time or rate, which a correct exchange can miss on a busy machine.
-     * A miss counts as a violation, but leaves {@link #isCorrect()} true.
+     * Counts one check of a tight bound on time or rate, which a correct exchange can miss on a busy machine. A miss
+     * counts as a violation, but leaves {@link #isCorrect()} true.
      *
-     * @param invariant that the bound belongs to.
-     * @param holds     whether the bound was met.
-     * @param otherwise what is wrong if it wasn't.
+     * @param invariant the invariant that the bound belongs to.
+     * @param holds whether the bound was met.
+     * @param otherwise the description of the violation.
      */
     public void checkTiming(final Invariant invariant, final boolean holds, final Supplier<String> otherwise) {
         if (!check(invariant, holds, otherwise)) {
@@ -63,7 +63,7 @@ public final class Tally {
     /**
      * How often an invariant did not hold for a reason other than timing.
      *
-     * @param invariant asked about.
+     * @param invariant the invariant.
      * @return the count.
      */
     public long incorrect(final Invariant invariant) {
@@ -83,27 +83,27 @@ public final class Tally {
     /**
      * Counts checks that held.
      *
-     * @param invariant checked.
-     * @param count     of them.
+     * @param invariant the invariant.
+     * @param count the number of checks.
      */
     public void checked(final Invariant invariant, final long count) {
         counts.get(invariant).checked += count;
     }
 
     /**
-     * Lets a run be without a check of something that it gives no occasion for.
+     * Allows a run to pass without having checked an invariant that does not apply to it.
      *
-     * @param invariant which counts as ever where it is checked.
+     * @param invariant the invariant, whose violations still count.
      */
     public void spare(final Invariant invariant) {
         counts.get(invariant).isSpared = true;
     }
 
     /**
-     * Notes a violation besides the checks counted.
+     * Records a violation without counting a check.
      *
-     * @param invariant violated.
-     * @param what      is wrong.
+     * @param invariant the invariant.
+     * @param what the description of the violation.
      */
     public void violated(final Invariant invariant, final String what) {
         final Count count = counts.get(invariant);
@@ -116,7 +116,7 @@ public final class Tally {
     /**
      * How often an invariant was checked.
      *
-     * @param invariant asked about.
+     * @param invariant the invariant.
      * @return the count.
      */
     public long checked(final Invariant invariant) {
@@ -124,20 +124,15 @@ public final class Tally {
     }
 
     /**
-     * How often it did not hold.
+     * {@return the number of violations of an invariant}
      *
-     * @param invariant asked about.
-     * @return the count.
+     * @param invariant the invariant.
      */
     public long violated(final Invariant invariant) {
         return counts.get(invariant).violated;
     }
 
-    /**
-     * The invariants that did not hold, or were never checked.
-     *
-     * @return them, with the first examples.
-     */
+    /** {@return the invariants that were violated or never checked, with their first violations} */
     public Map<Invariant, List<String>> failures() {
         final Map<Invariant, List<String>> failures = new LinkedHashMap<>();
         counts.forEach((invariant, count) -> {
@@ -150,11 +145,7 @@ public final class Tally {
         return failures;
     }
 
-    /**
-     * The invariants that were violated.
-     *
-     * @return none if all is well so far.
-     */
+    /** {@return the invariants that have been violated so far} */
     public List<Invariant> violations() {
         return counts.entrySet().stream().filter(entry -> entry.getValue().violated > 0).map(Map.Entry::getKey)
             .toList();

@@ -38,11 +38,11 @@ public final class ClientHost implements AutoCloseable {
     /**
      * Starts the media driver.
      *
-     * @param market    that the clients trade on.
-     * @param sites     that they trade at.
-     * @param hosts     of which {@link #NAME} is one.
-     * @param workspace for the driver's directory and output.
-     * @param opener    of clients.
+     * @param market the market that the clients trade on.
+     * @param sites the sites that they trade at.
+     * @param hosts the hosts of which {@link #NAME} is one.
+     * @param workspace the directories of the run.
+     * @param opener creates the clients.
      */
     public ClientHost(
         final Market market, final SiteGroup sites, final Hosts hosts, final Workspace workspace,
@@ -81,7 +81,7 @@ public final class ClientHost implements AutoCloseable {
         return opener.open(standbys.isEmpty() ? config : config.standbys(standbys).lossListener(tape));
     }
 
-    /** Of a client that knows the members alone. */
+    /** Returns the configuration of a client that knows only the members. */
     ClientConfig config(final int session) {
         final int participant = Market.participantOf(session);
         return new ClientConfig().members(members).session(session).participant(participant)

@@ -12,7 +12,7 @@ import java.util.List;
  * session is not part of the checked history.
  */
 public final class ClientProcess implements AutoCloseable {
-    /** Of the first participant that trades. */
+    /** The client's session, which belongs to the first trading participant. */
     static final int SESSION = RunChecks.GUEST_SESSION;
     static final int INSTRUMENT = 4_000;
 
@@ -22,12 +22,12 @@ public final class ClientProcess implements AutoCloseable {
     private volatile String told = "";
 
     /**
-     * What it has counted.
+     * The client's counts.
      *
-     * @param sent     orders.
-     * @param accepted those that were, each under the next number.
-     * @param strays   answers that came twice, out of turn, or as rejects.
-     * @param library  the jar that its client came from.
+     * @param sent the orders sent.
+     * @param accepted the orders accepted with consecutive numbers.
+     * @param strays the responses that were duplicates, out of order or rejects.
+     * @param library the jar from which the client was loaded.
      */
     public record Result(long sent, long accepted, long strays, Path library) {
         /** {@return whether it traded, and every order was accepted once} */
@@ -40,7 +40,7 @@ public final class ClientProcess implements AutoCloseable {
         process = ChildProcess.start("guest", command, logs, line -> told = line);
     }
 
-    /** {@return its count, once all that it sent is answered} */
+    /** {@return the client's counts, once all its orders have a response} */
     public Result end() {
         process.say("end");
         final String[] words = process.awaitExit(END_MS) ? told.split(" ", 4) : new String[0];

@@ -32,7 +32,7 @@ public final class ClientProcessMain implements EventListener {
     }
 
     /**
-     * Trades until a line comes, or its input ends; then prints its count.
+     * Trades until standard input has a line or is closed, and then prints the counts.
      *
      * @param args the members, this machine's address, the media driver's directory, a participant and its secret.
      * @throws URISyntaxException never.

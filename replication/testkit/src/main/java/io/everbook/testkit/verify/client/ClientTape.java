@@ -86,7 +86,7 @@ class ClientTape extends EventTap implements ClientObserver, LossListener {
 
     @Override
     protected void onFill(final int session, final Fill fill) {
-        // Its event is on record.
+        // The event has already been recorded.
     }
 
     @Override

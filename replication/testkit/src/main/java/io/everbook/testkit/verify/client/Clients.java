@@ -56,10 +56,10 @@ public final class Clients implements AutoCloseable {
     /**
      * Prepares the sessions and starts their thread; nothing is sent yet.
      *
-     * @param host    where the clients are.
-     * @param history to write.
-     * @param seed    of what unruly sessions do.
-     * @param rate    commands a second of all sessions together.
+     * @param host where the clients are.
+     * @param history the history to write.
+     * @param seed the seed of the misbehaving sessions.
+     * @param rate commands per second across all sessions.
      */
     public Clients(final ClientHost host, final HistoryWriter history, final long seed, final int rate) {
         this.host = host;
@@ -88,9 +88,9 @@ public final class Clients implements AutoCloseable {
     }
 
     /**
-     * Has the operator send a command while orders flow, and waits for the answer.
+     * Sends an operator command during trading and waits for the response.
      *
-     * @param command any.
+     * @param command the command to send.
      * @throws EverbookException if it is rejected.
      */
     public void administer(final Command<?> command) {
@@ -105,7 +105,7 @@ public final class Clients implements AutoCloseable {
     /**
      * Waits until every well-behaved session is logged on.
      *
-     * @param timeoutMs how long at most.
+     * @param timeoutMs the maximum time to wait.
      */
     public void awaitLoggedOn(final long timeoutMs) {
         Waiting.until(() -> loop.call(() -> traded.stream().allMatch(TradedSession::isLoggedOn)), timeoutMs,
@@ -113,7 +113,7 @@ public final class Clients implements AutoCloseable {
     }
 
     /**
-     * Lets every session send, or none.
+     * Starts or stops the order flow of all sessions.
      *
      * @param on whether they send.
      */
@@ -133,29 +133,24 @@ public final class Clients implements AutoCloseable {
     }
 
     /**
-     * Sends the one command that an engine with a fault on purpose fails on.
+     * Sends the command on which an engine with the injected bug fails.
      *
-     * @return whether it was taken.
+     * @return whether it was accepted for sending.
      */
     public boolean sendPoison() {
         return loop.call(() -> traded.get(0).send(new NewOrder().instrument(Market.HALTED_INSTRUMENT + 1)
             .clientOrderId(1, 1).limit(Market.POISON).quantity(Market.POISON)));
     }
 
-    /**
-     * Commands submitted, and neither answered nor known as never sequenced, at this instant.
-     *
-     * @return the count.
-     */
+    /** {@return the number of submitted commands that have no response and are not known as never sequenced} */
     public int open() {
         return loop.call(() -> all.stream().mapToInt(session -> session.recorder().open()).sum());
     }
 
     /**
-     * Those of {@link #open()} that were sent before a time.
+     * {@return the number of open commands that were sent before a given time}
      *
-     * @param timeNs of {@link System#nanoTime()}.
-     * @return the count.
+     * @param timeNs a {@link System#nanoTime()} value.
      */
     public long openSince(final long timeNs) {
         return loop.call(() -> sum(recorder -> recorder.openSince(timeNs)));
@@ -175,20 +170,12 @@ public final class Clients implements AutoCloseable {
         return sent;
     }
 
-    /**
-     * How many commands were answered so far.
-     *
-     * @return the count.
-     */
+    /** {@return the number of commands that have a response} */
     public long answered() {
         return answered;
     }
 
-    /**
-     * Commands that had no answer when a logon was answered.
-     *
-     * @return the count, summed over the logons.
-     */
+    /** {@return the number of commands without a response at a logon, summed over all logons} */
     public long unansweredAtLogons() {
         return loop.call(() -> sum(SessionRecorder::unansweredAtLogons));
     }
@@ -216,7 +203,9 @@ public final class Clients implements AutoCloseable {
         return loop.call(() -> all.stream().flatMap(session -> session.recorder().losses().stream()).toList());
     }
 
-    /** {@return of the sessions that trade, when the newest generation that each knows first answered it} */
+    /**
+     * {@return statistics of the times at which the trading sessions first had a response from their newest generation}
+     */
     public LongSummaryStatistics crossedNs() {
         return loop.call(() -> traded.stream().mapToLong(each -> each.recorder().crossedNs()).summaryStatistics());
     }
@@ -224,7 +213,7 @@ public final class Clients implements AutoCloseable {
     /**
      * {@return a client in a process of its own, which trades an instrument of its own}
      *
-     * @param java its command line.
+     * @param java the JVM command line.
      */
     public ClientProcess guest(final JavaCommand java) {
         administer(new DefineSession().newSession(ClientProcess.SESSION)
@@ -240,31 +229,19 @@ public final class Clients implements AutoCloseable {
             .listener(new EventListener() { }));
     }
 
-    /**
-     * Whether their thread runs.
-     *
-     * @return false once it has ended, or failed.
-     */
+    /** {@return whether the client thread is running} */
     public boolean isAlive() {
         return loop.isAlive();
     }
 
-    /**
-     * What the clients counted.
-     *
-     * @return the counts.
-     */
+    /** {@return the clients' command counts} */
     public Counts counts() {
         return loop.call(() -> new Counts(sum(SessionRecorder::submitted), sum(SessionRecorder::answered),
             sum(SessionRecorder::rejected), sum(SessionRecorder::neverSequenced),
             all.stream().mapToInt(session -> session.recorder().open()).sum()));
     }
 
-    /**
-     * When answers came.
-     *
-     * @return a copy, in order, of {@link System#nanoTime()}.
-     */
+    /** {@return a copy of the {@link System#nanoTime()} values of all responses, in order} */
     public long[] answerTimes() {
         return loop.call(answers::toLongArray);
     }
@@ -274,9 +251,7 @@ public final class Clients implements AutoCloseable {
         return loop.call(silences::all);
     }
 
-    /**
-     * Writes what is on record to the file.
-     */
+    /** Flushes the history to its file. */
     public void flush() {
         loop.perform(() -> history.flush());
     }
@@ -308,39 +283,35 @@ public final class Clients implements AutoCloseable {
     }
 
     /**
-     * Leaves a session without a poll.
+     * Stops polling a session for a time.
      *
-     * @param which session, by place.
-     * @param forNs how long.
+     * @param which the index of the session.
+     * @param forNs the duration.
      */
     public void leaveUnread(final int which, final long forNs) {
         loop.perform(() -> at(which).leaveUnread(forNs));
     }
 
     /**
-     * Lets a session send as much as is taken.
+     * Makes a session send as fast as it can.
      *
-     * @param which session, by place.
-     * @param forNs how long.
+     * @param which the index of the session.
+     * @param forNs the duration.
      */
     public void flood(final int which, final long forNs) {
         loop.perform(() -> at(which).flood(forNs));
     }
 
     /**
-     * Lets every session send as much as is taken.
+     * Makes all sessions send as fast as they can.
      *
-     * @param forNs how long.
+     * @param forNs the duration.
      */
     public void floodByAll(final long forNs) {
         loop.perform(() -> traded.forEach(session -> session.flood(forNs)));
     }
 
-    /**
-     * How long answers took since this was asked last.
-     *
-     * @return nanoseconds from each command to its answer.
-     */
+    /** {@return the round-trip times in nanoseconds since the previous call} */
     public Histogram takeRoundTrips() {
         return loop.call(() -> {
             final Histogram taken = roundTrips.copy();
@@ -350,10 +321,10 @@ public final class Clients implements AutoCloseable {
     }
 
     /**
-     * Does something on the clients' thread with commands in flight: nothing is received between sending and the deed.
+     * Sends a burst and runs an action on the client thread before any response is read.
      *
      * @param burst commands that every well-behaved session sends right before.
-     * @param deed  to do; quick.
+     * @param deed the action, which must be quick.
      * @return how many commands were open when it was done.
      */
     public int amid(final int burst, final Runnable deed) {
@@ -365,11 +336,7 @@ public final class Clients implements AutoCloseable {
         });
     }
 
-    /**
-     * What ended the clients' thread.
-     *
-     * @return null if nothing did.
-     */
+    /** {@return the exception that ended the client thread, or null} */
     public Throwable failure() {
         return loop.failure();
     }
@@ -381,13 +348,13 @@ public final class Clients implements AutoCloseable {
     }
 
     /**
-     * What the clients counted.
+     * The clients' command counts.
      *
-     * @param sent           commands submitted.
-     * @param acknowledged   of them, answered.
-     * @param rejected       of these, rejected.
-     * @param neverSequenced of those sent, known never to be sequenced.
-     * @param unknown        of those sent, without any of these ends.
+     * @param sent the submitted commands.
+     * @param acknowledged the commands with a response.
+     * @param rejected the acknowledged commands that were rejected.
+     * @param neverSequenced the commands known never to have been sequenced.
+     * @param unknown the commands with no known outcome.
      */
     public record Counts(long sent, long acknowledged, long rejected, long neverSequenced, long unknown) {
     }

@@ -19,10 +19,10 @@ public final class DriverProcess {
     }
 
     /**
-     * Runs it.
+     * Runs the driver.
      *
      * @param args the driver's directory.
-     * @throws IOException if its standard input can't be read.
+     * @throws IOException if its standard input cannot be read.
      */
     public static void main(final String[] args) throws IOException {
         final MediaDriver driver = MediaDriver.launch(context(args[0]));
@@ -34,7 +34,7 @@ public final class DriverProcess {
         }
     }
 
-    /** It doesn't spin: each look goes through the streams of all sessions, on processors that the sites need. */
+    /** The driver does not spin, because each poll visits all streams and uses CPU time that the sites need. */
     private static MediaDriver.Context context(final String directory) {
         return new MediaDriver.Context()
             .aeronDirectoryName(directory)

@@ -52,11 +52,10 @@ public final class Market {
     }
 
     /**
-     * With well-behaved sessions alone.
+     * {@return a market with only well-behaved sessions}
      *
-     * @param seed  of the run.
-     * @param flows of the sessions, by place from 0 and session id.
-     * @return the market.
+     * @param seed the seed of the run.
+     * @param flows creates a session's flow from its zero-based index and its id.
      */
     public static Market orderly(final long seed, final IntFunction<OrderFlow> flows) {
         return new Market(seed, true, flows);
@@ -65,7 +64,7 @@ public final class Market {
     /**
      * {@return well-behaved sessions that all send what is due together, every 10 ms}
      *
-     * @param seed of flows and secrets.
+     * @param seed the seed of flows and secrets.
      */
     public static Market distant(final long seed) {
         final Market market = orderly(seed, session -> new GeneratedFlow(seed, session));
@@ -73,7 +72,7 @@ public final class Market {
         return market;
     }
 
-    /** {@return the sessions that trade, in the order of their places} */
+    /** {@return the trading sessions in index order} */
     public static List<Integer> sessions() {
         return SESSIONS;
     }
@@ -99,7 +98,7 @@ public final class Market {
         return flows.apply(session);
     }
 
-    /** What the operator sends while orders flow; null: nothing. */
+    /** Returns the operator's commands during trading, or null if there are none. */
     OrderFlow operatorsFlow() {
         return orderly ? null : new HaltingFlow(traders());
     }
@@ -111,12 +110,12 @@ public final class Market {
         return orderly ? ORDERLY_WINDOW : unruly().contains(session) ? UNRULY_WINDOW : WINDOW;
     }
 
-    /** One of two participants sends its commands together, with either way to ask for what is in doubt. */
+    /** Every second participant batches its commands, so that both ways to resolve doubt are covered. */
     boolean isBatching(final int session) {
         return allBatch || !orderly && participantOf(session) % 2 == 0;
     }
 
-    /** Up to when commands are due. A packet for each would take a small machine's processors for the network. */
+    /** Returns the time up to which commands are due. One packet per command would overload a small machine. */
     long lastTickNs(final long nowNs) {
         return allBatch ? nowNs - Math.floorMod(nowNs, TICK_NS) : nowNs;
     }
@@ -125,11 +124,7 @@ public final class Market {
         return "rehearsal-" + participant + "-" + Long.toHexString(seed);
     }
 
-    /**
-     * The secrets that the sites let participants in by.
-     *
-     * @return by participant.
-     */
+    /** {@return the secrets with which the participants authenticate, by participant id} */
     public Map<Integer, String> secrets() {
         final Map<Integer, String> secrets = new HashMap<>();
         Stream.concat(Stream.of(Genesis.OPERATOR_SESSION), SESSIONS.stream()).map(Market::participantOf)

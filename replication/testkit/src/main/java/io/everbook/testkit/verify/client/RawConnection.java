@@ -33,17 +33,15 @@ final class RawConnection implements AutoCloseable, EgressListener {
 
     /** Receives the messages that arrive on the connection. */
     interface Listener {
-        /**
-         * It is open, or another leader took it over.
-         */
+        /** Called when the connection opens or moves to a new leader. */
         void onConnected();
 
         /**
-         * A message came.
+         * Called for each received message.
          *
-         * @param buffer holding it.
-         * @param offset of it.
-         * @param length of it.
+         * @param buffer contains the message.
+         * @param offset the offset of the message.
+         * @param length the length in bytes.
          */
         void onMessage(DirectBuffer buffer, int offset, int length);
     }
@@ -81,9 +79,7 @@ final class RawConnection implements AutoCloseable, EgressListener {
         }
     }
 
-    /**
-     * Closes it; it connects again with the next poll.
-     */
+    /** Closes the connection. The next poll reconnects. */
     void drop() {
         drop(System.nanoTime());
     }

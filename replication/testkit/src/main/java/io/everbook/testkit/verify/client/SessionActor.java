@@ -4,15 +4,11 @@ package io.everbook.testkit.verify.client;
  * A session that a run drives. Used only by the client thread.
  */
 interface SessionActor extends AutoCloseable {
-    /**
-     * What is on record of it.
-     *
-     * @return the recorder.
-     */
+    /** {@return the session's recorder} */
     SessionRecorder recorder();
 
     /**
-     * Lets it send of its own accord, or not.
+     * Starts or stops the session's order flow.
      *
      * @param on whether it sends.
      */

@@ -61,8 +61,8 @@ final class SessionRecorder {
     }
 
     /**
-     * A client took a command. It is in doubt from now on, unless it can't be sequenced: its number was answered
-     * already, to another client of the session that logged on again unheard; or another client has logged on.
+     * Records a submitted command. It is now in doubt, unless it cannot be sequenced because another client of the
+     * session has logged on or has already had a response for its number.
      */
     void submitted(final int client, final long nowNs, final long number, final long digest, final int template,
         final long tag) {
@@ -92,7 +92,7 @@ final class SessionRecorder {
         return losses;
     }
 
-    /** When the newest generation first answered a command; 0: none has followed the first. */
+    /** Returns the time of the first response from the newest generation, or 0 in the first generation. */
     long crossedNs() {
         return crossedNs;
     }
@@ -122,11 +122,11 @@ final class SessionRecorder {
     }
 
     /**
-     * A command has its answer.
+     * Records the response to a command.
      *
-     * @param number of the command.
+     * @param number the number of the command.
      * @param result 0 if accepted.
-     * @param nowNs  the time.
+     * @param nowNs the time.
      */
     void answered(final long number, final int result, final long nowNs) {
         lastAnswered = Math.max(lastAnswered, number);
@@ -163,9 +163,9 @@ final class SessionRecorder {
     }
 
     /**
-     * A logon with a new leader was answered.
+     * Records a logon to a new leader.
      *
-     * @param unanswered commands that had no answer then.
+     * @param unanswered the number of commands without a response at that time.
      */
     void inDoubtAtLogon(final long unanswered) {
         unansweredAtLogons += unanswered;
@@ -178,7 +178,7 @@ final class SessionRecorder {
     /**
      * The lowest open command.
      *
-     * @param otherwise if none is open.
+     * @param otherwise the value to return if no command is open.
      * @return its number.
      */
     long firstOpen(final long otherwise) {
@@ -193,7 +193,7 @@ final class SessionRecorder {
     /**
      * Open commands sent before a time.
      *
-     * @param timeNs of {@link System#nanoTime()}.
+     * @param timeNs a {@link System#nanoTime()} value.
      * @return the count.
      */
     long openSince(final long timeNs) {
@@ -201,7 +201,7 @@ final class SessionRecorder {
             .filter(sentNs -> sentNs - timeNs < 0).count();
     }
 
-    /** What becomes of the command that was submitted last, in place of any watched before. */
+    /** Returns the future outcome of the last submitted command, and stops watching any earlier command. */
     CompletableFuture<Reason> watchLast() {
         watched = lastSubmitted;
         outcome = new CompletableFuture<>();

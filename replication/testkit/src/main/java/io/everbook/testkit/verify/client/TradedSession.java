@@ -75,10 +75,10 @@ final class TradedSession implements SessionActor {
     }
 
     /**
-     * Whether it expects something of the exchange: an answer, or that its next command is taken.
+     * Returns whether the session is waiting for a response or to submit a command.
      *
-     * @param nowNs the time.
-     * @return false while it sends nothing, is away or doesn't read, and until its first answer.
+     * @param nowNs the current time.
+     * @return false before the first response, and while the session is idle, disconnected or not reading.
      */
     boolean isWaiting(final long nowNs) {
         return flowing && client != null && recorder.answered() > 0 && nowNs - unreadUntilNs >= 0
@@ -86,10 +86,10 @@ final class TradedSession implements SessionActor {
     }
 
     /**
-     * Sends a command besides the flow.
+     * Sends a command in addition to the flow.
      *
-     * @param command to send.
-     * @return whether it was taken.
+     * @param command the command to send.
+     * @return whether it was accepted for sending.
      */
     boolean send(final Command<?> command) {
         return client != null && submit(command, 0) > 0;
@@ -115,18 +115,18 @@ final class TradedSession implements SessionActor {
     }
 
     /**
-     * Leaves the client without a poll.
+     * Stops polling the client for a time.
      *
-     * @param forNs how long.
+     * @param forNs the duration.
      */
     void leaveUnread(final long forNs) {
         unreadUntilNs = System.nanoTime() + forNs;
     }
 
     /**
-     * Sends as much as is taken.
+     * Sends as fast as possible for a time.
      *
-     * @param forNs how long.
+     * @param forNs the duration.
      */
     void flood(final long forNs) {
         floodUntilNs = System.nanoTime() + forNs;
@@ -135,7 +135,7 @@ final class TradedSession implements SessionActor {
     /**
      * Sends commands at once, whether due or not.
      *
-     * @param count at most.
+     * @param count the maximum number of commands.
      */
     void burst(final int count) {
         for (int sent = 0; client != null && flowing && sent < count && sendNext();) {

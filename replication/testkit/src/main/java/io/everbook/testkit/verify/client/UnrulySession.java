@@ -219,9 +219,7 @@ final class UnrulySession implements SessionActor {
         }
     }
 
-    /**
-     * Sends what must not be decided under that number from that connection. The flow's command is used up by it.
-     */
+    /** Sends the flow's next command with a number or on a connection for which it must not be decided. */
     private void probe(final RawConnection through, final long number, final long nowNs) {
         if (number < 1) {
             return;
@@ -256,9 +254,7 @@ final class UnrulySession implements SessionActor {
         movedNs = System.nanoTime();
     }
 
-    /**
-     * One connection's ears: what comes over one that was taken over is on record and changes nothing.
-     */
+    /** The listener of one connection. Messages on a fenced connection are recorded but otherwise ignored. */
     private final class Tape extends ClientTape implements RawConnection.Listener {
         Tape(final SessionRecorder recorder) {
             super(recorder, false);
@@ -309,7 +305,7 @@ final class UnrulySession implements SessionActor {
 
         @Override
         protected void onFill(final int session, final Fill fill) {
-            // Its event is on record.
+            // The event has already been recorded.
         }
     }
 }

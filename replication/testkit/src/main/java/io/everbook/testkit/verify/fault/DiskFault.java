@@ -15,7 +15,7 @@ import java.util.concurrent.TimeUnit;
  * explanation, it is seeded from the leader, as an operator would do.
  */
 final class DiskFault extends Fault {
-    /** What a site may say where its machine fails it: anything. */
+    /** A site may log any error while its machine is failing. */
     static final String EXPECTED = ".*";
 
     private static final long SEED_AGAIN_NS = TimeUnit.SECONDS.toNanos(2);
@@ -28,13 +28,13 @@ final class DiskFault extends Fault {
      * What happens to a disk.
      */
     private enum Disaster {
-        /** What was not forced is lost, or half of it. */
+        /** All or half of the unsynced data is lost. */
         POWER_CUT,
-        /** Nothing more fits. */
+        /** The disk is full. */
         FULL,
         /** Nothing can be written. */
         READ_ONLY,
-        /** Everything is gone. */
+        /** All data is lost. */
         LOST
     }
 
@@ -110,7 +110,7 @@ final class DiskFault extends Fault {
         return over;
     }
 
-    /** A peer that isn't ready at this moment refuses; the operator asks again. */
+    /** A peer that is not ready refuses the request, and the operator retries. */
     private void seed(final FaultTargets rig) {
         final long nowNs = System.nanoTime();
         if (!victim().isAlive() && rig.leader().isPresent() && (seededNs == 0 || nowNs - seededNs > SEED_AGAIN_NS)) {
@@ -130,7 +130,7 @@ final class DiskFault extends Fault {
         }
     }
 
-    /** The machine comes up with another boot id than the one that the site and its journal noted. */
+    /** Simulates a reboot by changing the boot id that the site and its journal have stored. */
     static void forgetBoot(final FaultTargets rig, final SiteProcess site) {
         forget(rig.workspace().site(site.name()).resolve("running"), "an earlier boot");
         forget(rig.workspace().journal(site.name()).resolve("writer.boot"), "1");

@@ -18,9 +18,9 @@ public abstract class Fault {
     private long answeredAtLift;
 
     /**
-     * Creates it.
+     * Creates the fault.
      *
-     * @param random    of this fault alone.
+     * @param random a dedicated source of randomness.
      * @param minHoldMs how long it lasts at least.
      * @param maxHoldMs how long it lasts at most.
      */
@@ -29,90 +29,69 @@ public abstract class Fault {
         this.holdNs = TimeUnit.MILLISECONDS.toNanos(random.nextLong(minHoldMs, maxHoldMs + 1));
     }
 
-    /**
-     * How long it lasts from its strike to when it is to be lifted.
-     *
-     * @return nanoseconds.
-     */
+    /** {@return how long the fault should stay active, in nanoseconds} */
     public final long holdNs() {
         return holdNs;
     }
 
-    /**
-     * Whom it strikes.
-     *
-     * @return a site, whose links may be all that is struck, or words.
-     */
+    /** {@return the name of the affected site, or a description if the fault does not target a site} */
     public final String target() {
         return place;
     }
 
-    /**
-     * Whether it strikes in no time, so that the clients' thread can do it with commands just sent.
-     *
-     * @return false if it takes longer than clients can be kept waiting.
-     */
+    /** {@return whether the injection is fast enough to run on the client thread, directly after commands were sent} */
     public boolean isSudden() {
         return true;
     }
 
     /**
-     * Makes the fault.
+     * Injects the fault.
      *
-     * @param rig to make it on.
+     * @param rig the targets of the run.
      */
     public abstract void strike(FaultTargets rig);
 
     /**
-     * Called again and again while the fault lasts.
+     * Called repeatedly while the fault is active.
      *
-     * @param rig    it is made on.
+     * @param rig the targets of the run.
      * @param lastNs how long it has lasted.
      */
     public void tick(final FaultTargets rig, final long lastNs) {
     }
 
-    /**
-     * Whether it has shown by now what it is there to show; until then it is not lifted, for a while.
-     *
-     * @return true if it may be lifted.
-     */
+    /** {@return whether the fault has had its intended effect; until then its end is postponed for a limited time} */
     public boolean isRipe() {
         return true;
     }
 
     /**
-     * Takes the fault away.
+     * Removes the fault.
      *
-     * @param rig it was made on.
+     * @param rig the targets of the run.
      */
     public abstract void lift(FaultTargets rig);
 
     /**
-     * Whether what it hurt is well again.
+     * {@return whether the target has recovered}
      *
-     * @param rig it was made on.
-     * @return true if so.
+     * @param rig the targets of the run.
      */
     public boolean isOver(final FaultTargets rig) {
         return victim == null ? rig.clients().answered() > answeredAtLift : isCaughtUp(rig, victim);
     }
 
     /**
-     * Lifts it and notes the time for {@link #isOver}.
+     * Removes the fault and records the time for {@link #isOver}.
      *
-     * @param rig it was made on.
+     * @param rig the targets of the run.
      */
     public final void end(final FaultTargets rig) {
         lift(rig);
         answeredAtLift = rig.clients().answered();
     }
 
-    /**
-     * What it did that must not be, where its own outcome is checked.
-     *
-     * @return in words; empty if all is well.
-     */
+    /** {@return descriptions of the violations that the fault's own checks have found} */
     public List<String> complaints() {
         return List.of();
     }
@@ -140,26 +119,20 @@ public abstract class Fault {
         return at(site);
     }
 
-    /**
-     * Strikes a site's links alone: it isn't waited for afterwards.
-     */
+    /** Targets only a site's links, so that recovery does not wait for the site. */
     final SiteProcess at(final SiteProcess site) {
         place = site.name();
         return site;
     }
 
-    /**
-     * Strikes a follower by killing it and waiting for its end.
-     */
+    /** Kills a follower and waits for it to exit. */
     final void stopFollower(final FaultTargets rig) {
         victim(rig.followerNow(random()));
         rig.kill(victim());
         victim.kill();
     }
 
-    /**
-     * Whether a site takes part and has what the leader has, and the sites answer.
-     */
+    /** Returns whether a site is ready and has caught up with the leader, and the cluster is responding. */
     final boolean isCaughtUp(final FaultTargets rig, final SiteProcess site) {
         if (!site.isAlive() || !site.state().caughtUp() || rig.clients().answered() <= answeredAtLift) {
             return false;
@@ -167,6 +140,6 @@ public abstract class Fault {
         return rig.leader().filter(leader -> site.state().sequence() + NEAR >= leader.state().sequence()).isPresent();
     }
 
-    /** Records that a site which follows may be behind one that is asked a moment later. */
+    /** The number of records by which a follower may lag, because sites are queried at different moments. */
     private static final long NEAR = 256;
 }

@@ -18,9 +18,9 @@ public enum FaultKind {
     KILL_LEADER(Where.SITE, KillFault::ofLeader),
     /** A follower's process is killed. */
     KILL_FOLLOWER(Where.SITE, KillFault::ofFollower),
-    /** The leader is killed where a command is committed and its answer has not left. */
+    /** The leader is killed after a commit, before it sends the response. */
     KILL_BEFORE_EGRESS(Where.SITE, KillFault::beforeEgress),
-    /** A site is killed where a command is decided and not in its journal. */
+    /** A site is killed after it has decided a command, before the journal append. */
     KILL_BEFORE_APPEND(Where.SITE, KillFault::beforeAppend),
     /** A site is killed after it has appended a command to its journal, but before it publishes the events. */
     KILL_AFTER_APPEND(Where.SITE, KillFault::afterAppend),
@@ -28,7 +28,7 @@ public enum FaultKind {
     KILL_IN_SNAPSHOT(Where.SITE, KillFault::inSnapshot),
     /** A site is killed, and again while it recovers. */
     KILL_IN_RECOVERY(Where.SITE, KillFault::againInRecovery),
-    /** Two sites are killed: no quorum until they are back. */
+    /** Two members are killed, so there is no quorum until they restart. */
     KILL_TWO(Where.SITE, KillTwoFault::of),
     /** The leader pauses for less than any timeout. */
     PAUSE_BRIEF(Where.SITE, PauseFault::brief),
@@ -36,21 +36,21 @@ public enum FaultKind {
     PAUSE_LEADER(Where.SITE, PauseFault::longOfLeader),
     /** A follower pauses. */
     PAUSE_FOLLOWER(Where.SITE, PauseFault::longOfFollower),
-    /** The leader gets a third of a processor. */
+    /** The leader gets a third of its CPU time. */
     SLOW_PROCESSOR(Where.SITE, PauseFault::slowProcessor),
-    /** The leader is cut off from all. */
+    /** The leader is cut off from all other hosts. */
     ISOLATE_LEADER(Where.SITE, NetworkFault::isolateLeader),
     /** The leader is cut off from the other sites, and still reached by clients. */
     ISOLATE_LEADER_FROM_SITES(Where.SITE, NetworkFault::isolateLeaderFromSites),
-    /** A follower is cut off from all. */
+    /** A follower is cut off from all other hosts. */
     ISOLATE_FOLLOWER(Where.SITE, NetworkFault::isolateFollower),
     /** The leader's cable is pulled. */
     UNPLUG_LEADER(Where.SITE, NetworkFault::unplugLeader),
-    /** What goes one way between leader and follower is lost. */
+    /** All packets in one direction between the leader and a follower are lost. */
     ONE_WAY(Where.SITE, NetworkFault::oneWay),
-    /** Leader and follower don't reach each other, a third site reaches both. */
+    /** The leader and a follower cannot reach each other, but a third site reaches both. */
     BRIDGE(Where.SITE, NetworkFault::bridge),
-    /** The leader's link comes and goes. */
+    /** The leader's link repeatedly fails and recovers. */
     FLAPPING(Where.SITE, NetworkFault::flapping),
     /** The leader has no route to a follower: what it sends there fails at once. */
     LOST_ROUTE(Where.SITE, NetworkFault::loseRoute, NetworkFault.REFUSED),
@@ -58,36 +58,36 @@ public enum FaultKind {
     SENDS_REFUSED(Where.SITE, NetworkFault::refuseSends, NetworkFault.REFUSED),
     /** A site's interface is gone, and its address with it. */
     LOST_INTERFACE(Where.SITE, NetworkFault::loseInterface, NetworkFault.REFUSED),
-    /** One megabit a second is all that reaches a follower from the others. */
+    /** A follower's inbound bandwidth from the other sites is limited to 1 Mbit/s. */
     ONE_MEGABIT(Where.SITE, NetworkFault::oneMegabit),
     /** A follower is started with another configuration. */
     OTHER_CONFIGURATION(Where.SITE, ConfigurationFault::of,
         "FATAL this site, .* and .* are configured differently: .*"),
     /** A site's machine has its clock stepped. */
     CLOCK_STEP(Where.SITE, ClockStepFault::of),
-    /** A site whose machine's clock is behind comes to lead. */
+    /** A site whose clock is behind becomes the leader. */
     CLOCK_SKEW(Where.SITE, ClockSkewFault::of),
-    /** A bit turns in a stopped follower's journal. */
+    /** A bit flips in a stopped follower's journal. */
     ROTTEN_JOURNAL(Where.SITE, RottenJournalFault::of, "FATAL .* in start, .*"),
     /** A site's machine loses its power. */
     POWER_CUT(Where.SITE, DiskFault::powerCut, DiskFault.EXPECTED),
     /** A site's disk is full. */
     DISK_FULL(Where.SITE, DiskFault::full, DiskFault.EXPECTED),
-    /** A site's disk can't be written any more. */
+    /** A site's disk becomes read-only. */
     DISK_READ_ONLY(Where.SITE, DiskFault::readOnly, DiskFault.EXPECTED),
     /** A site's disk is lost. */
     DISK_LOST(Where.SITE, DiskFault::lost, "FATAL (cannot|can't) seed from .*"),
     /** A site's disk is slow. */
     SLOW_DISK(Where.SITE, SlowDiskFault::of),
-    /** Others' programs take a site's processors and its disk. */
+    /** Other programs saturate a site's CPUs and disk. */
     BUSY_NEIGHBOUR(Where.SITE, NeighbourFault::of),
-    /** A site may open no further file. */
+    /** A site runs out of file descriptors. */
     NO_DESCRIPTORS(Where.SITE, DescriptorFault::of, DiskFault.EXPECTED),
     /** The standby's process is killed. */
     KILL_STANDBY(Where.SITE, KillStandbyFault::new),
-    /** The standby and a member swap roles by a planned move. */
+    /** The standby and a member swap roles in a planned migration. */
     PLANNED_MOVE(Where.SITE, MoveFault::plain),
-    /** The leader is killed during a planned move. */
+    /** The leader is killed during a planned migration. */
     KILL_IN_MOVE(Where.SITE, MoveFault::withKill),
     /** The quorum is lost, and the standby is promoted. */
     PROMOTION(Where.SITE, PromotionFault::new, Procedure.SEED_REFUSED),
@@ -97,31 +97,31 @@ public enum FaultKind {
     RESTORED_DISK(Where.SITE, RestoredDiskFault::new),
     /** The standby is cut off from all other hosts. */
     ISOLATE_STANDBY(Where.BESIDE, NetworkFault::isolateStandby),
-    /** Packets of a site to and from the others come late. */
+    /** Packets between one site and the others are delayed. */
     DELAY(Where.BESIDE, NetworkFault::delay),
     /** Packets are lost. */
     LOSS(Where.BESIDE, NetworkFault::loss),
-    /** Packets come twice. */
+    /** Packets are duplicated. */
     DUPLICATION(Where.BESIDE, NetworkFault::duplication),
     /** Packets overtake each other. */
     REORDERING(Where.BESIDE, NetworkFault::reordering),
-    /** A site's links to the others carry little. */
+    /** The bandwidth between one site and the others is limited. */
     NARROW(Where.BESIDE, NetworkFault::narrow),
-    /** The clients don't reach a site. */
+    /** The clients cannot reach one site. */
     CLIENT_LINK_CUT(Where.BESIDE, NetworkFault::clientsFromSite),
     /** Clients disconnect with commands in flight, and reconnect. */
     CLIENT_DISCONNECT(Where.BESIDE, ClientFault::disconnect),
     /** Sessions are logged on twice. */
     SECOND_LOGON(Where.BESIDE, ClientFault::secondLogon),
-    /** A client doesn't read. */
+    /** A client stops reading. */
     SLOW_READER(Where.BESIDE, ClientFault::slowReader),
-    /** A client sends all that is taken. */
+    /** A client sends as fast as it can. */
     FLOOD(Where.BESIDE, ClientFault::flood),
     /** An unauthenticated sender sends malformed and oversized messages to every port of a site. */
     MALFORMED_MESSAGES(Where.BESIDE, MalformedFault::of),
-    /** The clients don't reach the leader, and all other sites. */
+    /** The clients can reach every site except the leader. */
     CLIENTS_CUT_FROM_LEADER(Where.STAGED, NetworkFault::clientsFromLeader),
-    /** All that the leader sends or is sent by the others comes 200 ms late. */
+    /** Packets between the leader and the other sites are delayed by 200 ms. */
     LEADER_LATE(Where.STAGED, NetworkFault::lateLeader),
     /** One in twenty packets between the leader and the others is lost. */
     LEADER_LOSSY(Where.STAGED, NetworkFault::lossyLeader),
@@ -142,11 +142,11 @@ public enum FaultKind {
      * Where a kind is used.
      */
     private enum Where {
-        /** At random, one site at a time. */
+        /** In random runs, on one site at a time. */
         SITE,
         /** In random runs, concurrently with the site faults. */
         BESIDE,
-        /** In scenarios alone. */
+        /** Only in scenarios. */
         STAGED
     }
 
@@ -162,10 +162,9 @@ public enum FaultKind {
     }
 
     /**
-     * The kind of a name.
+     * {@return the kind of random fault with a given label}
      *
-     * @param label its {@link #label()}.
-     * @return the kind, one that strikes at random.
+     * @param label the label.
      * @throws IllegalArgumentException if there is none.
      */
     public static FaultKind of(final String label) {
@@ -178,29 +177,17 @@ public enum FaultKind {
         return Stream.of(values()).filter(kind -> kind.where != Where.STAGED);
     }
 
-    /**
-     * Why this kind can't be injected on this machine.
-     *
-     * @return the reason and what to do about it, or null if it can.
-     */
+    /** {@return why this host cannot inject this kind and how to fix that, or null if it can} */
     public String unavailable() {
         return this == SENDS_REFUSED ? SendFaults.firewallUnavailable() : null;
     }
 
-    /**
-     * Whether it strikes a site.
-     *
-     * @return false if it strikes links or clients in a way that every site lives with.
-     */
+    /** {@return whether this kind harms a site, as opposed to a background fault that every site tolerates} */
     public boolean strikesSite() {
         return where != Where.BESIDE;
     }
 
-    /**
-     * Those that strike a site.
-     *
-     * @return the kinds.
-     */
+    /** {@return the site faults of random runs} */
     public static List<FaultKind> ofSites() {
         return Stream.of(values()).filter(kind -> kind.where == Where.SITE).toList();
     }
@@ -210,11 +197,7 @@ public enum FaultKind {
         return Stream.of(values()).filter(kind -> kind.where == Where.BESIDE).toList();
     }
 
-    /**
-     * Whether no quorum is left while it lasts.
-     *
-     * @return true if the sites can't answer until it is lifted.
-     */
+    /** {@return whether there is no quorum while the fault is active} */
     public boolean takesQuorum() {
         return this == KILL_TWO || this == PROMOTION || strikesAll();
     }
@@ -240,11 +223,7 @@ public enum FaultKind {
         return this == PROMOTION && (other == CLIENT_DISCONNECT || other == SECOND_LOGON || other == ISOLATE_STANDBY);
     }
 
-    /**
-     * Whether it strikes all sites at once.
-     *
-     * @return true if so.
-     */
+    /** {@return whether the fault affects all sites at once} */
     public boolean strikesAll() {
         return this == POISON || this == ALL_POWER_CUT;
     }
@@ -256,30 +235,24 @@ public enum FaultKind {
     }
 
     /**
-     * Makes one.
+     * {@return a new fault of this kind, not yet injected}
      *
-     * @param random of that fault alone.
-     * @return a fault that has not struck yet.
+     * @param random a dedicated source of randomness.
      */
     public Fault make(final SplittableRandom random) {
         return maker.apply(random);
     }
 
     /**
-     * Whether an error in a site's log is what this fault must cause.
+     * {@return whether this fault is expected to cause an error line in a site's log}
      *
-     * @param line of the log.
-     * @return true if it explains it.
+     * @param line the line of the log.
      */
     public boolean explains(final String line) {
         return explains.stream().anyMatch(pattern -> pattern.matcher(line).matches());
     }
 
-    /**
-     * Its name in reports.
-     *
-     * @return in small letters.
-     */
+    /** {@return the lower-case name in reports and on the command line} */
     public String label() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }

@@ -71,14 +71,14 @@ public final class FaultTargets implements AutoCloseable {
     private int snapshotsTaken;
 
     /**
-     * Joins the parts.
+     * Collects the targets of a run.
      *
-     * @param sites      started.
-     * @param links      of the network that the sites are on.
-     * @param clients    started.
-     * @param workspace  of the sites.
-     * @param disks      of the sites, by name.
-     * @param processors shared by the hosts.
+     * @param sites the running sites.
+     * @param links the links of the network that the sites are on.
+     * @param clients the running clients.
+     * @param workspace the directories of the run.
+     * @param disks the disks of the sites, by name.
+     * @param processors the CPU shares of the hosts.
      */
     public FaultTargets(final SiteGroup sites, final LinkFaults links, final Clients clients, final Workspace workspace,
         final Map<String, LoopDisk> disks, final CpuShares processors) {
@@ -118,7 +118,7 @@ public final class FaultTargets implements AutoCloseable {
     /**
      * All sites.
      *
-     * @return in the order of their members.
+     * @return the sites, ordered by member id.
      */
     public List<SiteProcess> sites() {
         return sites.sites();
@@ -131,11 +131,7 @@ public final class FaultTargets implements AutoCloseable {
         sites.askStates();
     }
 
-    /**
-     * The site that leads.
-     *
-     * @return none if no living site says so.
-     */
+    /** {@return the running site that reports being the leader, if there is one} */
     public Optional<SiteProcess> leader() {
         return sites.leader();
     }
@@ -189,9 +185,9 @@ public final class FaultTargets implements AutoCloseable {
     /**
      * Runs a command of the launcher with {@code --json}, as an operator does.
      *
-     * @param host  on which.
-     * @param words its arguments.
-     * @return what it prints last, once it has ended; empty if that is no JSON.
+     * @param host the name of the host.
+     * @param words the program arguments.
+     * @return the last output line once the command has exited, or an empty object if it is not JSON.
      */
     public CompletableFuture<JsonObject> everbook(final String host, final List<String> words) {
         final List<String> command = new ArrayList<>(List.of("nice", "-n", "5"));
@@ -211,7 +207,7 @@ public final class FaultTargets implements AutoCloseable {
     /**
      * {@return a host's address}
      *
-     * @param host its name.
+     * @param host the name of the host.
      */
     public String address(final String host) {
         return sites.hosts().address(host);
@@ -249,7 +245,7 @@ public final class FaultTargets implements AutoCloseable {
     /**
      * Edits a site's configuration file.
      *
-     * @param site   whose file it is.
+     * @param site the site whose file it is.
      * @param change applied to its properties.
      */
     public void edit(final SiteProcess site, final Consumer<Properties> change) {
@@ -287,9 +283,7 @@ public final class FaultTargets implements AutoCloseable {
         return disks.get(site.name());
     }
 
-    /**
-     * Starts a site that has lost its files, or whose files are of no use any more, from the leader's log.
-     */
+    /** Seeds a site whose files are lost or unusable from the leader. */
     void startFromLeader(final SiteProcess site) {
         wipe(site);
         leader().ifPresent(leader -> site.startFrom(leader.name()));
@@ -333,7 +327,7 @@ public final class FaultTargets implements AutoCloseable {
     /**
      * Kills a site outright.
      *
-     * @param site that is meant to be down from now on.
+     * @param site the site.
      */
     public void kill(final SiteProcess site) {
         meantToBeDown.add(site.name());
@@ -343,7 +337,7 @@ public final class FaultTargets implements AutoCloseable {
     /**
      * Starts a site on its files.
      *
-     * @param site that is killed first, if it runs.
+     * @param site the site that is killed first, if it runs.
      */
     public void start(final SiteProcess site) {
         start(site, 0);
@@ -356,17 +350,15 @@ public final class FaultTargets implements AutoCloseable {
     }
 
     /**
-     * Lets a site end by itself without that being a failure of the run.
+     * Allows a site to exit without failing the run.
      *
-     * @param site that may.
+     * @param site the site.
      */
     public void mayEnd(final SiteProcess site) {
         meantToBeDown.add(site.name());
     }
 
-    /**
-     * Holds a site's end to be a failure of the run again.
-     */
+    /** Makes an exit of the site fail the run again. */
     void mustRun(final SiteProcess site) {
         meantToBeDown.remove(site.name());
     }
@@ -374,17 +366,17 @@ public final class FaultTargets implements AutoCloseable {
     /**
      * Sends a signal.
      *
-     * @param site to whose process.
-     * @param name such as STOP.
+     * @param site the site.
+     * @param name the signal, such as STOP.
      */
     public void signal(final SiteProcess site, final String name) {
         SystemCommand.succeeds("kill", "-" + name, Long.toString(site.pid()));
     }
 
     /**
-     * Has a site run whenever it would, as on a machine of its own, until it gives way or ends.
+     * Raises a site's priority so that it never waits for a CPU, until {@link #giveWay} or its exit.
      *
-     * @param site that is not to wait for the others' work.
+     * @param site the site.
      * @return false if this process may not grant that.
      */
     public boolean goFirst(final SiteProcess site) {
@@ -392,19 +384,15 @@ public final class FaultTargets implements AutoCloseable {
     }
 
     /**
-     * Has a site run only when nothing else would, until it ends.
+     * Runs a site at idle priority until it exits.
      *
-     * @param site whose work is not to count against the others.
+     * @param site the site.
      */
     public void giveWay(final SiteProcess site) {
         SystemCommand.run("chrt", "--all-tasks", "--idle", "--pid", "0", Long.toString(site.pid()));
     }
 
-    /**
-     * Sites that ended and were not meant to.
-     *
-     * @return their names.
-     */
+    /** {@return the names of the sites that exited unexpectedly} */
     public List<String> deadUnasked() {
         return sites().stream().filter(site -> !site.isAlive() && !meantToBeDown.contains(site.name()))
             .map(SiteProcess::name).toList();

@@ -44,7 +44,7 @@ final class NeighbourFault extends Fault {
         Workspace.remove(files);
     }
 
-    /** In a session, and so in a process group, of its own. */
+    /** The command runs in its own session and therefore in its own process group. */
     private List<String> command() {
         final long seconds = TimeUnit.NANOSECONDS.toSeconds(holdNs()) + SPARE_S;
         return List.of("setsid", "timeout", Long.toString(seconds), "sh", "-c", LOAD, files.toString());

@@ -17,7 +17,7 @@ import java.util.function.Function;
  * A fault of the network links between sites, or between the clients and a site.
  */
 final class NetworkFault extends Fault {
-    /** What a site may say whose machine refuses to send. */
+    /** Matches the errors that a site may log when its kernel refuses to send. */
     static final String REFUSED =
         "ERROR .*channel error - (No route to host|Network is unreachable|Operation not permitted|Invalid argument).*";
 
@@ -86,7 +86,7 @@ final class NetworkFault extends Fault {
             random.nextBoolean() ? links.cut(leader, follower) : links.cut(follower, leader));
     }
 
-    /** The leader and a follower don't reach each other; the other follower reaches both. */
+    /** The leader and a follower cannot reach each other, but the other follower reaches both. */
     static Fault bridge(final SplittableRandom random) {
         return ofPair(random, (links, leader, follower) -> links.partition(List.of(leader), List.of(follower)));
     }
@@ -116,7 +116,7 @@ final class NetworkFault extends Fault {
             fault.victim(random.nextBoolean() ? rig.leaderNow() : rig.followerNow(random)).name()));
     }
 
-    /** What the others send to one site has a megabit a second to pass through. */
+    /** Limits one site's inbound bandwidth from the other sites to 1 Mbit/s. */
     static Fault oneMegabit(final SplittableRandom random) {
         return new NetworkFault(random, false, (fault, rig) -> {
             final SiteProcess site = fault.victim(rig.followerNow(random));
@@ -196,7 +196,7 @@ final class NetworkFault extends Fault {
         inForce.close();
     }
 
-    /** Between the leader and a follower, which is the victim. */
+    /** Creates a fault between the leader and a follower. The follower counts as the target. */
     private static Fault ofPair(final SplittableRandom random, final Severance severance) {
         return new NetworkFault(random, false, (fault, rig) -> severance.make(
             rig.links(), rig.leaderNow().name(), fault.victim(rig.followerNow(random)).name()));

@@ -69,7 +69,7 @@ final class PoisonFault extends Fault {
         return complaints;
     }
 
-    /** What a site noted of its end is what the operator goes by. */
+    /** Reads the sequence from the site's failure log, as an operator would. */
     private List<Long> haltedAt(final FaultTargets rig, final SiteProcess site) {
         if (site.isAlive()) {
             complaints.add(site.name() + " is still running after a command that its engine could not process");

@@ -15,7 +15,7 @@ abstract class RefusalFault extends Fault {
         super(random, 4_000, 6_000);
     }
 
-    /** Spoils what the stopped victim needs. */
+    /** Damages the files of the stopped site. */
     abstract void spoil(FaultTargets rig);
 
     final void complain(final String what) {

@@ -24,7 +24,7 @@ public final class HistoryReader implements AutoCloseable {
     /**
      * Opens a history.
      *
-     * @param file that a {@link HistoryWriter} wrote.
+     * @param file the file that a {@link HistoryWriter} wrote.
      */
     public HistoryReader(final Path file) {
         this.file = file;
@@ -58,29 +58,17 @@ public final class HistoryReader implements AutoCloseable {
         return KINDS[(int) (buffer.getLong(start) & KIND_MASK)];
     }
 
-    /**
-     * Whose entry it is.
-     *
-     * @return the session.
-     */
+    /** {@return the session of the entry} */
     public int session() {
         return (int) (buffer.getLong(start) >>> HistoryWriter.SESSION_SHIFT);
     }
 
-    /**
-     * Which client of the session.
-     *
-     * @return from 1.
-     */
+    /** {@return the number of the client within its session, starting at 1} */
     public int client() {
         return (int) (buffer.getLong(start) >>> HistoryWriter.CLIENT_SHIFT) & CLIENT_MASK;
     }
 
-    /**
-     * When it happened.
-     *
-     * @return of {@link System#nanoTime()}.
-     */
+    /** {@return the {@link System#nanoTime()} of the entry} */
     public long timeNs() {
         return buffer.getLong(start + Long.BYTES);
     }

@@ -28,7 +28,7 @@ public final class HistoryWriter implements AutoCloseable {
     /**
      * Creates the file.
      *
-     * @param file that must not be there.
+     * @param file the file, which must not exist.
      */
     public HistoryWriter(final Path file) {
         this.file = file;
@@ -42,10 +42,10 @@ public final class HistoryWriter implements AutoCloseable {
     /**
      * Writes an entry.
      *
-     * @param kind    of it.
-     * @param session whose it is.
-     * @param client  of the session, counted from 1.
-     * @param timeNs  of {@link System#nanoTime()}.
+     * @param kind the type of entry.
+     * @param session the session id.
+     * @param client the client of the session, counted from 1.
+     * @param timeNs a {@link System#nanoTime()} value.
      * @param numbers as many as the kind has; the rest are 0.
      */
     public void write(

@@ -35,7 +35,7 @@ final class BitFlipCheck {
         random = new SplittableRandom(seed);
     }
 
-    /** Where a record lies, and its fields in it: each with its offset and length. */
+    /** The position of a record, and the offset and length of each of its fields. */
     private record Place(String file, long offset, long sequence, Map<String, int[]> fields) {
     }
 

@@ -102,9 +102,9 @@ final class BitRotCheck {
     }
 
     /**
-     * Opens the exchange and closes it.
+     * Opens and closes the exchange.
      *
-     * @return the sequence that it stood at; -1 if it refused.
+     * @return its sequence, or -1 if it refused to open.
      */
     private long open(final ChildSettings settings) {
         long opened = -1;

@@ -21,9 +21,7 @@ final class ChildCommand {
         return java().of(CrashedExchange.class.getName(), settings.words());
     }
 
-    /**
-     * A child that has the process id 1, as each in a container has, where that can be arranged.
-     */
+    /** Runs the child with process id 1 where possible, as in a container. */
     static List<String> ofSamePid(final ChildSettings settings) {
         final List<String> command = new ArrayList<>();
         if (SystemCommand.isRoot() && SystemCommand.exists(OWN_PIDS.get(0))) {
@@ -33,9 +31,7 @@ final class ChildCommand {
         return command;
     }
 
-    /**
-     * A child whose journal forces nothing, of which the class is among the test classes of the build alone.
-     */
+    /** Runs a child whose journal never calls fsync. Its main class exists only in the test classes. */
     static List<String> unforced(final ChildSettings settings) {
         return unforcedJava().of(UNFORCED_MAIN, settings.words());
     }

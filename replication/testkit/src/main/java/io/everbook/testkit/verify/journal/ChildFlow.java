@@ -33,7 +33,7 @@ final class ChildFlow extends EventTap {
     /**
      * Submits the next command.
      *
-     * @return its number, or why it was not taken.
+     * @return the command number, or the status of a failed submission.
      */
     long submit() {
         if (waiting == null) {

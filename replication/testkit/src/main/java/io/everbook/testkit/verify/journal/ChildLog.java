@@ -33,9 +33,7 @@ final class ChildLog {
         start = bytes().length;
     }
 
-    /**
-     * What the last child came to, as far as it said: the exception that ended it, else its last line.
-     */
+    /** Returns the exception that ended the last child, or otherwise its last line of output. */
     String lastWords() {
         final byte[] bytes = bytes();
         final String own = new String(bytes, start, bytes.length - start, StandardCharsets.UTF_8);

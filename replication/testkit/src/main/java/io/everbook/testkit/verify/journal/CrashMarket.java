@@ -29,11 +29,7 @@ final class CrashMarket {
         return FIRST_SESSION + place;
     }
 
-    /**
-     * Which of the flow's sessions it is.
-     *
-     * @return -1 if it is none.
-     */
+    /** {@return the index of a session in the flow, or -1 if it is not part of the flow} */
     static int placeOf(final int session) {
         final int place = session - FIRST_SESSION;
         return place >= 0 && place < SESSIONS ? place : -1;

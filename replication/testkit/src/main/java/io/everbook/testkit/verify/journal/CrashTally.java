@@ -12,19 +12,19 @@ import java.util.Map;
 final class CrashTally {
     /** An acknowledged command is in the journal exactly once, at the acknowledged sequence. */
     static final String KEPT = "I1";
-    /** The journal's chain is whole. */
+    /** The journal's checksum chain is intact. */
     static final String CHAIN = "I2";
     /** The journal contains only commands that were sent, with their original content. */
     static final String SENT = "I3";
     /** The recovered state equals that of a complete replay. */
     static final String STATE = "I11";
-    /** Damage is found, and named. */
+    /** Corruption is detected and located. */
     static final String NAMED = "I26";
     /** A killed writer leaves no lock that delays the next writer. */
     static final String LOCK = "LOCK";
     /** As the disk fills, the exchange refuses new orders and then stops. It resumes when space is freed. */
     static final String SPACE = "SPACE";
-    /** The checks see what they are there to see. */
+    /** The injected failures are effective, so that the checks could detect a loss. */
     static final String SEES = "SEES";
 
     private static final List<String> ALL = List.of(KEPT, CHAIN, SENT, STATE, NAMED, LOCK, SPACE, SEES);

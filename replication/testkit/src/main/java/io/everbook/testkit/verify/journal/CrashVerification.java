@@ -38,22 +38,18 @@ public final class CrashVerification {
         this.err = err;
     }
 
-    /**
-     * Why nothing can be checked here.
-     *
-     * @return the reason and what to do about it, or null if it can be.
-     */
+    /** {@return why this host cannot run the checks and how to fix that, or null if it can} */
     public static String unavailable() {
         return LoopDisk.unavailable();
     }
 
     /**
-     * Runs it.
+     * Runs all checks.
      *
-     * @param kills     how many.
-     * @param cuts      how many with forced records; as many with the operating system's memory alone.
-     * @param seed      of everything; what the machine makes of it is another matter.
-     * @param workspace for the run's files.
+     * @param kills the number of process kills.
+     * @param cuts the number of power cuts for each durability mode.
+     * @param seed the seed of all random choices, which does not determine timing.
+     * @param workspace the directories of the run.
      * @return the exit code.
      */
     public int run(final int kills, final int cuts, final long seed, final Workspace workspace) {
@@ -134,9 +130,7 @@ public final class CrashVerification {
             figures.get("refused") == null ? "" : "; the exchange then failed to open: " + figures.get("refused"));
     }
 
-    /**
-     * The same with forcing disabled, which must come out otherwise; so what it violates is not counted.
-     */
+    /** Repeats the power cuts with fsync disabled. Losses are expected, so they do not count as violations. */
     private Map<String, Object> unforcedCuts(final long seed, final int cuts, final Workspace workspace) {
         final Map<String, Object> figures = new PowerCutCheck(
             seed, ChildCommand::unforced, workspace.shm(), workspace.home("disks"), new CrashTally())

@@ -23,7 +23,7 @@ import java.util.function.Function;
  *   OPEN sequence fullHash openMs journalMs stalledMs
  *                                    the exchange is open, in that state; journalMs after its start its journal was,
  *                                    for stalledMs of which the machine gave no time
- *   ACK session number sequence      a listener was told the outcome of a command
+ *   ACK session number sequence      a listener received the outcome of a command
  *   REFUSED                          a new order was not taken, since the disk is short of space
  *   CANCELS                          cancels are taken all the same
  *   AT point sequence                the point was reached, and its thread goes no further
@@ -52,7 +52,7 @@ public final class CrashedExchange implements StopPoints {
     }
 
     /**
-     * Runs it.
+     * Runs the process.
      *
      * @param args the settings.
      */
@@ -61,10 +61,10 @@ public final class CrashedExchange implements StopPoints {
     }
 
     /**
-     * Runs it with an exchange that is opened in a way of its own.
+     * Runs the process with a custom way to open the exchange.
      *
-     * @param args   the settings.
-     * @param opener of the exchange.
+     * @param args the settings.
+     * @param opener opens the exchange.
      */
     public static void run(final String[] args, final Function<EmbeddedConfig, EmbeddedExchange> opener) {
         new CrashedExchange(ChildSettings.of(args)).run(opener);

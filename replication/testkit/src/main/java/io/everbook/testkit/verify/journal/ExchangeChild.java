@@ -33,7 +33,7 @@ final class ExchangeChild implements AutoCloseable {
         kill();
     }
 
-    /** Whether it was killed since it lived for too long. */
+    /** Returns whether the process was killed after its timeout. */
     boolean isTooOld() {
         return tooOld;
     }
@@ -48,11 +48,7 @@ final class ExchangeChild implements AutoCloseable {
         }
     }
 
-    /**
-     * The next line.
-     *
-     * @return null when it has ended and everything it said was read.
-     */
+    /** {@return the next output line, or null once the process has exited and all output has been read} */
     String line() {
         try {
             return said.readLine();
@@ -61,9 +57,7 @@ final class ExchangeChild implements AutoCloseable {
         }
     }
 
-    /**
-     * Stops it where it is, so that nothing is written any more.
-     */
+    /** Suspends the process, so that it writes nothing more. */
     void freeze() {
         SystemCommand.run("kill", "-STOP", Long.toString(process.pid()));
     }

@@ -86,7 +86,7 @@ final class KillCheck {
         return nuisance;
     }
 
-    /** How often each kind of what may befall an exchange befell one. */
+    /** Returns how often each kind of disturbance was applied. */
     Map<String, Integer> nuisances() {
         return nuisances;
     }

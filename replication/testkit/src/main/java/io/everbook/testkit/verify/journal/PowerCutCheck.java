@@ -76,7 +76,7 @@ final class PowerCutCheck {
         }
     }
 
-    /** The first cut comes when much was acknowledged since the disk was last flushed by anybody but the exchange. */
+    /** The first cut occurs after many acknowledgements without any write-back other than the exchange's own. */
     private Plan plan(final int done) {
         if (done == 0) {
             return new Plan(null, 0, WANTED);
@@ -104,7 +104,7 @@ final class PowerCutCheck {
         return isCut;
     }
 
-    /** The disk goes with its image; what it held is to be looked at. */
+    /** Copies the files for analysis, because they would be deleted with the disk image. */
     private static void keep(final Path exchange, final Path evidence) {
         SystemCommand.run("cp", "-a", "--sparse=always", exchange.toString(), evidence.toString());
     }
@@ -129,11 +129,11 @@ final class PowerCutCheck {
     }
 
     /**
-     * When power goes: at a point, or after so many acknowledgements.
+     * The moment of a power cut.
      *
-     * @param point  null for none.
-     * @param passes of the point before it stops there.
-     * @param wanted acknowledgements.
+     * @param point the stop point, or null for none.
+     * @param passes how many times the process passes that point first.
+     * @param wanted the number of acknowledgements before the cut.
      */
     private record Plan(StopPoint point, int passes, int wanted) {
     }

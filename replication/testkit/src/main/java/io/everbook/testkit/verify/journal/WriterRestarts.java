@@ -35,11 +35,11 @@ final class WriterRestarts {
     }
 
     /**
-     * How long an opening took.
+     * The time to open an exchange.
      *
-     * @param tookMs    in all.
-     * @param journalMs until the journal was open.
-     * @param stalledMs of that for which the machine gave the process no time.
+     * @param tookMs the total time.
+     * @param journalMs the time until the journal was open.
+     * @param stalledMs the part of that time in which the process received no CPU time.
      */
     record Opening(long tookMs, long journalMs, long stalledMs) {
     }
@@ -50,9 +50,7 @@ final class WriterRestarts {
         void hear(ExchangeChild child, String line);
     }
 
-    /**
-     * An ear that does something once, when so much is acknowledged.
-     */
+    /** Returns a listener that runs an action once, after a given number of acknowledgements. */
     static Ear after(final long acknowledgements, final Runnable action) {
         final long[] left = {acknowledgements};
         return (child, line) -> {
@@ -94,16 +92,12 @@ final class WriterRestarts {
         return live(command, when, NOBODY, wanted, strike);
     }
 
-    /**
-     * Lets a child live to its end.
-     */
+    /** Runs a child until it exits. */
     void live(final List<String> command, final String when) {
         live(command, when, NOBODY);
     }
 
-    /**
-     * Lets a child live to its end.
-     */
+    /** Runs a child until it exits. */
     void live(final List<String> command, final String when, final Ear ear) {
         stopped = null;
         isDone = false;
@@ -163,7 +157,7 @@ final class WriterRestarts {
         return openings;
     }
 
-    /** Why the last child stopped by itself, as it said on its own; null if it didn't. */
+    /** Returns the reason that the last child gave for stopping, or null if it did not stop. */
     String stopped() {
         return stopped;
     }
@@ -173,7 +167,7 @@ final class WriterRestarts {
         return stopped == null ? log.lastWords() : stopped;
     }
 
-    /** Whether the last child did all it was to do. */
+    /** Returns whether the last child completed its work. */
     boolean isDone() {
         return isDone;
     }

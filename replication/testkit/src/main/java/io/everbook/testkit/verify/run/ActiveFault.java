@@ -11,7 +11,7 @@ import java.util.concurrent.TimeUnit;
  * A handle to an injected fault, with which a script ends the fault and waits for recovery.
  */
 public final class ActiveFault {
-    /** How long a fault's lifting is put off at most. */
+    /** The maximum time by which the end of a fault is postponed. */
     public static final long RIPE_NS = TimeUnit.SECONDS.toNanos(20);
     private static final long DUMP_MS = 500;
     private static final long RECOVERY_MS = 90_000;
@@ -30,11 +30,7 @@ public final class ActiveFault {
         this.struckNs = System.nanoTime();
     }
 
-    /**
-     * The site that was struck.
-     *
-     * @return its name; words if it was none.
-     */
+    /** {@return the name of the affected site, or a description if the fault does not target a site} */
     public String target() {
         return fault.target();
     }
@@ -48,19 +44,15 @@ public final class ActiveFault {
         return kind;
     }
 
-    /**
-     * What is on record of it.
-     *
-     * @return the record.
-     */
+    /** {@return the record of the fault} */
     public FaultRecord record() {
         return record;
     }
 
     /**
-     * Lets it last.
+     * Keeps the fault active for a given time.
      *
-     * @param ms how long.
+     * @param ms the duration.
      * @return this.
      */
     public ActiveFault last(final long ms) {
@@ -69,9 +61,9 @@ public final class ActiveFault {
     }
 
     /**
-     * Does what the fault does while it lasts.
+     * Runs the fault's periodic action.
      *
-     * @return whether it is in force still.
+     * @return whether the fault is still active.
      */
     boolean tick() {
         if (!lifted) {
@@ -81,7 +73,7 @@ public final class ActiveFault {
     }
 
     /**
-     * Lets it last as long as it is made for.
+     * Keeps the fault active for its planned duration.
      *
      * @return this.
      */
@@ -90,7 +82,7 @@ public final class ActiveFault {
     }
 
     /**
-     * Takes it away.
+     * Removes the fault.
      *
      * @return this.
      */
@@ -104,9 +96,7 @@ public final class ActiveFault {
         return this;
     }
 
-    /**
-     * Waits until what it hurt is well again.
-     */
+    /** Waits until the target has recovered. */
     public void recover() {
         lift();
         if (!stage.watch(() -> fault.isOver(stage.rig()), RECOVERY_MS)) {
@@ -119,9 +109,7 @@ public final class ActiveFault {
         fault.complaints().forEach(what -> stage.complain(kind.label() + ": " + what));
     }
 
-    /**
-     * Ends its record, though it stays in force.
-     */
+    /** Closes the fault's record, although the fault stays active. */
     public void over() {
         record.over(System.nanoTime());
     }

@@ -32,13 +32,13 @@ public final class FaultLog {
     }
 
     /**
-     * Notes a strike.
+     * Records an injected fault.
      *
-     * @param kind of the fault.
-     * @param fault that struck.
-     * @param inFlight commands open when it did.
-     * @param window   opened before it.
-     * @return the note.
+     * @param kind the kind of the fault.
+     * @param fault the fault.
+     * @param inFlight the number of commands in flight at that moment.
+     * @param window the log window that was opened before the injection.
+     * @return the record.
      */
     FaultRecord struck(
         final FaultKind kind, final Fault fault, final int inFlight, final LogWindow window) {
@@ -54,7 +54,7 @@ public final class FaultLog {
     /**
      * How many lines a site has written to its error output.
      *
-     * @param site its name.
+     * @param site the name of the site.
      * @return the count.
      */
     int logLength(final String site) {
@@ -65,29 +65,20 @@ public final class FaultLog {
         live.accept(line);
     }
 
-    /**
-     * What the sites write from now on.
-     *
-     * @return to be closed when the fault is over.
-     */
+    /** {@return a window on the sites' logs that starts now and must be closed when the fault is over} */
     LogWindow openWindow() {
         return new LogWindow(logLengths.get(), logLengths);
     }
 
-    /**
-     * All of them.
-     *
-     * @return in order.
-     */
+    /** {@return all faults in order of injection} */
     public List<FaultRecord> records() {
         return records;
     }
 
     /**
-     * Whether a fault on a site, or on its links, is in force or being recovered from.
+     * {@return whether a fault on a site or on its links is active or in recovery}
      *
-     * @param site its name.
-     * @return true if one is.
+     * @param site the name of the site.
      */
     boolean harms(final String site) {
         return records.stream().anyMatch(record -> !record.isOver() && record.target().equals(site));
@@ -102,29 +93,17 @@ public final class FaultLog {
         records.forEach(record -> record.measure(answers));
     }
 
-    /**
-     * How many struck while commands were in flight.
-     *
-     * @return the count.
-     */
+    /** {@return the number of faults that were injected with commands in flight} */
     public long inFlight() {
         return records.stream().filter(record -> record.inFlight() > 0).count();
     }
 
-    /**
-     * How many struck while another was in force.
-     *
-     * @return the count.
-     */
+    /** {@return the number of faults that were injected while another was active} */
     public long overlapping() {
         return records.stream().filter(FaultRecord::isOverlapping).count();
     }
 
-    /**
-     * How many of each kind.
-     *
-     * @return by label.
-     */
+    /** {@return the number of faults by label} */
     public Map<String, Long> countByKind() {
         final Map<String, Long> counts = new TreeMap<>();
         records.forEach(record -> counts.merge(record.kind().label(), 1L, Long::sum));
@@ -139,22 +118,17 @@ public final class FaultLog {
     }
 
     /**
-     * Whether a fault that struck must cause an error.
+     * {@return whether an injected fault explains an error line}
      *
-     * @param site   whose log it is in.
-     * @param number of the line, counted from 0.
-     * @param line   of the log.
-     * @return true if one explains it.
+     * @param site the name of the site.
+     * @param number the number of the line, counted from 0.
+     * @param line the line of the log.
      */
     public boolean explain(final String site, final int number, final String line) {
         return records.stream().anyMatch(record -> record.explains(site, number, line));
     }
 
-    /**
-     * All of them for a report.
-     *
-     * @return their fields.
-     */
+    /** {@return all faults as JSON objects} */
     public List<Map<String, Object>> json() {
         return records.stream().map(record -> record.json(originNs)).toList();
     }

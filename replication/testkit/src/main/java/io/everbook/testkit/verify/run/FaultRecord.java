@@ -24,13 +24,13 @@ public final class FaultRecord {
     private long gapNs;
 
     /**
-     * Notes a strike.
+     * Records an injected fault.
      *
-     * @param kind        of the fault.
-     * @param target      that it struck.
-     * @param inFlight    commands open at that moment.
-     * @param overlapping whether another fault was in force.
-     * @param window      of the sites' logs.
+     * @param kind the kind of the fault.
+     * @param target the target of the fault.
+     * @param inFlight the number of commands in flight at that moment.
+     * @param overlapping whether another fault was active.
+     * @param window the window of the sites' logs.
      */
     FaultRecord(
         final FaultKind kind, final String target, final int inFlight, final boolean overlapping,
@@ -44,18 +44,18 @@ public final class FaultRecord {
     }
 
     /**
-     * It was lifted.
+     * Records that the fault was removed.
      *
-     * @param nowNs when.
+     * @param nowNs the current {@link System#nanoTime()}.
      */
     public void lifted(final long nowNs) {
         liftedNs = nowNs;
     }
 
     /**
-     * What it hurt is well again.
+     * Records that the target has recovered.
      *
-     * @param nowNs when.
+     * @param nowNs the current {@link System#nanoTime()}.
      */
     public void over(final long nowNs) {
         overNs = nowNs;
@@ -66,29 +66,17 @@ public final class FaultRecord {
         return (target.equals(site) || kind.isSeenByAll()) && window.holds(site, number) && kind.explains(line);
     }
 
-    /**
-     * From its strike until it was recovered from.
-     *
-     * @return the time; without an end while it isn't.
-     */
+    /** {@return the period from injection to recovery, which is open-ended until the target has recovered} */
     TimeSpan time() {
         return new TimeSpan(struckNs, overNs);
     }
 
-    /**
-     * Whom it struck.
-     *
-     * @return a site, or words.
-     */
+    /** {@return the name of the affected site, or a description} */
     String target() {
         return target;
     }
 
-    /**
-     * Whether it was recovered from.
-     *
-     * @return true if so.
-     */
+    /** {@return whether the target has recovered} */
     public boolean isOver() {
         return overNs != UNSET;
     }
@@ -102,29 +90,17 @@ public final class FaultRecord {
         return kind;
     }
 
-    /**
-     * How many commands were open when it struck.
-     *
-     * @return the count.
-     */
+    /** {@return the number of open commands when the fault was injected} */
     public int inFlight() {
         return inFlight;
     }
 
-    /**
-     * Whether another was in force when it struck.
-     *
-     * @return true if so.
-     */
+    /** {@return whether another fault was active when this one was injected} */
     public boolean isOverlapping() {
         return overlapping;
     }
 
-    /**
-     * The longest time without an answer that the fault had a part in; 0 before {@link #measure}.
-     *
-     * @return nanoseconds.
-     */
+    /** {@return the longest outage that overlaps the fault in nanoseconds, or 0 before {@link #measure}} */
     public long gapNs() {
         return gapNs;
     }
@@ -143,10 +119,10 @@ public final class FaultRecord {
     }
 
     /**
-     * How long the sites may be silent: the bound after it was lifted, and before that too unless it took the quorum;
-     * then processes have to start before there is one again.
+     * Returns the longest allowed outage. A fault that removes the quorum extends the limit by its duration and by the
+     * time to start a process.
      *
-     * @param boundMs within which a quorum answers.
+     * @param boundMs the time within which a quorum must respond.
      * @return nanoseconds.
      */
     public long boundNs(final long boundMs) {

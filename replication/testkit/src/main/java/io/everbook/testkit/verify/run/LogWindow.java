@@ -12,9 +12,9 @@ final class LogWindow {
     private Map<String, Integer> end = Map.of();
 
     /**
-     * Opens it.
+     * Opens the window.
      *
-     * @param first   line of each site, counted from 0, by its name.
+     * @param first line of each site, counted from 0, by its name.
      * @param lengths how many lines each has by now.
      */
     LogWindow(final Map<String, Integer> first, final Supplier<Map<String, Integer>> lengths) {

@@ -21,11 +21,11 @@ final class Majority {
     private long lookedNs;
 
     /**
-     * Looks once.
+     * Records one sample.
      *
-     * @param nowNs   the time.
-     * @param healthy sites.
-     * @param sites   in all.
+     * @param nowNs the time.
+     * @param healthy the number of healthy sites.
+     * @param sites the total number of sites.
      */
     void look(final long nowNs, final long healthy, final int sites) {
         final boolean majority = healthy * 2 > sites;
@@ -39,10 +39,9 @@ final class Majority {
     }
 
     /**
-     * The parts of a time in which there was a majority without a break.
+     * {@return the continuous parts of a period in which a majority was healthy}
      *
-     * @param time asked about.
-     * @return them.
+     * @param time the period.
      */
     Stream<TimeSpan> during(final TimeSpan time) {
         final Stream<TimeSpan> last = lasts ? Stream.of(new TimeSpan(sinceNs, lookedNs)) : Stream.empty();

@@ -25,10 +25,9 @@ final class OutageBounds {
     }
 
     /**
-     * The longest that was promised at some moment of a time.
+     * {@return the longest failover time reported during a period in milliseconds, or 0 if there was no report}
      *
-     * @param time asked about.
-     * @return milliseconds, 0 if nothing was known.
+     * @param time the period.
      */
     long longestMs(final TimeSpan time) {
         long longest = 0;

@@ -46,8 +46,8 @@ final class OutageCheck {
     /**
      * Checks the time of each fault, its recovery included, and the times without one.
      *
-     * @param faults that struck.
-     * @param tally  to count in.
+     * @param faults the injected faults.
+     * @param tally counts checks and violations.
      */
     void check(final List<FaultRecord> faults, final Tally tally) {
         faults.stream().filter(fault -> majority.during(fault.time()).findAny().isPresent()).forEach(fault -> {

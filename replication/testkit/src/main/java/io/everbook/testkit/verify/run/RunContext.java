@@ -30,7 +30,7 @@ import java.util.function.Supplier;
  * and records checks and measurements. Used only by the thread that runs the fault schedule.
  */
 public final class RunContext {
-    /** Within what time a quorum without faults must answer again. */
+    /** The time within which a healthy quorum must respond again. */
     public static final long BOUND_MS = 15_000;
     private static final int BURST = 24;
     private static final long REPORTS_MS = 3_000;
@@ -77,38 +77,26 @@ public final class RunContext {
         this.positions = new PositionWatch(tally);
     }
 
-    /**
-     * What faults are made on.
-     *
-     * @return the rig.
-     */
+    /** {@return the targets of faults} */
     public FaultTargets rig() {
         return rig;
     }
 
-    /**
-     * The clients.
-     *
-     * @return them.
-     */
+    /** {@return the clients} */
     public Clients clients() {
         return clients;
     }
 
-    /**
-     * What is random.
-     *
-     * @return the one source for it.
-     */
+    /** {@return the run's source of randomness} */
     public SplittableRandom random() {
         return random;
     }
 
     /**
-     * Strikes, with commands in flight; what the fault does while it lasts it does whenever the stage is looked at.
+     * Injects a fault with commands in flight. Its periodic action runs on every call of {@link #look()}.
      *
-     * @param kind of the fault.
-     * @return the fault in force.
+     * @param kind the kind of the fault.
+     * @return the active fault.
      */
     public ActiveFault strike(final FaultKind kind) {
         if (!watch(() -> rig.leader().isPresent(), BOUND_MS)) {
@@ -120,12 +108,12 @@ public final class RunContext {
     }
 
     /**
-     * Strikes.
+     * Injects a given fault.
      *
-     * @param kind  of the fault.
-     * @param fault to strike with.
+     * @param kind the kind of the fault.
+     * @param fault the fault.
      * @param burst commands that every session sends right before; 0 for none.
-     * @return the fault in force.
+     * @return the active fault.
      */
     public ActiveFault strike(final FaultKind kind, final Fault fault, final int burst) {
         final LogWindow window = faults.openWindow();
@@ -135,11 +123,11 @@ public final class RunContext {
     }
 
     /**
-     * Looks on, at what sites say and whether they live.
+     * Monitors the sites and clients until a condition holds.
      *
-     * @param until     when to stop.
-     * @param timeoutMs how long at most.
-     * @return whether it came to hold.
+     * @param until the condition to wait for.
+     * @param timeoutMs the maximum time to wait.
+     * @return whether the condition held before the timeout.
      */
     public boolean watch(final BooleanSupplier until, final long timeoutMs) {
         return Waiting.holds(() -> {
@@ -158,9 +146,9 @@ public final class RunContext {
     }
 
     /**
-     * Looks once.
+     * Polls the sites and clients once.
      *
-     * @throws EverbookException if a site or the clients ended unasked.
+     * @throws EverbookException if a site or the client thread ended unexpectedly.
      */
     public void look() {
         final long nowNs = System.nanoTime();
@@ -200,7 +188,7 @@ public final class RunContext {
         return check.longestMsByKind();
     }
 
-    /** {@return the longest time without an answer while a majority was healthy and the machine ran, in ms} */
+    /** {@return the longest outage in milliseconds with a healthy majority, excluding machine stalls} */
     public long longestOutageMs() {
         return silenceCheck().longestMs();
     }
@@ -210,9 +198,9 @@ public final class RunContext {
     }
 
     /**
-     * Waits until the sites answer.
+     * Waits until the sites respond.
      *
-     * @param what happened before.
+     * @param what the preceding event, for the failure message.
      */
     public void requireAnswers(final String what) {
         final long before = clients.answered();
@@ -223,8 +211,8 @@ public final class RunContext {
     /**
      * Waits until another site leads.
      *
-     * @param old  leader.
-     * @param what is to make it lose the lead.
+     * @param old leader.
+     * @param what the preceding event, for the failure message.
      */
     public void requireOtherLeader(final String old, final String what) {
         require(watch(() -> rig.leader().filter(site -> !site.name().equals(old)).isPresent(), BOUND_MS),
@@ -234,7 +222,7 @@ public final class RunContext {
     /**
      * How many lines a site has written to its log of errors.
      *
-     * @param site asked about.
+     * @param site the site.
      * @return the count.
      */
     public int logLength(final SiteProcess site) {
@@ -248,21 +236,21 @@ public final class RunContext {
     }
 
     /**
-     * Counts a check that the play makes.
+     * Counts a check that the script performs.
      *
-     * @param invariant that it is of.
-     * @param holds     whether it held.
-     * @param otherwise what to say if not.
+     * @param invariant the invariant.
+     * @param holds whether it held.
+     * @param otherwise the description of the violation.
      */
     public void check(final Invariant invariant, final boolean holds, final Supplier<String> otherwise) {
         tally.check(invariant, holds, otherwise);
     }
 
     /**
-     * Counts a condition of the play.
+     * Counts a condition of the script under {@link Invariant#RUN}.
      *
-     * @param holds     whether it is met.
-     * @param otherwise what is wrong if it isn't.
+     * @param holds whether it is met.
+     * @param otherwise the description of the violation.
      */
     public void require(final boolean holds, final String otherwise) {
         tally.check(Invariant.RUN, holds, () -> otherwise);
@@ -271,17 +259,17 @@ public final class RunContext {
     /**
      * Counts a bound on time or rate, which belongs to the timing verdict.
      *
-     * @param holds     whether it is met.
-     * @param otherwise what is wrong if it isn't.
+     * @param holds whether it is met.
+     * @param otherwise the description of the violation.
      */
     public void requireTiming(final boolean holds, final String otherwise) {
         tally.checkTiming(Invariant.RUN, holds, () -> otherwise);
     }
 
     /**
-     * Waits until every command sent before now is answered, or known as never sequenced.
+     * Waits until every command sent so far has a response or is known as never sequenced.
      *
-     * @param timeoutMs how long at most.
+     * @param timeoutMs the maximum time to wait.
      */
     public void resolve(final long timeoutMs) {
         final long nowNs = System.nanoTime();
@@ -317,19 +305,15 @@ public final class RunContext {
     }
 
     /**
-     * Lets a site be unwell to the end.
+     * Allows a site to stay unhealthy until the end of the run.
      *
-     * @param site its name.
+     * @param site the name of the site.
      */
     public void excuse(final String site) {
         excused.add(site);
     }
 
-    /**
-     * The sites that may be unwell in the end.
-     *
-     * @return their names.
-     */
+    /** {@return the names of the sites that may be unhealthy at the end} */
     public Set<String> excused() {
         return excused;
     }
@@ -344,29 +328,25 @@ public final class RunContext {
         positions.end(site, lastSequence);
     }
 
-    /**
-     * The sites that must be well.
-     *
-     * @return all but those excused.
-     */
+    /** {@return the sites that must be healthy, which are all that were not excused} */
     public List<SiteProcess> well() {
         return rig.sites().stream().filter(site -> !excused.contains(site.name())).toList();
     }
 
     /**
-     * Notes what must not be.
+     * Records a violation.
      *
-     * @param what is wrong.
+     * @param what the description of the violation.
      */
     public void complain(final String what) {
         tally.violated(Invariant.RUN, what);
     }
 
     /**
-     * Counts what holds of a promise to answer.
+     * Counts a liveness check.
      *
-     * @param holds     whether it does.
-     * @param otherwise what is wrong if it doesn't.
+     * @param holds whether it does.
+     * @param otherwise the description of the violation.
      */
     public void requireLive(final boolean holds, final Supplier<String> otherwise) {
         tally.check(Invariant.I10, holds, otherwise);

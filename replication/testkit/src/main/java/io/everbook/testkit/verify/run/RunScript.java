@@ -6,9 +6,9 @@ package io.everbook.testkit.verify.run;
 @FunctionalInterface
 public interface RunScript {
     /**
-     * Plays it.
+     * Runs the script.
      *
-     * @param stage with sites up and clients sending.
+     * @param stage the running test.
      */
     void play(RunContext stage);
 }

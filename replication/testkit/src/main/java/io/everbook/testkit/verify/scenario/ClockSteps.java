@@ -16,7 +16,7 @@ import io.everbook.testkit.verify.run.RunScript;
  * follower restarts with a clock that is seconds behind, and the leader is killed so that this follower takes over.
  *
  *
- * <p><b>Checks.</b> A clock step must not cause an election or an outage. Record timestamps never decrease (I4).
+ * <p><b>Checks.</b> No outage exceeds the limit (I28), and record timestamps never decrease (I4).
  */
 final class ClockSteps implements RunScript {
     @Override

@@ -27,12 +27,12 @@ import java.util.stream.Stream;
  * in another, behind links with 40 ms of delay and 1 % packet loss.
  */
 final class Continents {
-    /** From this many commands a second the sites need every compiler, and the compilers time. */
+    /** From this rate on, the sites need the optimising compiler and a warm-up. */
     static final int HEAVY = 5_000;
     static final long DELAY_MS = 40;
 
     private static final int BURSTS_A_SITE = 20;
-    /** Records that an empty site is sent by default. */
+    /** The default number of records per millisecond that an empty site receives. */
     private static final int FED_A_MS = 20;
     private static final int LOSS_PPM = 10_000;
 
@@ -61,13 +61,13 @@ final class Continents {
         stage.measured("answers a second at first", rate(2));
     }
 
-    /** Sites that have changed their roles compile other code. Gives the answers a second once that is over. */
+    /** Waits for the JIT compilation that follows a role change, and returns the responses per second. */
     long settle() {
         warmUp(BURSTS_A_SITE);
         return rate(2);
     }
 
-    /** In bursts that grow, and are answered before the next: compilers get the processors between them. */
+    /** Warms up with growing bursts, which leave the CPUs to the JIT compilers in between. */
     private void warmUp(final int bursts) {
         for (int burst = 1; burst <= bursts && stage.clients().rate() >= HEAVY; burst++) {
             final long flowMs = 20 + 600L * burst * burst / bursts / bursts;
@@ -83,7 +83,7 @@ final class Continents {
         stage.watch(() -> stage.clients().open() == 0, Operator.PATIENCE_MS);
     }
 
-    /** Answers a second over so many seconds; what was left unsent or unanswered before doesn't count. */
+    /** Measures responses per second, excluding any backlog from before the call. */
     long rate(final int seconds) {
         drain();
         stage.clients().flow(true);
@@ -101,7 +101,7 @@ final class Continents {
         return rig.links().partition(names(some), names(others));
     }
 
-    /** Waits until the new generation has answered every session; gives how long after the order that was. */
+    /** Waits until the new generation has responded to every session, and returns the time since the request. */
     long answeredMs(final JsonObject report) {
         final long receivedNs = System.nanoTime()
             - Duration.between(Instant.parse(report.get("received").getAsString()), Instant.now()).toNanos();
@@ -140,7 +140,7 @@ final class Continents {
         await(() -> rig.sites().stream().allMatch(site -> site.state().caughtUp()), "some sites did not catch up");
     }
 
-    /** Waits for sites that start. Where the flow takes all of a small machine, it pauses for them. */
+    /** Waits for sites to start, and pauses the flow if it leaves them too little CPU time. */
     void await(final BooleanSupplier condition, final String otherwise) {
         if (!stage.watch(condition, RunContext.BOUND_MS)) {
             stage.measured("the flow paused for sites to catch up", true);

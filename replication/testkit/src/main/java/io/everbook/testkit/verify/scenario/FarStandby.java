@@ -41,7 +41,7 @@ final class FarStandby implements RunScript {
     private static final int PHASE_S = 6;
     /** Datagrams a second to each port. */
     private static final int FLOOD = 1_000;
-    /** Datagrams a second that must arrive: half of what is meant for its six ports. */
+    /** The minimum datagrams per second that must arrive, which is half of those sent to the six ports. */
     private static final int LEAST_FLOOD = 3 * FLOOD;
 
     private final Map<String, Long> rates = new LinkedHashMap<>();
@@ -56,7 +56,7 @@ final class FarStandby implements RunScript {
         rig = stage.rig();
         world = new Continents(stage);
         standby = world.standbys.get(0);
-        // The instrument is warmed with the sites.
+        // This also warms up the measuring code.
         lagOver(stage.clients().rate() >= Continents.HEAVY ? 30 : 5);
         measure("following");
         measureLag();

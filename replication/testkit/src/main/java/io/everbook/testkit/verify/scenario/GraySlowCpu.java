@@ -12,8 +12,8 @@ import io.everbook.testkit.verify.run.RunScript;
  * failed and responses were delayed, although no machine was down. A slow host still passes every liveness check.
  *
  *
- * <p><b>Steps.</b> For several seconds, the leader is suspended for two thirds of the time, in cycles of 60 ms. Client
- * links are unaffected.
+ * <p><b>Steps.</b> For several seconds, the leader alternately pauses for 120 ms and runs for 60 ms. Client links are
+ * unaffected.
  *
  *
  * <p><b>Checks.</b> The exchange continues to respond, under the same leader or a new one, and all invariants hold. All

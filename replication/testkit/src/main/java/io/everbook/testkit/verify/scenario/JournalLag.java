@@ -23,7 +23,7 @@ final class JournalLag {
     private final LongArrayQueue committedNs = new LongArrayQueue();
     private volatile boolean isOver;
 
-    /** Reads both for as long as something takes. */
+    /** Reads both journals while a task runs. */
     JournalLag during(final Path member, final Path standby, final Runnable meanwhile) {
         try (JournalReader near = JournalReader.open(member); JournalReader far = JournalReader.open(standby)) {
             far.seek(far.lastSequence() + 1);
@@ -40,7 +40,7 @@ final class JournalLag {
         return this;
     }
 
-    /** A record that hasn't come in the end counts by how long it has been waited for. */
+    /** A record that never arrives counts with the time that was spent waiting for it. */
     private void read(final JournalReader near, final JournalReader far) {
         final RecordView record = new RecordView();
         final long first = near.nextSequence();

@@ -28,7 +28,7 @@ final class Operator {
         rig = stage.rig();
     }
 
-    /** Types a command with the site's own file. */
+    /** Runs a launcher command with the site's configuration file. */
     CompletableFuture<JsonObject> type(final SiteProcess at, final String line) {
         return rig.type(at, line);
     }
@@ -43,7 +43,7 @@ final class Operator {
         return require(await(command), "done");
     }
 
-    /** Moves the leadership, unless it is there. */
+    /** Switches the leadership to a site unless it already leads. */
     void lead(final SiteProcess site) {
         if (!leads(site)) {
             final JsonObject told = await(type(site, "switchover --to " + site.name()));
@@ -52,7 +52,7 @@ final class Operator {
         }
     }
 
-    /** Ends a site in order, behind a switchover if it leads, and waits until it is back and has caught up. */
+    /** Restarts a site cleanly, after a switchover if it leads, and waits until it has caught up. */
     void restart(final SiteProcess site, final List<SiteProcess> members) {
         if (leads(site)) {
             lead(members.get((members.indexOf(site) + members.size() - 1) % members.size()));

@@ -11,9 +11,9 @@ final class Rates {
     private final double before;
 
     /**
-     * Measures the rate before.
+     * Measures the rate before the fault.
      *
-     * @param stage without a fault.
+     * @param stage the running test.
      */
     Rates(final RunContext stage) {
         this.stage = stage;
@@ -21,10 +21,10 @@ final class Rates {
     }
 
     /**
-     * Measures the rate meanwhile.
+     * Measures the rate during a fault.
      *
-     * @param fault that lasts as long as this runs.
-     * @return the share of the rate before.
+     * @param fault keeps the fault active while it runs.
+     * @return the ratio to the rate before the fault.
      */
     double during(final Runnable fault) {
         return measure("meanwhile", fault) / before;

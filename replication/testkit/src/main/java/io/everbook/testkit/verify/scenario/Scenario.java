@@ -74,10 +74,10 @@ public enum Scenario {
     /** {@link RollingUpgrade}. */
     ROLLING_UPGRADE(RollingUpgrade::new);
 
-    /** A thousand of them are decided: unruly sessions spend a part of theirs on repeats. */
+    /** This yields 1,000 decided commands per second, because misbehaving sessions also send duplicates. */
     private static final int BUSY = 1_200;
     private static final int THOUSAND = 1_000;
-    /** Sites warm up as they do by default. On shared processors none is quicker than a leader that is slow. */
+    /** Sites use the default warm-up. A slow leader is not replaced, because on shared CPUs no site is faster. */
     private static final Map<String, String> HEAVY = Map.of("site.warmUp", "", "gray.commitMs", "0");
 
     private final Supplier<RunScript> plays;
@@ -95,9 +95,9 @@ public enum Scenario {
     }
 
     /**
-     * {@return what the sites are made of}
+     * {@return the components of the run}
      *
-     * @param rate commands a second.
+     * @param rate commands per second.
      */
     public RunComponents parts(final int rate) {
         if (this == ROLLING_UPGRADE) {
@@ -112,11 +112,7 @@ public enum Scenario {
         return (mistake == null ? RunComponents.real() : RunComponents.mistaken(mistake)).with(settings);
     }
 
-    /**
-     * Why it can't be played on this machine.
-     *
-     * @return the reason and what to do about it, or null if it can.
-     */
+    /** {@return why this host cannot run the scenario and how to fix that, or null if it can} */
     public String unavailable() {
         if (this == ROLLING_UPGRADE) {
             return ReleasedBuild.unavailable();
@@ -128,16 +124,15 @@ public enum Scenario {
     }
 
     /**
-     * How busy the exchange is.
+     * {@return the requested rate, or the scenario's minimum rate if that is higher}
      *
-     * @param asked commands a second.
-     * @return the same, or what the scenario's story names if that is more.
+     * @param asked the requested commands per second.
      */
     public int rate(final int asked) {
         return Math.max(asked, this == STRANGERS || this == KEYS_CHANGED ? BUSY : isOrderly() ? THOUSAND : 0);
     }
 
-    /** {@return whether its clients send in batches and none is unruly, which leaves a small machine to the sites} */
+    /** {@return whether all clients are well-behaved and batch their commands, which saves CPU time} */
     public boolean isOrderly() {
         return this == ROLLING_UPGRADE || !moreSites().isEmpty();
     }
@@ -149,9 +144,9 @@ public enum Scenario {
     }
 
     /**
-     * {@return whether its sites take all of a small machine at a rate}
+     * {@return whether the scenario saturates a small machine at a given rate}
      *
-     * @param rate commands a second.
+     * @param rate commands per second.
      */
     public boolean isHeavy(final int rate) {
         return standbys() > 0 && rate >= Continents.HEAVY;
@@ -166,29 +161,20 @@ public enum Scenario {
         };
     }
 
-    /**
-     * A fresh play of it.
-     *
-     * @return the play.
-     */
+    /** {@return a new instance of the scenario's script} */
     public RunScript play() {
         return plays.get();
     }
 
-    /**
-     * Its name on the command line.
-     *
-     * @return in small letters.
-     */
+    /** {@return the lower-case name on the command line} */
     public String label() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
     /**
-     * Finds one.
+     * {@return the scenario with a given label}
      *
-     * @param label of it.
-     * @return the scenario.
+     * @param label the label.
      * @throws IllegalArgumentException if there is none of that name.
      */
     public static Scenario of(final String label) {

@@ -127,7 +127,7 @@ final class StagedReopening implements RunScript, EventListener {
         hold(event.instrument(), "indicated", state -> state == InstrumentState.OPENING_AUCTION);
     }
 
-    /** For the orders that the flow has. */
+    /** Covers only the order types that the flow contains. */
     private static boolean takes(final InstrumentState state, final NewOrderDecoder order) {
         return switch (state) {
             case POST_ONLY -> order.timeInForce() == TimeInForce.GTC;

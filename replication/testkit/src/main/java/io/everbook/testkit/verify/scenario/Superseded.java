@@ -103,7 +103,7 @@ final class Superseded implements RunScript {
         }
     }
 
-    /** The same condition, which looks for a second exchange each time it is asked. */
+    /** Wraps a condition so that each evaluation also checks for a split brain. */
     private BooleanSupplier noneLeads(final ExchangeClient client, final BooleanSupplier until) {
         return () -> {
             client.poll();

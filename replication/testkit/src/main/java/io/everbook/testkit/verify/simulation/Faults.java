@@ -14,7 +14,7 @@ final class Faults {
         this.world = world;
     }
 
-    /** Returns whether the fault has struck. */
+    /** Returns whether the fault was injected. */
     boolean strike(final Action action, final SimulatedMachine target, final SplittableRandom random) {
         final int ticks = 1 + random.nextInt(random.nextBoolean() ? 20 : 150);
         final int until = world.tick + ticks;
