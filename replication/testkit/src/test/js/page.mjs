@@ -17,8 +17,8 @@ const shows = (selector, hasText) => page.locator(selector, {hasText}).first().w
 const shoot = name => page.screenshot({path: `${shots}/${name}.png`, fullPage: true});
 
 async function book() {
-  await shows('#summary', `${leader} leads. One member may be lost.`);
-  await shows('#concerns', 'Nothing.');
+  await shows('#summary', `${leader} is the leader. The cluster can tolerate one member failure.`);
+  await shows('#concerns', 'None.');
   await shows('#bids tbody tr:nth-child(100)');
   await shows('#asks tbody tr:nth-child(100)');
   await shows('#trades tbody tr');
@@ -44,8 +44,8 @@ async function smoothness() {
 
 async function failover() {
   console.log('KILL');
-  await shows('#concerns', `${leader} doesn't answer.`);
-  await shows('#concerns', 'One more loss stops the exchange.');
+  await shows('#concerns', `${leader} does not respond.`);
+  await shows('#concerns', 'One more member failure will stop the exchange.');
   await shows('#failovers tbody tr');
   assert.notEqual(await page.locator('#failovers td').nth(1).textContent(), leader);
   assert.equal(await page.locator('#map .LEADER').count(), 1);
@@ -57,12 +57,12 @@ async function failover() {
 async function keyboardAndPhone() {
   await page.keyboard.press('Tab');
   await page.keyboard.press('Enter');
-  await page.getByRole('button', {name: 'Hold the picture', pressed: true}).waitFor();
+  await page.getByRole('button', {name: 'Pause updates', pressed: true}).waitFor();
   await page.keyboard.press('Enter');
   await page.getByLabel('Instrument').selectOption('2');
   await page.locator('#bids tbody tr').first().waitFor({state: 'detached'});
   await page.getByLabel('Instrument').selectOption('1');
-  await shows('#concerns', 'Nothing.');
+  await shows('#concerns', 'None.');
   await page.emulateMedia({colorScheme: 'dark'});
   await page.setViewportSize({width: 375, height: 700});
   await shoot('phone');
@@ -76,7 +76,7 @@ async function hostileText() {
   await shows('#sites td', markup);
   assert.equal(await page.locator('img').count(), 0);
   await page.route('**/state*', route => route.abort());
-  await shows('#summary', 'The console is silent.');
+  await shows('#summary', 'The console does not respond.');
 }
 
 try {

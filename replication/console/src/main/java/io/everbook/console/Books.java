@@ -26,7 +26,7 @@ final class Books implements AutoCloseable {
     private final List<SiteConfig> sites;
     private final Supplier<ClusterView> picture;
     private volatile long wantedUntilNs = System.nanoTime();
-    private volatile String missing = "Joining the market data.";
+    private volatile String missing = "Connecting to market data.";
     private volatile boolean isClosed;
 
     Books(final List<SiteConfig> sites, final Supplier<ClusterView> picture) {
@@ -48,7 +48,7 @@ final class Books implements AutoCloseable {
         while (!isClosed) {
             if (isWanted()) {
                 sites.stream().filter(this::publishes).findFirst().ifPresentOrElse(this::follow, () -> missing =
-                    "No site on this machine is ready and publishes market data: see the setting readers.");
+                    "No ready site on this host publishes market data. Add market-data to the setting 'readers'.");
             }
             LockSupport.parkNanos(RETRY_NS);
         }
@@ -63,16 +63,16 @@ final class Books implements AutoCloseable {
                     LockSupport.parkNanos(REST_NS);
                 }
             }
-            missing = "Joining the market data.";
+            missing = "Connecting to market data.";
         } catch (final RuntimeException ex) {
-            missing = "The market data of " + site.name() + " can't be followed: " + ex.getMessage();
+            missing = "Cannot subscribe to the market data of " + site.name() + ": " + ex.getMessage();
         }
     }
 
     private int poll(final MarketDataSubscriber feed) {
         synchronized (view) {
             final int work = feed.poll();
-            missing = feed.receiver().state() == ReceiverState.FOLLOWING ? "" : "Joining the market data.";
+            missing = feed.receiver().state() == ReceiverState.FOLLOWING ? "" : "Connecting to market data.";
             return work;
         }
     }

@@ -73,7 +73,7 @@ record ClusterView(SiteConfig config, Map<Integer, PeerStatus> answers) {
 
     /** Empty if it is ready. */
     String notReady(final SiteMember site) {
-        return of(site).map(PeerStatus::notReady).orElse("no answer");
+        return of(site).map(PeerStatus::notReady).orElse("no response");
     }
 
     /** Empty if all of them are ready. */

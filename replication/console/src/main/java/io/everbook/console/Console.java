@@ -31,7 +31,7 @@ public final class Console implements AutoCloseable {
      */
     public static Console launch(final ConsoleConfig config) {
         if (config.sites.isEmpty()) {
-            throw new EverbookException("a console needs the configuration of a site");
+            throw new EverbookException("a console needs the configuration of a site; call ConsoleConfig.site first");
         }
         final Console console = new Console(config);
         try {

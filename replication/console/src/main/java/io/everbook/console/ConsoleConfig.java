@@ -33,10 +33,11 @@ public final class ConsoleConfig {
      */
     public ConsoleConfig site(final SiteConfig site) {
         if (!sites.isEmpty() && !sites.get(0).sites().equals(site.sites())) {
-            throw new EverbookException(site.name() + " and " + sites.get(0).name() + " are not of one exchange");
+            throw new EverbookException(site.name() + " and " + sites.get(0).name() + " list different sites; a"
+                + " console monitors one exchange");
         }
         if (sites.stream().anyMatch(other -> other.member() == site.member())) {
-            throw new EverbookException(site.name() + " is named twice");
+            throw new EverbookException(site.name() + " is named twice; pass each site's configuration once");
         }
         sites.add(site);
         return this;

@@ -24,17 +24,20 @@ final class HealthWarnings {
         final HealthWarnings concerns = new HealthWarnings();
         concerns.ofQuorum(picture);
         picture.sites().forEach(site -> picture.of(site).ifPresentOrElse(concerns::ofSite,
-            () -> concerns.add(site.name() + " doesn't answer.", "Start it there: ./everbook site --config FILE")));
+            () -> concerns.add(site.name() + " does not respond.", "Start it on its host: ./everbook site --config"
+                + " FILE")));
         local.forEach(concerns::ofDisk);
         return concerns.found;
     }
 
     private void ofQuorum(final ClusterView picture) {
         if (picture.leader().isEmpty()) {
-            add("No site leads: no order is taken.", picture.spare() >= 0 ? "A majority is there, and elects."
-                : "Start the members. If they stay away: ./everbook promote --config FILE --reason TEXT");
+            add("There is no leader, so no orders are accepted.",
+                picture.spare() >= 0 ? "A quorum is available and is electing a"
+                + " leader."
+                : "Start the members. If they cannot be recovered: ./everbook promote --config FILE --reason TEXT");
         } else if (picture.spare() == 0) {
-            add("One more loss stops the exchange.", "Bring the other members back before anything else.");
+            add("One more member failure will stop the exchange.", "Restore the other members first.");
         }
     }
 
@@ -43,7 +46,7 @@ final class HealthWarnings {
             add(status.name() + " is not ready: " + status.notReady() + ".", "./everbook doctor --config FILE");
         }
         if (ClusterView.figure(status, "sitesDiffering") > 0) {
-            add(status.name() + " and another site have unequal records.", "./everbook journal diff DIR DIR");
+            add(status.name() + " has diverged from another site.", "./everbook journal diff DIR DIR");
         }
         if (status.standby() != null && status.standby().lagMs() > STANDBY_LAG_MS) {
             add(status.name() + " is " + status.standby().lagMs() / 1_000 + " s behind.",
@@ -56,7 +59,7 @@ final class HealthWarnings {
         final long size = disk.getTotalSpace();
         if (size > 0 && 100 * (size - disk.getUsableSpace()) / size >= FULL_PERCENT) {
             add("The disk of " + site.name() + " has " + (disk.getUsableSpace() >> 20) + " MiB left.",
-                "./everbook journal archive DIR --to DIR, then set a retention");
+                "Run ./everbook journal archive DIR --to DIR, then configure journal retention.");
         }
     }
 

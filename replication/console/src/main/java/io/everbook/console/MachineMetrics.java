@@ -38,13 +38,14 @@ final class MachineMetrics {
     }
 
     void register() {
-        disk("disk_free_bytes", "What the site may still write on its disk.", File::getUsableSpace);
-        disk("disk_size_bytes", "The size of its disk.", File::getTotalSpace);
-        disk("journal_files", "Files of its journal.", directory -> Objects.requireNonNullElse(
+        disk("disk_free_bytes", "Space available to the site on its disk.", File::getUsableSpace);
+        disk("disk_size_bytes", "Total size of the site's disk.", File::getTotalSpace);
+        disk("journal_files", "Number of files in the site's journal.", directory -> Objects.requireNonNullElse(
             new File(directory, "journal").list((in, name) -> name.endsWith(".cq4")), new String[0]).length);
-        disk("halted_differing", "1 if it has halted since its records differ from the others'.",
+        disk("halted_differing", "1 if the site has halted because it diverged from the other sites.",
             directory -> new File(directory, "differs").exists() ? 1 : 0);
-        new MetricFamily(registry, "site", "reader").add("reader_records_total", "Records that a reader is done with.",
+        new MetricFamily(registry, "site", "reader").add("reader_records_total", "Records that the reader has"
+            + " processed.",
             to -> sites.forEach(site -> readers(site).forEach(at -> to.add(at.sequence(), site.name(), at.name()))));
         for (final SystemCounterDescriptor counter : OF_AERON) {
             new MetricFamily(registry, "site").add("aeron_" + counter.name().toLowerCase(Locale.ROOT) + "_total",

@@ -31,7 +31,7 @@ final class MarketView implements MarketDataListener {
 
     Map<String, Object> describe(final int wanted) {
         if (instruments.isEmpty()) {
-            return Map.of("missing", "There is no instrument yet.");
+            return Map.of("missing", "No instrument is defined yet.");
         }
         final FollowedInstrument shown = instruments.getOrDefault(wanted, instruments.firstEntry().getValue());
         final InstrumentFacts facts = shown.facts();

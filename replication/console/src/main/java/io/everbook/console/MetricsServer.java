@@ -44,7 +44,7 @@ public final class MetricsServer implements AutoCloseable {
             server = HTTPServer.builder().inetAddress(address.getAddress()).port(address.getPort()).registry(registry)
                 .defaultHandler(this::handle).buildAndStart();
         } catch (final IOException ex) {
-            throw new EverbookException("can't listen at " + address.getHostString() + ":" + address.getPort() + ": "
+            throw new EverbookException("cannot listen on " + address.getHostString() + ":" + address.getPort() + ": "
                 + ex.getMessage(), ex);
         }
     }
@@ -72,10 +72,10 @@ public final class MetricsServer implements AutoCloseable {
     private Reply reply(final HttpExchange exchange) {
         if (!List.of("GET", "HEAD").contains(exchange.getRequestMethod())) {
             exchange.getResponseHeaders().set("Allow", "GET, HEAD");
-            return Reply.text(405, "nothing can be changed here");
+            return Reply.text(405, "method not allowed; use GET or HEAD");
         }
         return routes.getOrDefault(exchange.getRequestURI().getPath(),
-                query -> Reply.text(404, "there are /metrics and " + new TreeSet<>(routes.keySet())))
+                query -> Reply.text(404, "not found; the paths are /metrics and " + new TreeSet<>(routes.keySet())))
             .apply(Objects.requireNonNullElse(exchange.getRequestURI().getQuery(), ""));
     }
 

@@ -40,7 +40,7 @@ final class Page {
     Reply state(final String query) {
         final Matcher asked = QUERY.matcher(query);
         if (!asked.matches()) {
-            return Reply.text(400, "the one thing to ask for is instrument=NUMBER");
+            return Reply.text(400, "invalid query; the only parameter is instrument=NUMBER");
         }
         final ClusterView picture = watch.picture();
         return new Reply(200, "application/json", Reply.NOTHING, JSON.toJson(Map.of(
@@ -55,7 +55,7 @@ final class Page {
         return picture.of(site).map(status -> Map.<String, Object>of("name", site.name(), "role", status.roleName(),
                 "notReady", status.notReady(), "sequence", status.sequence(), "lagBytes", ClusterView.lagBytes(status),
                 "roundTripsUs", picture.roundTripsUs(status)))
-            .orElse(Map.of("name", site.name(), "role", "SILENT", "notReady", "no answer", "roundTripsUs", Map.of()));
+            .orElse(Map.of("name", site.name(), "role", "SILENT", "notReady", "no response", "roundTripsUs", Map.of()));
     }
 
     /** A browser runs the file's own script, and no other. */
@@ -65,7 +65,7 @@ final class Page {
             return new Reply(200, "text/html", Reply.NOTHING + "; connect-src 'self'; img-src data:; script-src "
                 + hash(html, "script") + "; style-src " + hash(html, "style"), html);
         } catch (final IOException | GeneralSecurityException ex) {
-            throw new EverbookException("the console's page can't be read: " + ex, ex);
+            throw new EverbookException("cannot read the console's page: " + ex, ex);
         }
     }
 

@@ -42,10 +42,11 @@ final class SiteMetrics {
 
     private void ofExchange() {
         final MetricFamily one = new MetricFamily(registry);
-        one.add("leader_present", "1 if a site leads.", to -> to.add(picture.get().leader().isPresent() ? 1 : 0));
-        one.add("members_spare", "Members that may be lost before the exchange stops.",
+        one.add("leader_present", "1 if the cluster has a leader.",
+            to -> to.add(picture.get().leader().isPresent() ? 1 : 0));
+        one.add("members_spare", "Number of members that can fail without loss of the quorum.",
             to -> to.add(picture.get().spare()));
-        new MetricFamily(registry, "site", "kind").add("site_up", "1 if the site answers.", to -> {
+        new MetricFamily(registry, "site", "kind").add("site_up", "1 if the site responds to status requests.", to -> {
             final ClusterView now = picture.get();
             now.sites().forEach(site -> to.add(now.of(site).isPresent() ? 1 : 0, site.name(),
                 now.members().contains(site) ? "member" : "standby"));
@@ -54,62 +55,64 @@ final class SiteMetrics {
 
     private void ofRoles() {
         add("site_ready", "1 if the site is ready.", status -> status.notReady().isEmpty() ? 1 : 0);
-        add("site_leader", "1 if the site leads.", status -> status.leads() ? 1 : 0);
-        add("generation", "How many promotions the site knows of.", PeerStatus::generation);
-        add("term", "The leadership term of its last record.", status -> Epoch.term(status.epoch()));
-        add("logic_version", "The rules in force.", PeerStatus::logicVersion);
-        figure("termGapUs", US, "failover_gap_seconds", "Time without a record before the present term.");
-        figure("termsLostAlive", 1, "terms_lost_alive_total", "Elections that nobody asked for, while the site led.");
-        figure("silenceLimitMs", MS, "silence_limit_seconds", "How long a member may be silent.");
-        figure("clockAheadUs", US, "clock_ahead_seconds", "How far its clock is ahead of its peers' median.");
+        add("site_leader", "1 if the site is the leader.", status -> status.leads() ? 1 : 0);
+        add("generation", "The site's generation, which increases with each promotion or planned migration.",
+            PeerStatus::generation);
+        add("term", "Leadership term of the site's last record.", status -> Epoch.term(status.epoch()));
+        add("logic_version", "Version of the matching rules in force.", PeerStatus::logicVersion);
+        figure("termGapUs", US, "failover_gap_seconds", "Time without a record before the current term began.");
+        figure("termsLostAlive", 1, "terms_lost_alive_total", "Unplanned elections while the site was the leader.");
+        figure("silenceLimitMs", MS, "silence_limit_seconds", "Current heartbeat timeout.");
+        figure("clockAheadUs", US, "clock_ahead_seconds", "Offset of the site's clock from its peers' median.");
     }
 
     private void ofLog() {
-        add("records_total", "Records in the site's journal: its sequence.", PeerStatus::sequence);
-        add("log_bytes_total", "Bytes of the log that it has applied.", PeerStatus::logPosition);
-        add("lag_bytes", "Bytes that it knows are committed, and hasn't applied.", ClusterView::lagBytes);
-        figure("sitesDiffering", 1, "sites_differing", "Sites whose records contradict this one's.");
-        figure("archiveLongestTurnUs", US, "archive_longest_turn_seconds", "The archive's longest piece of work.");
+        add("records_total", "Sequence of the last record in the site's journal.", PeerStatus::sequence);
+        add("log_bytes_total", "Bytes of the Raft log that the site has applied.", PeerStatus::logPosition);
+        add("lag_bytes", "Bytes that the site knows to be committed but has not applied.", ClusterView::lagBytes);
+        figure("sitesDiffering", 1, "sites_differing", "Number of sites whose records differ from this site's.");
+        figure("archiveLongestTurnUs", US, "archive_longest_turn_seconds", "Longest duty cycle of the Aeron archive.");
     }
 
     private void ofStandbys() {
-        standby("standby_lag_seconds", "How far behind its source it is.", standby -> standby.lagMs() * MS);
-        standby("standby_lag_records", "The same in records.", StandbyStatus::lagCommands);
-        standby("standby_promotable", "1 if it could be promoted.",
+        standby("standby_lag_seconds", "Time by which the standby lags its source.", standby -> standby.lagMs() * MS);
+        standby("standby_lag_records", "Records by which the standby lags its source.", StandbyStatus::lagCommands);
+        standby("standby_promotable", "1 if the standby can be promoted.",
             standby -> standby.notPromotable().isEmpty() ? 1 : 0);
-        standby("standby_proven_timestamp_seconds", "When a drill last proved it; 0 if none did.",
+        standby("standby_proven_timestamp_seconds", "Time of the last successful promotion drill, or 0 if there was"
+            + " none.",
             standby -> standby.proven() == null ? 0 : standby.proven().getEpochSecond());
     }
 
     private void ofNetwork() {
-        new MetricFamily(registry, "site", "peer").add("round_trip_seconds", "To another member.", to -> {
+        new MetricFamily(registry, "site", "peer").add("round_trip_seconds", "Round-trip time to a peer.", to -> {
             final ClusterView now = picture.get();
             now.answers().values().forEach(status ->
                 now.roundTripsUs(status).forEach((peer, us) -> to.add(us * US, status.name(), peer)));
         });
-        figure("sendsRefused", 1, "sends_refused_total", "Packets that the machine refused to send.");
-        figure("shortSends", 1, "short_sends_total", "Packets that waited for room in a socket.");
-        figure("naksSent", 1, "naks_sent_total", "Requests to send something again, to others.");
-        figure("naksReceived", 1, "naks_received_total", "Requests to send something again, by others.");
-        figure("resentBytes", 1, "resent_bytes_total", "Bytes sent again.");
-        figure("packetsRefused", 1, "packets_refused_total", "Packets that were malformed, or asked for too much.");
+        figure("sendsRefused", 1, "sends_refused_total", "Packets that the operating system refused to send.");
+        figure("shortSends", 1, "short_sends_total", "Sends that were delayed by a full socket buffer.");
+        figure("naksSent", 1, "naks_sent_total", "Retransmission requests sent.");
+        figure("naksReceived", 1, "naks_received_total", "Retransmission requests received.");
+        figure("resentBytes", 1, "resent_bytes_total", "Bytes retransmitted.");
+        figure("packetsRefused", 1, "packets_refused_total", "Packets dropped as malformed or as excessive requests.");
         figure("connectionsRefused", 1, "connections_refused_total", "Logons that failed.");
-        figure("connectionsOverQuota", 1, "connections_over_quota_total", "Connections closed for a quota.");
+        figure("connectionsOverQuota", 1, "connections_over_quota_total", "Connections closed for exceeding a quota.");
     }
 
     private void ofJvm() {
-        figure("startedMs", MS, "jvm_start_timestamp_seconds", "When the site's process started.");
+        figure("startedMs", MS, "jvm_start_timestamp_seconds", "Start time of the site's process.");
         figure("heapBytes", 1, "jvm_heap_used_bytes", "Heap in use, garbage included.");
-        figure("heapMaxBytes", 1, "jvm_heap_max_bytes", "The most that the heap may take.");
+        figure("heapMaxBytes", 1, "jvm_heap_max_bytes", "Maximum heap size.");
         figure("collections", 1, "jvm_collections_total", "Garbage collections.");
-        figure("collectionsMs", MS, "jvm_collection_seconds_total", "Time that they took.");
+        figure("collectionsMs", MS, "jvm_collection_seconds_total", "Time spent in garbage collection.");
     }
 
     private HistogramSnapshot stages() {
         final double[] bounds = DoubleStream.concat(CommandStage.BOUNDS_US.stream().mapToDouble(us -> us / 1e6),
             DoubleStream.of(Double.POSITIVE_INFINITY)).toArray();
         final HistogramSnapshot.Builder stages = HistogramSnapshot.builder().name("everbook_command_stage_seconds")
-            .help("Where the time of one command in 1,024 went, at the leader.");
+            .help("Latency of each processing stage at the leader, sampled for one command in 1,024.");
         for (final PeerStatus status : picture.get().answers().values()) {
             for (final CommandStage stage : CommandStage.values()) {
                 stages.dataPoint(HistogramSnapshot.HistogramDataPointSnapshot.builder()

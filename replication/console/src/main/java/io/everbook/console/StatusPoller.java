@@ -44,7 +44,7 @@ final class StatusPoller implements AutoCloseable {
                 look();
             } catch (final RuntimeException ex) {
                 System.getLogger(Console.class.getName())
-                    .log(System.Logger.Level.WARNING, "the sites aren't asked", ex);
+                    .log(System.Logger.Level.WARNING, "polling the sites failed and will be retried", ex);
                 picture = new ClusterView(config, Map.of());
                 CloseHelper.quietClose(survey);
                 survey = null;

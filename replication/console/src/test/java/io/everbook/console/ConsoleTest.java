@@ -21,7 +21,7 @@ class ConsoleTest {
 
     @Test
     void shouldBeLiveButNotReady() {
-        assertThat(console.get("/health/ready")).startsWith("503 alpha: no answer");
+        assertThat(console.get("/health/ready")).startsWith("503 alpha: no response");
         assertThat(console.get("/health/live")).isEqualTo("200 live\n");
         assertThat(console.value("everbook_leader_present")).isZero();
     }
@@ -30,6 +30,6 @@ class ConsoleTest {
     void shouldSayWhatIsWrongWithARequestOrAPort() {
         assertThat(console.get("/state?instrument=x")).startsWith("400 ").contains("instrument=NUMBER");
         assertThat(console.get("/../etc/passwd")).startsWith("404 ").contains("/health/ready");
-        assertThatThrownBy(() -> new ConsoleRig(sites, console.port())).hasMessageContaining("can't listen at");
+        assertThatThrownBy(() -> new ConsoleRig(sites, console.port())).hasMessageContaining("cannot listen on");
     }
 }

@@ -44,12 +44,16 @@ import java.util.stream.Stream;
  */
 @Command(
     name = "everbook",
-    description = "The exchange core that outlives its cloud.",
+    description = "Run and operate Everbook, a replicated matching engine. Use 'everbook COMMAND --help' for the"
+        + " options of a command.",
     mixinStandardHelpOptions = true,
     scope = ScopeType.INHERIT,
     version = "everbook 0.2.0",
     synopsisSubcommandLabel = "COMMAND",
-    footer = {"", "Exit code 0: done. 1: the check failed. 2: wrong use, or not able to check."})
+    footer = {
+        "",
+        "Exit codes: 0 success; 1 a check failed or a request was rejected;",
+        "2 usage error, or the command could not run."})
 public final class Everbook implements Runnable {
     private static final List<Class<?>> OPERATORS = List.of(
         AuditCommand.class, DropCopyCommand.class, JournalCommand.class, KeyCommand.class, MarketDataCommand.class,
@@ -116,7 +120,7 @@ public final class Everbook implements Runnable {
 
     @Override
     public void run() {
-        throw new ParameterException(spec.commandLine(), "Name a command.");
+        throw new ParameterException(spec.commandLine(), "Missing command.");
     }
 
     private static int explain(

@@ -18,7 +18,7 @@ class EverbookTest {
     void shouldKnowEveryCommandWhereNoneIsNamed() {
         assertThat(run("--help")).contains("promote", "switchover").endsWith("exit 0");
         assertThat(run("promot")).contains("Did you mean", "promote").endsWith("exit 2");
-        assertThat(run()).contains("Name a command.", "promote").endsWith("exit 2");
+        assertThat(run()).contains("Missing command.", "promote").endsWith("exit 2");
     }
 
     @Test

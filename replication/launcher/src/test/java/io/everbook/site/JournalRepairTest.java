@@ -53,7 +53,7 @@ class JournalRepairTest {
             final Path cut = sites.directory(0).resolve("cut");
             assertThat(run("journal", "cut", "--to", Long.toString(last), journal.toString(), "--out", cut.toString()))
                 .isEqualTo(ExitCode.DONE);
-            assertThat(said.toString()).contains("1 events to sessions are left out").contains("session 10, sequence");
+            assertThat(said.toString()).contains("omits 1 events to sessions").contains("session 10, sequence");
             Files.move(journal, sites.directory(0).resolve("evidence"));
             Files.move(cut, journal);
             sites.start(0);
@@ -75,7 +75,7 @@ class JournalRepairTest {
         sites.process(2).kill();
         assertThat(run("status", "--config", sites.writeConfig(1).toString(), "--timeout", "1000"))
             .isEqualTo(ExitCode.CHECK_FAILED);
-        assertThat(said.toString()).contains("no: no answer");
+        assertThat(said.toString()).contains("no: no response");
         sites.start(2);
         sites.awaitReady(2);
     }

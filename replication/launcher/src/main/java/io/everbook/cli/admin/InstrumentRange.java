@@ -27,7 +27,8 @@ record InstrumentRange(int first, int last) {
         final long first = ids.matches() ? Long.parseLong(ids.group(1)) : 0;
         final long last = first == 0 || ids.group(2) == null ? first : Long.parseLong(ids.group(2));
         if (first == 0 || last < first || last > Integer.MAX_VALUE) {
-            throw new EverbookException("'" + PlainText.of(text) + "' names no instruments, as 'all' or '1-20, 35' do");
+            throw new EverbookException("'" + PlainText.of(text) + "' is not a valid instrument list; expected 'all',"
+                + " or ids and ranges such as '1-20, 35'");
         }
         return new InstrumentRange((int) first, (int) last);
     }

@@ -21,7 +21,7 @@ import java.util.stream.Collectors;
 /**
  * {@code everbook limits}: shows how much the engine may hold, or raises that.
  */
-@Command(name = "limits", description = "Shows the engine's limits in force, or raises those named. None shrinks.")
+@Command(name = "limits", description = "Show the engine's capacity limits, or raise them. A limit cannot be lowered.")
 public final class LimitsCommand implements Callable<Integer> {
     private static final long TIMEOUT_MS = 5_000;
 
@@ -62,32 +62,36 @@ public final class LimitsCommand implements Callable<Integer> {
     public LimitsCommand() {
     }
 
-    @Option(names = "--orders", paramLabel = "N", description = "Orders that may be live at once.")
+    @Option(names = "--orders", paramLabel = "N", description = "Maximum number of open orders.")
     void orders(final int most) {
         wanted.put(Limit.ORDERS, most);
     }
 
-    @Option(names = "--participants", paramLabel = "N", description = "Participants, the operator included.")
+    @Option(names = "--participants", paramLabel = "N",
+        description = "Maximum number of participants, including the operator.")
     void participants(final int most) {
         wanted.put(Limit.PARTICIPANTS, most);
     }
 
-    @Option(names = "--sessions", paramLabel = "N", description = "Sessions, the operator's included.")
+    @Option(names = "--sessions", paramLabel = "N",
+        description = "Maximum number of sessions, including the operator's.")
     void sessions(final int most) {
         wanted.put(Limit.SESSIONS, most);
     }
 
-    @Option(names = "--connections", paramLabel = "N", description = "Open connections, the sites' own included.")
+    @Option(names = "--connections", paramLabel = "N",
+        description = "Maximum number of open connections, including those of the sites themselves.")
     void connections(final int most) {
         wanted.put(Limit.CONNECTIONS, most);
     }
 
-    @Option(names = "--instruments", paramLabel = "N", description = "Instruments, removed ones included.")
+    @Option(names = "--instruments", paramLabel = "N",
+        description = "Maximum number of instruments, including removed ones.")
     void instruments(final int most) {
         wanted.put(Limit.INSTRUMENTS, most);
     }
 
-    @Option(names = "--accounts", paramLabel = "N", description = "Accounts.")
+    @Option(names = "--accounts", paramLabel = "N", description = "Maximum number of accounts.")
     void accounts(final int most) {
         wanted.put(Limit.ACCOUNTS, most);
     }
@@ -97,7 +101,8 @@ public final class LimitsCommand implements Callable<Integer> {
         final PeerStatus newest = errand.statuses(TIMEOUT_MS).values().stream()
             .filter(status -> Limit.ORDERS.of(status) != null).max(Comparator.comparingLong(PeerStatus::sequence))
             .orElseThrow(() -> new EverbookException(
-                "no site tells its limits: none answers, the key lacks the right STATUS, or their build is older"));
+                "no site reported its limits; check that the sites are reachable, that the key has the STATUS right,"
+                + " and that their build supports this command"));
         return wanted.isEmpty() ? show(newest, errand.report()) : raise(newest);
     }
 
@@ -121,7 +126,7 @@ public final class LimitsCommand implements Callable<Integer> {
     private static int checked(final Limit limit, final int most, final long inForce) {
         if (most < inForce) {
             throw new EverbookException(
-                "--" + limit.word() + " " + most + ": a limit can't shrink, and " + inForce + " is in force");
+                "--" + limit.word() + " " + most + ": a limit cannot be lowered, and the current value is " + inForce);
         }
         EngineConfig.ofCanonical("max" + limit.title + "=" + most); // throws above the most, and names that
         return most;

@@ -15,10 +15,12 @@ public final class OperatorOptions {
     private OwnCredentials credentials;
 
     @Option(names = "--as-session", paramLabel = "ID", defaultValue = "${env:EVERBOOK_SESSION}",
-        description = "To log on, which takes it from any program that has it; default: EVERBOOK_SESSION.")
+        description = "Session to log on with. A program that is using it loses the session (default: the environment"
+            + " variable EVERBOOK_SESSION).")
     private Integer session;
 
-    @Option(names = "--reason", paramLabel = "TEXT", description = "Why; stands in the log, for 'everbook audit'.")
+    @Option(names = "--reason", paramLabel = "TEXT",
+        description = "Reason for the change. It is recorded in the log and shown by 'everbook audit'.")
     private String reason;
 
     /** Creates an instance for the command-line parser. */
@@ -43,10 +45,11 @@ public final class OperatorOptions {
      */
     public OperatorSession logOn(final ClientConfig sites) {
         if (reason == null || reason.isBlank()) {
-            throw new EverbookException("why? Give a --reason, which stands in the log");
+            throw new EverbookException("--reason is required; it is recorded in the log");
         }
         if (session == null) {
-            throw new EverbookException("by which session? Name one that no program uses with --as-session");
+            throw new EverbookException("no session: pass --as-session or set EVERBOOK_SESSION, with a session that no"
+                + " program is using");
         }
         final String[] shown = credentials.text().split(":", 2);
         return OperatorSession.open(sites.session(session).participant(Integer.parseInt(shown[0])).secret(shown[1]),

@@ -64,14 +64,14 @@ public final class OperatorSession implements AutoCloseable, EventListener, Clie
         final long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(PATIENCE_S);
         while (sendOnce(command) == Reason.BUSY && System.nanoTime() - deadlineNs < 0) {
             final long retryNs = System.nanoTime() + BUSY_RETRY_NS;
-            await(() -> System.nanoTime() - retryNs > 0, "the command was not carried out");
+            await(() -> System.nanoTime() - retryNs > 0, "the command was not executed");
         }
         return outcome;
     }
 
     private Reason sendOnce(final Command<?> command) {
         await(() -> client.submit(command) > 0, "the command was not sent");
-        await(() -> client.unanswered() == 0, "the command may have been carried out: 'everbook audit' tells");
+        await(() -> client.unanswered() == 0, "the command may have been executed; check with 'everbook audit'");
         return outcome;
     }
 
@@ -85,15 +85,21 @@ public final class OperatorSession implements AutoCloseable, EventListener, Clie
         return switch (outcome) {
             case NONE -> "done";
             case BUSY -> outcome + ": the engine is still finishing earlier work; nothing has changed, so run it again";
-            case UNKNOWN_TEMPLATE -> outcome + ": that needs newer rules; run 'everbook upgrade commit' first";
-            case LOGIC_VERSION_UNSUPPORTED -> outcome + ": not every site has told yet that its build knows it";
-            case AWAITS_APPROVAL -> outcome + ": a second person has to run the same within an hour";
-            case ILLEGAL_TRANSITION -> outcome + ": none of them is in a state for that; a halt that no outage made"
-                + " is lifted for an instrument that is named alone";
-            case NOT_AUTHORISED -> outcome + ": the session lacks the role, or it takes the key of a person";
-            case INVALID_COMBINATION -> outcome + ": it names a session of another participant, or with more roles";
-            case WOULD_LOCK_OUT -> outcome + ": nobody ends the key that he came by, the operator has no quota, and it"
-                + " keeps a SYSTEM key without expiry, or two of persons where commands take two";
+            case UNKNOWN_TEMPLATE -> outcome + ": the command needs a newer logic version; run 'everbook upgrade"
+                + " commit' first";
+            case LOGIC_VERSION_UNSUPPORTED -> outcome + ": not every site has reported that it supports this logic"
+                + " version; upgrade and start all sites first";
+            case AWAITS_APPROVAL -> outcome + ": dual control applies; a second person must run the same command"
+                + " within an hour";
+            case ILLEGAL_TRANSITION -> outcome + ": no selected instrument is in a state that allows this; to lift a"
+                + " halt that was not caused by an outage, select that instrument alone";
+            case NOT_AUTHORISED -> outcome + ": the session lacks the required role, or the command requires a"
+                + " personal key";
+            case INVALID_COMBINATION -> outcome + ": a listed session belongs to another participant, or has roles"
+                + " that the key lacks";
+            case WOULD_LOCK_OUT -> outcome + ": you cannot revoke the key that you logged on with or set a quota for"
+                + " the operator, and the operator must keep one SYSTEM key without expiry (two personal keys under"
+                + " dual control)";
             default -> outcome.name();
         };
     }
@@ -103,7 +109,7 @@ public final class OperatorSession implements AutoCloseable, EventListener, Clie
         while (!condition.getAsBoolean()) {
             if (refusal != null || System.nanoTime() - deadlineNs > 0) {
                 throw new EverbookException(
-                    (refusal == null ? "no leader answered within " + PATIENCE_S + " s" : refusal) + "; " + otherwise);
+                    (refusal == null ? "no leader responded within " + PATIENCE_S + " s" : refusal) + "; " + otherwise);
             }
             idle.idle(client.poll());
         }
@@ -116,7 +122,7 @@ public final class OperatorSession implements AutoCloseable, EventListener, Clie
 
     @Override
     public void onCommandRefused(final CommandRefusedDecoder event) {
-        refusal = "session " + client.session() + " is refused: " + event.reason();
+        refusal = "session " + client.session() + " was refused: " + event.reason();
     }
 
     @Override
@@ -124,7 +130,7 @@ public final class OperatorSession implements AutoCloseable, EventListener, Clie
         if (to.isFinal()) {
             refusal = reason;
         } else if (String.valueOf(reason).contains(ConsensusModule.Configuration.SESSION_REJECTED_MSG)) {
-            refusal = "the leader doesn't take these credentials";
+            refusal = "the leader rejected the credentials";
         }
     }
 

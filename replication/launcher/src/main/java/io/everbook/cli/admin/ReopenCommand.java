@@ -14,23 +14,28 @@ import java.util.concurrent.Callable;
 /**
  * {@code everbook reopen}: puts a plan into the log that takes instruments back to trading, or steers one.
  */
-@Command(name = "reopen", description = "Takes instruments to trading step by step, after an outage or in the morning.")
+@Command(name = "reopen",
+    description = "Return instruments to trading in stages, after an outage or at the start of the day.")
 public final class ReopenCommand implements Callable<Integer> {
     @ArgGroup(multiplicity = "1")
     private What what;
 
-    @Option(names = "--instruments", paramLabel = "LIST", defaultValue = "all", description = "As in 1-20,35; or all.")
+    @Option(names = "--instruments", paramLabel = "LIST", defaultValue = "all",
+        description = "Instrument ids and ranges, such as 1-20,35 (default: all).")
     private String instruments;
 
     @Mixin
     private AdminCommandRunner errand;
 
     private static final class What {
-        @Option(names = "--plan", paramLabel = "FILE|PRESET", description = "A file of steps, crypto or securities.")
+        @Option(names = "--plan", paramLabel = "FILE|PRESET",
+            description = "Start a reopening plan: a file of steps, or the preset 'crypto' or 'securities'.")
         private String plan;
 
         @Option(names = "--steer", paramLabel = "HOW",
-            description = "hold, resume, back or next; or outage, which halts what trades.")
+            description = "Control a running plan: 'hold' stays in the current step, 'resume' restarts that step,"
+                + " 'back' returns to the previous step and holds it, 'next' advances, and 'outage' halts trading and"
+                + " ends the plan.")
         private Steering steering;
     }
 
@@ -44,7 +49,7 @@ public final class ReopenCommand implements Callable<Integer> {
     public Integer call() {
         final List<InstrumentRange> ranges = InstrumentRange.parseAll(instruments);
         if (what.plan != null) {
-            ReopenPlan.read(what.plan, ranges).forEach((range, plan) -> errand.step("re-open " + range, plan));
+            ReopenPlan.read(what.plan, ranges).forEach((range, plan) -> errand.step("reopen " + range, plan));
         } else {
             ranges.forEach(range -> errand.step(what.steering.name().toLowerCase(Locale.ROOT) + ", " + range,
                 new SteerReopening().instruments(range.first(), range.last()).steering(what.steering)));

@@ -59,7 +59,8 @@ final class ReopenPlan {
     static Map<InstrumentRange, Reopen> read(final String name, final List<InstrumentRange> chosen) {
         final String preset = PRESETS.get(name.toLowerCase(Locale.ROOT));
         require(preset != null || Files.exists(Path.of(name)),
-            "--plan " + name + " is no file, and none of " + new TreeSet<>(PRESETS.keySet()));
+            "--plan " + name + " is neither an existing file nor one of the presets "
+            + new TreeSet<>(PRESETS.keySet()));
         final List<String> lines =
             (preset == null ? SavedText.read("the plan", Path.of(name)) : preset).lines().toList();
         final ReopenPlan plan = new ReopenPlan(chosen);
@@ -77,20 +78,21 @@ final class ReopenPlan {
 
     private void take(final String line) {
         if (line.startsWith(GROUP)) {
-            require(chosen.equals(List.of(InstrumentRange.ALL)), "a plan with groups takes no --instruments");
-            require(open.isEmpty(), "the group before must end in a step such as 'continuous'");
+            require(chosen.equals(List.of(InstrumentRange.ALL)), "a plan with 'instruments' lines cannot be combined"
+                + " with --instruments");
+            require(open.isEmpty(), "the previous group must end in a step such as 'continuous'");
             InstrumentRange.parseAll(line.substring(GROUP.length())).forEach(this::begin);
         } else if (!line.isEmpty()) {
             if (commands.isEmpty()) {
                 chosen.forEach(this::begin);
             }
-            require(!open.isEmpty(), "the step before has no time, and so was the last");
+            require(!open.isEmpty(), "the previous step has no duration, so it must be the last of its group");
             step(line);
         }
     }
 
     private void begin(final InstrumentRange range) {
-        require(commands.keySet().stream().noneMatch(range::overlaps), "an earlier group has some of " + range);
+        require(commands.keySet().stream().noneMatch(range::overlaps), "an earlier group overlaps " + range);
         commands.put(range, new Reopen().instruments(range.first(), range.last()));
         open.add(commands.get(range));
     }
@@ -103,7 +105,7 @@ final class ReopenPlan {
         }
         final Matcher step = STEP.matcher(line);
         require(step.matches() && STATES.containsKey(step.group("state")), "expected one of " + STATES.keySet()
-            + ", a time such as 90s, 10m or hold, and maybe participants=3 or band=5%");
+            + ", a duration such as 90s, 10m or hold, and optionally participants=3 or band=5%");
         final long ns = step.group("time") == null ? 0
             : UNITS.get(step.group("unit")).toNanos(Long.parseLong(step.group("time")));
         final int back = step.group("back") == null ? 0 : Integer.parseInt(step.group("back"));
@@ -114,7 +116,7 @@ final class ReopenPlan {
     private static int band(final Matcher step) {
         final int band = new BigDecimal(step.group("band").replace(',', '.')).movePointRight(2).intValueExact();
         require(step.group("state").equals("auction") && band > 0 && band <= WHOLE,
-            "a band is for an auction, from 0.01% to 100%");
+            "band is allowed only in an auction step, and must be from 0.01% to 100%");
         return band;
     }
 

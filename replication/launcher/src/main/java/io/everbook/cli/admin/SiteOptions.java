@@ -20,19 +20,20 @@ import java.util.concurrent.TimeUnit;
  * addresses alone.
  */
 public final class SiteOptions {
-    @Option(names = "--config", paramLabel = "FILE", description = "Any site's properties file.")
+    @Option(names = "--config", paramLabel = "FILE", description = "Configuration file of any site.")
     private Path config;
 
     @Option(names = "--members", paramLabel = "TEXT",
-        description = "In place of that, its cluster.members, and behind a ; its cluster.standbys.")
+        description = "The sites, instead of --config: the value of cluster.members, then ';' and the value of"
+            + " cluster.standbys if there are standbys. Requires --host and credentials.")
     private String members;
 
     @Option(names = "--host", paramLabel = "IP",
-        description = "This machine's address, for the answers; default: that of the configuration's site.")
+        description = "Local IP address on which to receive responses (default: the address of the site in --config).")
     private String host;
 
     @Option(names = "--partition", paramLabel = "N", defaultValue = "1",
-        description = "With --members: their engine.partition; default ${DEFAULT-VALUE}.")
+        description = "With --members, the value of engine.partition (default: ${DEFAULT-VALUE}).")
     private int partition;
 
     /** Creates an instance for the command-line parser. */
@@ -89,7 +90,7 @@ public final class SiteOptions {
 
     private boolean isConfigured() {
         if (config == null ? members == null || host == null : members != null) {
-            throw new EverbookException("where are the sites? Name a --config, or else --members and --host");
+            throw new EverbookException("specify the sites either with --config, or with both --members and --host");
         }
         return config != null;
     }

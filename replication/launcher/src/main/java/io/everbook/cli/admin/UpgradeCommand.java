@@ -10,7 +10,8 @@ import picocli.CommandLine.Mixin;
 /**
  * {@code everbook upgrade commit}: switches the engine's rules to the newest that this build knows.
  */
-@Command(name = "upgrade", description = "Switches running sites to newer rules.")
+@Command(name = "upgrade",
+    description = "Switch a running cluster to a newer logic version (version of the matching rules).")
 public final class UpgradeCommand {
     private static final long TIMEOUT_MS = 5_000;
 
@@ -20,10 +21,11 @@ public final class UpgradeCommand {
     public UpgradeCommand() {
     }
 
-    @Command(description = "Switches to this build's logic version, once every site knows it. There is no way back.")
+    @Command(description = "Activate this build's logic version. Every site must support it. This cannot be undone.")
     int commit(@Mixin final AdminCommandRunner errand) {
         final int present = errand.statuses(TIMEOUT_MS).values().stream().mapToInt(PeerStatus::logicVersion).max()
-            .orElseThrow(() -> new EverbookException("no site tells its status"));
+            .orElseThrow(() -> new EverbookException("no site reported its status; check the sites with 'everbook"
+                + " status'"));
         for (int version = present + 1; version <= MatchingEngine.LOGIC_VERSION; version++) {
             errand.step("logic version " + version, new ChangeLogicVersion().logicVersion(version));
         }

@@ -19,7 +19,7 @@ import java.util.concurrent.TimeUnit;
 /**
  * {@code everbook config check}: what would happen if a site were restarted with a file.
  */
-@Command(name = "config", description = "Tells what a configuration would do.")
+@Command(name = "config", description = "Check a configuration file against the running cluster.")
 public final class ConfigCommand {
     private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(3);
 
@@ -29,14 +29,15 @@ public final class ConfigCommand {
     public ConfigCommand() {
     }
 
-    @Command(description = "Holds a file against the sites that run, before its site is restarted with it."
-        + " Exit 1: the site would be refused, or the exchange would stop.")
+    @Command(description = "Compare a configuration file with the running sites before you restart a site with it."
+        + " Exits with 1 if the site would be refused or the exchange would stop.")
     int check(
         @Option(names = "--config", paramLabel = "FILE", required = true,
-            description = "The site's properties file, as it is to be.") final Path file,
+            description = "The site's new configuration file.") final Path file,
         @Option(names = "--host", paramLabel = "IP",
             description =
-                "This machine's address, for the answers; default: that of the file's site.") final String host,
+                "Local IP address on which to receive responses (default: the address of the site in"
+                + " --config).") final String host,
         @Mixin final Report report) {
         final SiteConfig config = SiteConfig.load(file);
         final RestartPreview restart =
@@ -45,7 +46,7 @@ public final class ConfigCommand {
         restart.notes().forEach(note -> report.line("%s", note));
         restart.obstacles().forEach(obstacle -> report.line("NO: %s", obstacle));
         final boolean isSafe = restart.obstacles().isEmpty();
-        report.line(isSafe ? "%s can be restarted with this file" : "don't restart %s with this file", config.name());
+        report.line(isSafe ? "%s can be restarted with this file" : "do not restart %s with this file", config.name());
         report.field("site", config.name()).field("notes", restart.notes()).field("obstacles", restart.obstacles())
             .field("safe", isSafe).end();
         return isSafe ? ExitCode.DONE : ExitCode.CHECK_FAILED;
@@ -54,10 +55,10 @@ public final class ConfigCommand {
     private static void tell(final List<Difference> differences, final Report report) {
         report.field("differences", differences);
         if (!differences.isEmpty()) {
-            final Table table = new Table("key", "in the file", "running at", "with", "may differ");
+            final Table table = new Table("key", "in the file", "site", "running value", "may differ");
             differences.forEach(each -> table.row(each.isAllowed() ? Tone.GOOD : Tone.BAD, each.key(),
                 Objects.toString(each.here(), "-"), each.site(), Objects.toString(each.there(), "-"),
-                each.isAllowed() ? "while sites restart" : "no"));
+                each.isAllowed() ? "during a rolling restart" : "no"));
             table.print(report);
         }
     }

@@ -22,14 +22,16 @@ import java.util.function.ToIntFunction;
  */
 final class DrillOptions {
     @Option(names = "--every", defaultValue = "PT1H", paramLabel = "DURATION",
-        description = "From drill to drill, as in PT30S or PT24H (${DEFAULT-VALUE}).")
+        description = "Interval between drills, as an ISO 8601 duration such as PT30S or PT24H (default:"
+            + " ${DEFAULT-VALUE}).")
     private Duration every;
 
-    @Option(names = "--times", defaultValue = "1", description = "How many drills (${DEFAULT-VALUE}).")
+    @Option(names = "--times", paramLabel = "N", defaultValue = "1",
+        description = "Number of drills (default: ${DEFAULT-VALUE}).")
     private int times;
 
     @Option(names = "--record", defaultValue = "drills.jsonl", paramLabel = "FILE",
-        description = "Gets a line for every drill (${DEFAULT-VALUE}).")
+        description = "File to which each drill appends one JSON line (default: ${DEFAULT-VALUE}).")
     private Path record;
 
     private final List<Map<String, Object>> told = new ArrayList<>();

@@ -22,32 +22,40 @@ import java.util.concurrent.Callable;
  * {@code everbook promote}: makes a standby the exchange, when the quorum is gone or on purpose; as a drill, a copy of
  * it.
  */
-@Command(name = "promote", description = "Makes a standby the exchange. Exit 1: it refused, and says why.")
+@Command(name = "promote",
+    description = "Promote a standby to take over the exchange, after the loss of the quorum or as a planned"
+        + " migration. Exits with 1 if the site refuses.")
 public final class PromoteCommand implements Callable<Integer> {
     private static final String ROW = "%10s %12s %14s %14s %14s";
 
     @Mixin
     private StandbyOptions options;
 
-    @Option(names = "--planned", description = "The members run, and hand over: nothing is lost, nothing halts.")
+    @Option(names = "--planned",
+        description = "Migrate while the members are running. No command is lost and no instrument is halted.")
     private boolean planned;
 
     @Option(names = "--members", paramLabel = "NAME", split = ",",
-        description = "The sites that vote from now on; default: the promoted one alone.")
+        description = "The voting members after the promotion (default: only the promoted site).")
     private List<String> members = List.of();
 
-    @Option(names = "--force", description = "Without the right to be promoted: " + PromotionBlocker.RISK
-        + ". On a site that reports a FORK, keeps its history and drops the other.")
+    @Option(names = "--force",
+        description = "Promote a site that lacks the promotion right. Warning: " + PromotionBlocker.RISK
+            + ". On a site that reports a FORK, this keeps that site's history and discards the other.")
     private boolean force;
 
-    @Option(names = "--keep-trading", description = "Instruments don't halt to wait for 'everbook reopen'.")
+    @Option(names = "--keep-trading",
+        description = "Continue trading at once, instead of halting the instruments until 'everbook reopen'.")
     private boolean keepTrading;
 
-    @Option(names = "--drill", description = "Promote a copy, in isolation, while the standby goes on following.")
+    @Option(names = "--drill",
+        description = "Test the promotion on an isolated copy while the standby continues to replicate. Run this on"
+            + " the standby's host.")
     private boolean drill;
 
     @Option(names = "--as-session", paramLabel = "ID", defaultValue = "${env:EVERBOOK_SESSION:-1}",
-        description = "In a drill with credentials: the operator's session that they open.")
+        description = "In a drill with credentials, the operator's session to log on with (default: the environment"
+            + " variable EVERBOOK_SESSION, or 1).")
     private int session;
 
     @Mixin
@@ -65,8 +73,9 @@ public final class PromoteCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         if (drill ? planned || force || keepTrading || !members.isEmpty() : planned && force) {
-            throw new EverbookException(drill ? "a --drill takes none of --planned, --members, --force, --keep-trading"
-                : "a --planned move needs no --force");
+            throw new EverbookException(drill ? "--drill cannot be combined with --planned, --members, --force or"
+                + " --keep-trading"
+                : "--planned cannot be combined with --force");
         }
         if (drill) {
             final Drill each = options.drill(session);
@@ -88,29 +97,30 @@ public final class PromoteCommand implements Callable<Integer> {
             .field("received", done.received().toString()).field("leaderMs", done.leaderMs())
             .field("lastSequence", done.lastSequence()).field("behind", done.behind()).field("outage", done.outage())
             .field("sessions", done.sessions()).field("cut", done.cut()).field("file", done.file());
-        report.line("generation %d: %s, with a leader after %d ms", done.generation(),
+        report.line("generation %d: members %s; leader elected after %d ms", done.generation(),
             String.join(", ", done.members()), done.leaderMs());
         if (planned) {
-            report.line("handed over at sequence %d; nothing was lost", done.lastSequence());
+            report.line("migrated at sequence %d; nothing was lost", done.lastSequence());
         } else {
             tellLoss(done);
         }
-        report.line("kept on %s in %s", done.site(), done.file());
+        report.line("report saved on %s in %s", done.site(), done.file());
     }
 
     private void tellLoss(final PromotionReport done) {
-        report.line("kept up to sequence %d, %d behind the members' last known commit", done.lastSequence(),
+        report.line("records kept up to sequence %d, which is %d behind the members' last known commit",
+            done.lastSequence(),
             done.behind());
-        report.line("what a session was told above its kept numbers is lost; its client says what that is:");
-        report.line(ROW, "session", "participant", "kept command", "known above", "kept event");
+        report.line("commands and events after the kept numbers are lost; each client reports its own loss:");
+        report.line(ROW, "session", "participant", "kept command", "known lost", "kept event");
         done.sessions().stream().filter(each -> each.loggedOn() || each.knownCommand() > each.keptCommand())
             .forEach(each -> report.line(ROW, each.session(), each.participant(), each.keptCommand(),
                 each.knownCommand() - each.keptCommand(), each.keptEvent()));
         if (done.cut()) {
-            report.line("more sessions stand in the file");
+            report.line("further sessions are listed in the saved report");
         }
-        report.line(done.outage() ? "instruments are halted: 'everbook reopen --plan' opens them"
-            : "instruments trade on as they were");
+        report.line(done.outage() ? "instruments are halted; reopen them with 'everbook reopen --plan'"
+            : "instruments keep their trading state");
     }
 
     private int drillOnce(final Drill each, final Map<String, Object> told) {
@@ -118,13 +128,14 @@ public final class PromoteCommand implements Callable<Integer> {
             final Drill.Proof proof = each.run();
             told.putAll(new TreeMap<>(Map.of("proven", true, "sequence", proof.sequence(),
                 "leaderMs", proof.leaderMs(), "notTraded", proof.notTraded())));
-            report.line("proven: a copy at sequence %d led after %d ms, and %s", proof.sequence(), proof.leaderMs(),
+            report.line("drill passed: a copy at sequence %d became leader after %d ms, and %s",
+                proof.sequence(), proof.leaderMs(),
                 proof.notTraded().isEmpty() ? "two test sessions traded" : "decided commands; " + proof.notTraded());
             return ExitCode.DONE;
         } catch (final EverbookException failed) {
             told.put("proven", false);
             told.put("refused", failed.getMessage());
-            report.line("not proven: %s", failed.getMessage());
+            report.line("drill failed: %s", failed.getMessage());
             return ExitCode.CHECK_FAILED;
         }
     }

@@ -27,16 +27,18 @@ import java.util.concurrent.TimeUnit;
  */
 @Command(
     name = "quarantine",
-    description = "Has a site skip a command that halted every site; run it for every site, then start them.")
+    description = "Make a site skip a command that halted the cluster. Run this for every site while all are stopped,"
+        + " then start them.")
 public final class QuarantineCommand implements Callable<Integer> {
-    @Option(names = "--config", paramLabel = "FILE", required = true, description = "The site's properties file.")
+    @Option(names = "--config", paramLabel = "FILE", required = true, description = "Configuration file of the site.")
     private Path config;
 
     @Option(names = "--sequence", paramLabel = "N", required = true,
-        description = "The command's sequence, as the failure says.")
+        description = "Sequence of the command, as given in the failure message.")
     private long sequence;
 
-    @Option(names = "--reason", paramLabel = "TEXT", required = true, description = "Why; kept with the entry.")
+    @Option(names = "--reason", paramLabel = "TEXT", required = true,
+        description = "Reason for skipping the command. It is stored with the entry.")
     private String reason;
 
     @Mixin
@@ -55,13 +57,13 @@ public final class QuarantineCommand implements Callable<Integer> {
     public Integer call() {
         final SiteConfig site = SiteConfig.load(config);
         final SiteRepair.Quarantined done = SiteRepair.quarantine(site, sequence, signature(site) + reason);
-        report.line("%s skips sequence %d from its next start on; it skips %s, digest %s.",
+        report.line("%s will skip sequence %d from its next start. Quarantined sequences: %s, digest %s.",
             site.name(), sequence, done.list().sequences(), done.list().digest());
         if (!done.wasFailure()) {
-            report.line("Note: no failure at sequence %d is recorded in its directory.", sequence);
+            report.line("Note: the site's directory records no failure at sequence %d.", sequence);
         }
-        report.line("Do the same for every site, then start them: they compare the digest before they vote. The"
-            + " command's session gets CommandRejected QUARANTINED.");
+        report.line("Repeat this for every site, then start the sites. They compare the digest before they vote. The"
+            + " command's session receives CommandRejected with the reason QUARANTINED.");
         report.field("site", site.name()).field("sequence", sequence).field("sequences", done.list().sequences())
             .field("digest", done.list().digest()).field("failureRecorded", done.wasFailure()).end();
         return ExitCode.DONE;
@@ -80,7 +82,7 @@ public final class QuarantineCommand implements Callable<Integer> {
             Claim.of(credentials.read().forRequest(CommonContext.IPC_CHANNEL.getBytes(StandardCharsets.US_ASCII))));
         if (key == null || !key.has(KeyRight.SYSTEM)
             || key.isExpired(TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis()))) {
-            throw new EverbookException("the credentials are of no person's key with the right SYSTEM");
+            throw new EverbookException("the credentials do not match an unexpired personal key with the SYSTEM right");
         }
         return "[" + key.name() + "] ";
     }

@@ -22,35 +22,36 @@ import java.util.concurrent.Callable;
  * {@code everbook replace}: sites come, go and move while the exchange runs.
  */
 @Command(name = "replace",
-    description = "Replaces, adds or removes sites while the exchange runs. Run again, it goes on where it was."
-        + " Exit 1: a step wasn't taken, and it says why.")
+    description = "Replace, add or remove sites while the exchange runs. Exits with 1 if a step fails; run the same"
+        + " command again to resume.")
 public final class ReplaceCommand implements Callable<Integer> {
-    @Option(names = "--config", paramLabel = "FILE", required = true, description = "Any site's properties file.")
+    @Option(names = "--config", paramLabel = "FILE", required = true, description = "Configuration file of any site.")
     private Path config;
 
-    @Option(names = "--site", paramLabel = "NAME", split = ",", description = "The sites that leave.")
+    @Option(names = "--site", paramLabel = "NAME", split = ",", description = "Sites to remove.")
     private List<String> leaving = List.of();
 
     @Option(names = "--with", paramLabel = "NAME@IP:PORT", split = ",",
-        description = "The sites that come; a standby by its name alone. One that leaves too moves to that address.")
+        description = "Sites to add. Give an existing standby by its name only. A site that is also named in --site"
+            + " moves to the new address.")
     private List<String> coming = List.of();
 
-    @Option(names = "--keep", description = "Those that leave stay as standbys: the way back.")
+    @Option(names = "--keep", description = "Keep the removed sites as standbys, so that you can roll back.")
     private boolean keep;
 
-    @Option(names = "--standby", description = "Those that come get no vote.")
+    @Option(names = "--standby", description = "Add the new sites as standbys instead of voting members.")
     private boolean standby;
 
     @Option(names = "--wait", paramLabel = "SECONDS", defaultValue = "600",
-        description = "For a new site to start, and again to catch up; default ${DEFAULT-VALUE}.")
+        description = "Timeout for a new site to start, and again for it to catch up (default: ${DEFAULT-VALUE}).")
     private long waitSeconds;
 
     @Option(names = "--reason", paramLabel = "TEXT", defaultValue = "everbook replace",
-        description = "Why; stands in the log, for 'everbook audit'.")
+        description = "Reason for the change. It is recorded in the log and shown by 'everbook audit'.")
     private String reason;
 
     @Option(names = "--host", paramLabel = "IP",
-        description = "This machine's address, for the answers; default: that of the configuration's site.")
+        description = "Local IP address on which to receive responses (default: the address of the site in --config).")
     private String host;
 
     @Mixin
@@ -78,13 +79,13 @@ public final class ReplaceCommand implements Callable<Integer> {
         report.field("steps", steps);
         return StandbyOptions.attempt(report, () -> {
             final List<String> members = replacement.run(change).stream().map(SiteMember::name).toList();
-            report.field("members", members).line("done: %s vote", String.join(", ", members));
+            report.field("members", members).line("done: the voting members are %s", String.join(", ", members));
         });
     }
 
     private Replacement replacement() {
         if (leaving.isEmpty() && coming.isEmpty()) {
-            throw new EverbookException("name the sites that leave with --site, or those that come with --with");
+            throw new EverbookException("specify sites to remove (--site) or sites to add (--with)");
         }
         final Replacement replacement =
             new Replacement(SiteConfig.load(config)).waitFor(Duration.ofSeconds(waitSeconds));

@@ -39,12 +39,12 @@ record RestartPreview(SiteConfig config, Map<Integer, PeerStatus> answers) {
         differences().stream().filter(each -> !each.isAllowed() && told.add(each.refusal()))
             .forEach(each -> obstacles.add(each.what() + ". " + each.refusal()));
         if (answers.isEmpty()) {
-            obstacles.add("no site answers, so nothing was compared; 'everbook doctor' checks before a first start");
+            obstacles.add("no site responds, so nothing was compared; before a first start, use 'everbook doctor'");
         } else if (list().find(config.name()).isEmpty()) {
-            obstacles.add("the others don't list " + config.name() + ": 'everbook replace' adds a site");
+            obstacles.add("the running sites do not list " + config.name() + "; add it with 'everbook replace'");
         } else if (isRunning() && members().stream().anyMatch(this::isSelf) && spare() < 0) {
-            obstacles.add("without " + config.name()
-                + " no majority is ready: the exchange would stop until it is back");
+            obstacles.add("without " + config.name() + " no majority is ready, so the exchange would stop during the"
+                + " restart");
         }
         return obstacles;
     }
@@ -52,13 +52,13 @@ record RestartPreview(SiteConfig config, Map<Integer, PeerStatus> answers) {
     List<String> notes() {
         final List<String> notes = new ArrayList<>();
         if (isRunning() && answers.get(config.member()).leads() && members().size() > 1) {
-            notes.add(config.name() + " leads: 'everbook switchover' first makes the pause shorter");
+            notes.add(config.name() + " is the leader; run 'everbook switchover' first to shorten the outage");
         }
         list().sites().stream().filter(site -> !answers.containsKey(site.id()) && !isSelf(site))
-            .forEach(site -> notes.add(site.name() + " doesn't answer, and wasn't compared"));
+            .forEach(site -> notes.add(site.name() + " does not respond and was not compared"));
         Stream.concat(config.members().stream(), config.standbys().sites().stream())
-            .filter(site -> !list().sites().contains(site)).forEach(site -> notes.add("the file names " + site.name()
-                + " otherwise than the list that 'everbook replace' has left, which counts: "
+            .filter(site -> !list().sites().contains(site)).forEach(site -> notes.add("the file's entry for "
+                + site.name() + " differs from the site list set by 'everbook replace', which takes precedence: "
                 + SiteMember.renderAll(list().sites())));
         return notes;
     }

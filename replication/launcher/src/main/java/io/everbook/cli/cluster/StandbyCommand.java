@@ -12,7 +12,8 @@ import java.util.List;
 /**
  * {@code everbook standby}: the two decisions about standbys that promote none.
  */
-@Command(name = "standby", description = "Passes the right to be promoted on, or starts members without standbys.")
+@Command(name = "standby",
+    description = "Transfer the promotion right, or let members start while a standby is unreachable.")
 public final class StandbyCommand {
     /**
      * Creates the command.
@@ -20,30 +21,32 @@ public final class StandbyCommand {
     public StandbyCommand() {
     }
 
-    @Command(description = "Has the standby with the right to be promoted pass it on.")
+    @Command(description = "Transfer the promotion right from the designated standby to another standby.")
     int pass(
         @Mixin final StandbyOptions options,
-        @Option(names = "--to", paramLabel = "NAME", required = true, description = "That gets it.") final String to,
+        @Option(names = "--to", paramLabel = "NAME", required = true,
+            description = "Standby that receives the promotion right.") final String to,
         @Option(names = "--force",
-            description = "The one that has it is gone for good; else " + PromotionBlocker.RISK + ".")
+            description = "Transfer without the current holder. Use this only if the holder is permanently lost."
+                + " Warning: " + PromotionBlocker.RISK + ".")
         final boolean force,
         @Mixin final Report report) {
         final String reason = options.reason();
         final Standby standby = options.standby();
         return StandbyOptions.attempt(report, () -> {
             standby.passRight(to, reason, force);
-            report.field("heir", to).line("%s has the right to be promoted", to);
+            report.field("heir", to).line("%s now has the promotion right", to);
         });
     }
 
-    @Command(description = "Lets members that started cold go on, though a standby hasn't said that it wasn't"
-        + " promoted. If it was, there are two exchanges.")
+    @Command(description = "Let members resume after a cold start without a standby's confirmation that it was not"
+        + " promoted. If it was promoted, this causes a split brain.")
     int override(@Mixin final StandbyOptions options, @Mixin final Report report) {
         final String reason = options.reason();
         final Standby standby = options.standby();
         return StandbyOptions.attempt(report, () -> {
             final List<String> members = standby.override(reason);
-            report.field("members", members).line("%s go on", String.join(", ", members));
+            report.field("members", members).line("override accepted by %s", String.join(", ", members));
         });
     }
 }

@@ -18,17 +18,21 @@ import java.util.Optional;
  */
 final class StandbyOptions {
     @Option(names = "--config", paramLabel = "FILE", required = true,
-        description = "The properties file of the site that is meant; a member's means the standby with the right.")
+        description = "Configuration file of the target site. A member's file selects the standby that has the"
+            + " promotion right.")
     private Path config;
 
-    @Option(names = "--site", paramLabel = "NAME", description = "The site that is meant, whoever's the file is.")
+    @Option(names = "--site", paramLabel = "NAME",
+        description = "Target site, instead of the one that --config selects.")
     private String site;
 
     @Option(names = "--host", paramLabel = "IP",
-        description = "This machine's address, for the answer; default: that of the configuration's site.")
+        description = "Local IP address on which to receive responses (default: the address of the site in --config).")
     private String host;
 
-    @Option(names = "--reason", paramLabel = "TEXT", description = "Why; stands in the log, for 'everbook audit'.")
+    @Option(names = "--reason", paramLabel = "TEXT",
+        description = "Reason for the change, required except in a drill. It is recorded in the log and shown by"
+            + " 'everbook audit'.")
     private String reason;
 
     @Mixin
@@ -36,7 +40,7 @@ final class StandbyOptions {
 
     String reason() {
         if (reason == null || reason.isBlank()) {
-            throw new EverbookException("why? Give a --reason, which stands in the log");
+            throw new EverbookException("--reason is required; it is recorded in the log");
         }
         return reason;
     }
@@ -50,7 +54,8 @@ final class StandbyOptions {
 
     Drill drill(final int session) {
         if (site != null) {
-            throw new EverbookException("a drill runs where the standby is, with its file: leave --site out");
+            throw new EverbookException("--drill cannot be combined with --site; run the drill on the standby's host"
+                + " with the standby's configuration file");
         }
         final Drill drill = new Drill(SiteConfig.load(config));
         return credentials.areGiven() ? drill.operator(credentials.text().split(":", 2)[1], session) : drill;

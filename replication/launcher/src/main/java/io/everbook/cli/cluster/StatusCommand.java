@@ -29,7 +29,8 @@ import java.util.stream.Stream;
  */
 @Command(
     name = "status",
-    description = "Shows every site's role, epoch, positions, lag and readiness. Exit 1: one is silent or not ready.")
+    description = "Show the role, epoch, sequence, lag and readiness of every site. Exits with 1 if there is no"
+        + " leader, or a site is unreachable or not ready.")
 public final class StatusCommand implements Callable<Integer> {
     private final Table table = new Table("site", "role", ">epoch", ">sequence", ">lag", ">chain", "ready");
 
@@ -40,7 +41,7 @@ public final class StatusCommand implements Callable<Integer> {
     private OwnCredentials credentials;
 
     @Option(names = "--timeout", paramLabel = "MS", defaultValue = "3000",
-        description = "How long to wait for an answer; default ${DEFAULT-VALUE}.")
+        description = "Time to wait for responses, in milliseconds (default: ${DEFAULT-VALUE}).")
     private long timeoutMs;
 
     @Mixin
@@ -68,7 +69,7 @@ public final class StatusCommand implements Callable<Integer> {
         table.print(report);
         answers.values().stream().filter(each -> each.standby() != null).forEach(this::tellStandby);
         if (leader != null && !leader.reopening().isEmpty()) {
-            report.field("reopening", leader.reopening()).line("instruments that re-open: %s", leader.reopening());
+            report.field("reopening", leader.reopening()).line("instruments reopening: %s", leader.reopening());
         }
         final boolean ready = leader != null && sites.stream().allMatch(each -> Boolean.TRUE.equals(each.get("ready")));
         report.field("leader", leader == null ? null : leader.name()).field("ready", ready).field("sites", sites).end();
@@ -81,7 +82,7 @@ public final class StatusCommand implements Callable<Integer> {
         fields.put("member", member.id());
         fields.put("answered", status != null);
         fields.put("ready", status != null && status.notReady().isEmpty());
-        fields.put("reason", status == null ? "no answer" : status.notReady());
+        fields.put("reason", status == null ? "no response" : status.notReady());
         if (status != null) {
             put(fields, status, leader);
         }
@@ -105,11 +106,11 @@ public final class StatusCommand implements Callable<Integer> {
 
     private void tellStandby(final PeerStatus status) {
         final StandbyStatus standby = status.standby();
-        report.line("%s follows %s, %d commands, %d bytes and %d ms behind; %s; promotion %s", status.name(),
-            Objects.requireNonNullElse(source(standby), "nobody"), standby.lagCommands(), standby.lagBytes(),
+        report.line("%s replicates from %s, %d commands, %d bytes and %d ms behind; %s; %s", status.name(),
+            Objects.requireNonNullElse(source(standby), "no site"), standby.lagCommands(), standby.lagBytes(),
             standby.lagMs(),
-            standby.notPromotable().isEmpty() ? "could be promoted" : "can't be promoted: " + standby.notPromotable(),
-            standby.proven() == null ? "never proven" : "last proven " + standby.proven());
+            standby.notPromotable().isEmpty() ? "can be promoted" : "cannot be promoted: " + standby.notPromotable(),
+            standby.proven() == null ? "no successful drill yet" : "last successful drill " + standby.proven());
     }
 
     private String source(final StandbyStatus standby) {

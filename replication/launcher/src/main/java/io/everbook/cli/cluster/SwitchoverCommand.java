@@ -32,7 +32,7 @@ import java.util.concurrent.Callable;
  */
 @Command(
     name = "switchover",
-    description = "Moves the leadership to a site on purpose, with nothing in doubt to a client.")
+    description = "Transfer the leadership to another member, without leaving any client command in doubt.")
 public final class SwitchoverCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec;
@@ -44,17 +44,20 @@ public final class SwitchoverCommand implements Callable<Integer> {
     private OperatorOptions person;
 
     @Option(names = "--config", paramLabel = "FILE", required = true,
-        description = "The properties file of any of the sites: names the members and holds their secret.")
+        description = "Configuration file of any site.")
     private Path config;
 
-    @Option(names = "--to", paramLabel = "SITE", description = "That is to lead; the next one in a drill.")
+    @Option(names = "--to", paramLabel = "SITE",
+        description = "Member that becomes the leader. Required unless --drill is given.")
     private String target;
 
     @Option(names = "--host", paramLabel = "ADDRESS",
-        description = "This machine's IP address, as the sites can reach it; that of the file's site if not given.")
+        description = "Local IP address on which to receive responses (default: the address of the site in --config).")
     private String host;
 
-    @Option(names = "--drill", description = "Move on and on, and keep a record.")
+    @Option(names = "--drill",
+        description = "Transfer the leadership to the next member and record the result. See --times, --every and"
+            + " --record.")
     private boolean drill;
 
     @Mixin
@@ -69,7 +72,7 @@ public final class SwitchoverCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         if (drill == (target != null)) {
-            throw new ParameterException(spec.commandLine(), "Name a site with --to, or ask for a --drill.");
+            throw new ParameterException(spec.commandLine(), "Specify exactly one of --to and --drill.");
         }
         try {
             return drill ? drills.run(this::moveOnce) : moveOnce(drills.nextLine());
@@ -86,12 +89,13 @@ public final class SwitchoverCommand implements Callable<Integer> {
             told.put("moved", moved.moved());
             told.put("gapMs", moved.gapMs());
             told.put("epoch", moved.epoch());
-            report.line("%s led, %s leads; connections held for %.0f ms", moved.from(), moved.to(), moved.gapMs());
+            report.line("leader was %s and is now %s; connections were held for %.0f ms",
+                moved.from(), moved.to(), moved.gapMs());
             return moved.moved() ? ExitCode.DONE : ExitCode.CHECK_FAILED;
         } catch (final EverbookException refused) {
             told.put("moved", false);
             told.put("refused", refused.getMessage());
-            report.line("not moved: %s", refused.getMessage());
+            report.line("switchover failed: %s", refused.getMessage());
             return ExitCode.CHECK_FAILED;
         }
     }

@@ -41,7 +41,8 @@ record CsvLayout(CSVFormat format, int linesAbove, List<String> heading, Map<Str
         }
         if (best == null) {
             throw new IllegalArgumentException("line 1: " + (String.join("", lines).isBlank() ? "the file is empty"
-                : columns.isEmpty() ? "no row of numbers follows" : "no heading names " + String.join(",", columns)));
+                : columns.isEmpty() ? "found no row of numbers" : "found no header with the columns "
+                    + String.join(",", columns)));
         }
         return best.checked(columns, required);
     }
@@ -68,8 +69,8 @@ record CsvLayout(CSVFormat format, int linesAbove, List<String> heading, Map<Str
         for (final String column : columns) {
             final long times = heading.stream().filter(name -> plain(name).equals(plain(column))).count();
             if (times > 1 || times == 0 && columns.indexOf(column) < required) {
-                throw new IllegalArgumentException("line " + linesAbove + ": the heading has "
-                    + (times == 0 ? "no" : "more than one") + " column " + column);
+                throw new IllegalArgumentException("line " + linesAbove + ": the header has " + (times == 0 ? "no"
+                    : "more than one") + " column " + column);
             }
         }
         return this;

@@ -29,7 +29,7 @@ public final class CsvRow {
         this.cells = cells;
         for (int i = layout.heading().size(); i > 0 && i < cells.length; i++) {
             if (!cells[i].isEmpty() && !layout.places().containsValue(i)) {
-                throw fault(i + 1, "the heading has no such column, for", cells[i]);
+                throw fault(i + 1, "the header has no column for the value", cells[i]);
             }
         }
     }
@@ -74,7 +74,7 @@ public final class CsvRow {
     public int index(final String column) {
         final long index = number(column);
         if (index != (int) index) {
-            throw fault(column, "too large:", text(column));
+            throw fault(column, "expected a 32-bit integer, not", text(column));
         }
         return (int) index;
     }
@@ -88,7 +88,8 @@ public final class CsvRow {
     public long[] numbers(final int group) {
         final int count = cells.length - cells.length % group;
         if (count == 0 || !String.join("", Arrays.copyOfRange(cells, count, cells.length)).isEmpty()) {
-            throw fault(cells.length, "the row ends amid a group of " + group + ", at", cells[cells.length - 1]);
+            throw fault(cells.length, "expected complete groups of " + group + " cells, but the row ends at",
+                cells[cells.length - 1]);
         }
         return IntStream.range(0, count).mapToLong(i -> cells[i].isEmpty() ? 0 : number(i + 1, cells[i])).toArray();
     }
@@ -126,7 +127,7 @@ public final class CsvRow {
         } catch (final NumberFormatException e) {
             final String digits = digits(text);
             if (digits.equals(text)) {
-                throw fault(column, "expected the plain digits of a whole number of 64 bits, not", text);
+                throw fault(column, "expected a 64-bit integer in plain digits, not", text);
             }
             return number(column, digits);
         }

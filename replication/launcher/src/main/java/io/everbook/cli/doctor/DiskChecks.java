@@ -40,12 +40,12 @@ final class DiskChecks {
         try {
             speed(machine.speed(disk));
         } catch (final IOException ex) {
-            findings.wrong("directory", "nothing can be written in " + disk + ": " + ex,
-                "make site.dir a directory of the site's user: install -d -m 700 -o USER " + config.directory());
+            findings.wrong("directory", "cannot write to " + disk + ": " + ex,
+                "create site.dir for the site's user: install -d -m 700 -o USER " + config.directory());
             return;
         }
         findings.add("directory", !isInMemory(disk), "site.dir is on " + type(disk),
-            "set site.dir to a directory on a disk: memory is empty after a reboot");
+            "set site.dir to a directory on a disk; an in-memory file system is lost at a reboot");
         space(machine.freeBytes(disk));
     }
 
@@ -61,14 +61,14 @@ final class DiskChecks {
     private void speed(final Machine.Speed speed) {
         final boolean waits = config.durability() == SiteDurability.DISK_QUORUM;
         findings.add("sync", speed.syncNs() <= (waits ? QUORUM_SYNC_NS : SYNC_NS),
-            "a sync takes " + Findings.millis(speed.syncNs()) + (waits ? ", and every command waits for one" : ""),
+            "an fsync takes " + Findings.millis(speed.syncNs()) + (waits ? ", and every command waits for one" : ""),
             "put site.dir on a local SSD" + (waits ? ", or set durability=MEMORY_QUORUM on all sites" : ""));
         findings.add("disk-speed", speed.bytesASecond() >= LEAST_SPEED,
-            "the disk takes " + (speed.bytesASecond() >> 20) + " MiB a second", "put site.dir on a local SSD");
+            "the disk writes " + (speed.bytesASecond() >> 20) + " MiB/s", "put site.dir on a local SSD");
     }
 
     private void space(final long free) {
-        final String cure = "enlarge the disk, or set a retention and run: ./everbook journal archive "
+        final String cure = "enlarge the disk, or configure journal retention and run: ./everbook journal archive "
             + config.directory().resolve("journal") + " --to DIR --follow";
         try {
             final double days = free / bytesADay();
@@ -76,7 +76,7 @@ final class DiskChecks {
                 + (Double.isFinite(days) ? String.format(Locale.ROOT, ": %.1f days at the present rate", days) : ""),
                 cure);
         } catch (final EverbookException ex) {
-            findings.wrong("space", "the journal can't be read: " + ex.getMessage(),
+            findings.wrong("space", "cannot read the journal: " + ex.getMessage(),
                 "./everbook journal verify " + config.directory().resolve("journal"));
         }
     }
@@ -120,7 +120,7 @@ final class DiskChecks {
         try {
             return Files.getFileStore(directory).type();
         } catch (final IOException ex) {
-            return "a file system of unknown kind";
+            return "a file system of unknown type";
         }
     }
 }

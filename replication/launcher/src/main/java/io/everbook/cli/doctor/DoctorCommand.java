@@ -18,19 +18,21 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 
 /** {@code everbook doctor}. */
-@Command(name = "doctor", description = "Checks a site's machine and its ways to the others, before the start or while"
-    + " it runs, and says what mends what is wrong. Exit 1: something is.")
+@Command(name = "doctor",
+    description = "Check this host and its connectivity to the other sites, and suggest fixes. The site may be running"
+        + " or stopped. Exits with 1 if a check fails.")
 public final class DoctorCommand implements Callable<Integer> {
     private static final int WAIT_MAX_S = 3_600;
 
     @Spec
     private CommandSpec spec;
 
-    @Option(names = "--config", paramLabel = "FILE", required = true, description = "The site's properties file.")
+    @Option(names = "--config", paramLabel = "FILE", required = true, description = "Configuration file of the site.")
     private Path config;
 
-    @Option(names = "--wait", paramLabel = "SECONDS", defaultValue = "3", description = "How long to try the ports of"
-        + " sites that don't run, and to answer their doctors; default ${DEFAULT-VALUE}.")
+    @Option(names = "--wait", paramLabel = "SECONDS", defaultValue = "3",
+        description = "How long to exchange probes with 'everbook doctor' on the hosts of sites that are not running"
+            + " (default: ${DEFAULT-VALUE}).")
     private int waitSeconds;
 
     @Mixin
@@ -59,7 +61,7 @@ public final class DoctorCommand implements Callable<Integer> {
         new DiskChecks(site, machine, findings).run(isRunning);
         try {
             site.engine().requirePolicies();
-            findings.add("policies", true, "every policy that the file names is installed", null);
+            findings.add("policies", true, "all configured policies are installed", null);
         } catch (final MissingPolicyException ex) {
             findings.wrong("policies", ex.getMessage(), "install the plug-in, or correct the name");
         }
@@ -74,10 +76,10 @@ public final class DoctorCommand implements Callable<Integer> {
                 finding.found());
             if (!isWell) {
                 table.row(Table.Tone.PLAIN, "", "",
-                    "cure: " + finding.cure().replace("--config FILE", "--config " + config));
+                    "fix: " + finding.cure().replace("--config FILE", "--config " + config));
             }
         }
         table.print(report);
-        report.line("%d of %d checks found something wrong", findings.wrong().size(), findings.all().size());
+        report.line("%d of %d checks failed", findings.wrong().size(), findings.all().size());
     }
 }

@@ -27,7 +27,7 @@ final class HostChecks {
         memory(isRunning ? MEMORY_KIB / 4 : MEMORY_KIB);
         final List<String> missing = machine.missingFlags();
         findings.add("jdk", missing.isEmpty(), "JDK " + Runtime.version()
-            + (missing.isEmpty() ? "" : " lacks flags"), "add to java: " + String.join(" ", missing));
+            + (missing.isEmpty() ? "" : " lacks required flags"), "add these JVM flags: " + String.join(" ", missing));
         secret(file);
     }
 
@@ -35,31 +35,31 @@ final class HostChecks {
     void compiler(final boolean keepsOutcomes) {
         final boolean isThere = machine.hasCompiler();
         findings.add("compiler", isThere || !keepsOutcomes,
-            isThere ? "this Java has the compiler that outcomes need" : JavaRuntime.NO_COMPILER,
-            JavaRuntime.CURE + ", or take outcomes out of readers");
+            isThere ? "this Java has the compiler that the outcomes reader needs" : JavaRuntime.NO_COMPILER,
+            JavaRuntime.CURE + ", or remove outcomes from the setting 'readers'");
     }
 
     /** A network namespace may hide the setting. */
     private void buffer(final String check, final String name) {
         final long bytes = machine.kernel("sys/net/core/" + name, "");
         findings.add(check, bytes < 0 || bytes >= SiteRules.SOCKET_BUFFER,
-            "net.core." + name + (bytes < 0 ? " isn't shown here" : " is " + bytes),
+            "net.core." + name + (bytes < 0 ? " is not visible here" : " is " + bytes),
             "sysctl -w net.core." + name + "=" + SiteRules.SOCKET_BUFFER);
     }
 
     private void memory(final long neededKib) {
         final long kib = machine.kernel("meminfo", "MemAvailable:");
         findings.add("memory", kib >= neededKib, (kib >> 10) + " MiB are available",
-            "have " + (neededKib >> 10) + " MiB available: end other programs, or take a larger machine");
+            "make " + (neededKib >> 10) + " MiB available: stop other programs, or use a larger host");
     }
 
     private void secret(final Path file) {
         try {
             final boolean isOpen = Files.getPosixFilePermissions(file).contains(PosixFilePermission.OTHERS_READ);
-            findings.add("secret", !isOpen, isOpen ? "every user may read the sites' secret"
-                : "other users can't read the configuration", "chmod o-r " + file);
+            findings.add("secret", !isOpen, isOpen ? "the configuration, with the cluster secret, is world-readable"
+                : "the configuration is not world-readable", "chmod o-r " + file);
         } catch (final IOException ex) {
-            findings.wrong("secret", "who may read the configuration is unknown: " + ex, "ls -l " + file);
+            findings.wrong("secret", "cannot read the permissions of the configuration: " + ex, "ls -l " + file);
         }
     }
 }

@@ -28,7 +28,7 @@ final class NetworkChecks {
     private static final long ASK_NS = TimeUnit.MILLISECONDS.toNanos(1_500);
     private static final long REST_NS = TimeUnit.MICROSECONDS.toNanos(100);
     private static final String FIREWALL =
-        "let UDP through both ways: ./everbook network --config FILE writes the rules";
+        "allow UDP in both directions; ./everbook network --config FILE generates the rules";
 
     private final Map<Integer, PeerStatus> running = new HashMap<>();
     private final Map<Integer, Long> aheadNs = new HashMap<>();
@@ -54,8 +54,8 @@ final class NetworkChecks {
             tunnel();
             probe(probes, waitNs);
         } catch (final IOException ex) {
-            findings.wrong("address", "this machine can't use " + config.host() + ": " + ex.getMessage(),
-                "bring up the tunnel or interface that has it, or correct site.member or cluster.members");
+            findings.wrong("address", "cannot bind to " + config.host() + ": " + ex.getMessage(),
+                "bring up the tunnel or interface with that address, or correct site.member or cluster.members");
         }
         return running.containsKey(config.member());
     }
@@ -76,18 +76,18 @@ final class NetworkChecks {
         final PeerStatus own = running.get(config.member());
         if (own != null) {
             findings.add("site", own.notReady().isEmpty(), config.name() + " runs as " + own.roleName()
-                + (own.notReady().isEmpty() ? "" : ", not ready: " + own.notReady()), "mend what else is found here");
+                + (own.notReady().isEmpty() ? "" : ", not ready: " + own.notReady()), "fix the other failed checks");
             return;
         }
         final Optional<ProcessHandle> process = process();
         if (process.isPresent()) {
-            findings.wrong("site", "process " + process.get().pid() + " has site.dir, and doesn't answer",
-                "if it has only just started, ask again; else read its log");
+            findings.wrong("site", "process " + process.get().pid() + " holds site.dir but does not respond",
+                "if the site has just started, try again; otherwise read its log");
             return;
         }
         final List<String> taken = Probes.endpoints(config.self()).filter(port -> !opens(probes, port)).toList();
-        findings.add("ports", taken.isEmpty(), taken.isEmpty() ? "its six ports are free" : "in use: " + taken,
-            "end the program that 'ss -ulpn' shows there, or give the site other ports in cluster.members");
+        findings.add("ports", taken.isEmpty(), taken.isEmpty() ? "the site's six ports are free" : "in use: " + taken,
+            "stop the program that uses them (see 'ss -ulpn'), or change the site's ports in cluster.members");
     }
 
     /** A site that starts needs its ports in a moment. The lock isn't tried: that could turn it away, too. */
@@ -113,8 +113,9 @@ final class NetworkChecks {
 
     private void tunnel() {
         final String trouble = SiteRules.outsideTunnel(config);
-        findings.add("tunnel", trouble == null, Objects.requireNonNullElse(trouble, "nothing leaves outside a tunnel"),
-            "./everbook network --config FILE --endpoint SITE=ADDRESS:PORT writes what WireGuard needs");
+        findings.add("tunnel", trouble == null, Objects.requireNonNullElse(trouble, "no traffic outside a tunnel was"
+            + " detected"),
+            "generate the WireGuard files: ./everbook network --config FILE --endpoint SITE=ADDRESS:PORT");
     }
 
     private void probe(final Probes probes, final long waitNs) throws IOException {
@@ -136,7 +137,7 @@ final class NetworkChecks {
 
     /** Its answer's delay makes its clock seem behind. */
     private void ofRunning(final SiteMember peer, final PeerStatus status) {
-        findings.add("reach", true, peer.name() + " runs, and answers", null);
+        findings.add("reach", true, peer.name() + " is running and responds", null);
         final Long us = status.figures().get("roundTripUsTo" + config.member());
         if (us != null) {
             roundTrip(peer, TimeUnit.MICROSECONDS.toNanos(us));
@@ -148,19 +149,20 @@ final class NetworkChecks {
 
     private void ofProbed(final SiteMember peer, final List<Probes.Way> ways) {
         final Probes.Way best = Collections.min(ways, Comparator.comparingLong(way -> way.roundTripNs));
-        if (!findings.add("reach", best.isOpen(), peer.name() + (best.isOpen() ? "'s doctor answers" : " is silent"),
-            "start the site there, or its doctor at the same time, both with --wait 60; else " + FIREWALL)) {
+        if (!findings.add("reach", best.isOpen(), peer.name() + (best.isOpen() ? " responds to probes" : " does not"
+            + " respond"),
+            "start that site, or run doctor with --wait 60 on both hosts at the same time; otherwise " + FIREWALL)) {
             return;
         }
         final List<String> shut = shut(ways, Probe.LENGTH);
         findings.add("firewall", shut.isEmpty(),
-            shut.isEmpty() ? "all ports of " + peer.name() + " answer" : "no answer from " + shut, FIREWALL);
+            shut.isEmpty() ? "all ports of " + peer.name() + " respond" : "no response from " + shut, FIREWALL);
         final boolean passes = shut.containsAll(shut(ways, SiteRules.PACKET_LENGTH));
-        findings.add("mtu", passes, "packets of " + SiteRules.PACKET_LENGTH + " bytes " + (passes ? "" : "don't ")
-            + "reach " + peer.name(), "ip link set INTERFACE mtu 1440 or more, or let fragments pass");
+        findings.add("mtu", passes, "packets of " + SiteRules.PACKET_LENGTH + " bytes " + (passes ? "" : "do not ")
+            + "reach " + peer.name(), "raise the MTU (ip link set INTERFACE mtu 1440, or more), or allow IP fragments");
         roundTrip(peer, best.roundTripNs);
         clock(peer, best.aheadNs);
-        settings(peer, best.isAgreed ? null : "a setting or the secret differs from " + peer.name() + "'s");
+        settings(peer, best.isAgreed ? null : "a setting or the cluster secret differs on " + peer.name());
     }
 
     private static List<String> shut(final List<Probes.Way> ways, final int length) {
@@ -173,13 +175,13 @@ final class NetworkChecks {
             + (votesWith(peer) ? "; the timers allow " + Findings.millis(limitNs) : ""),
             Stream.of(TimerProfile.values()).filter(profile -> tookNs <= profile.maxRoundTripNs()).findFirst()
                 .map(profile -> "timers.profile=" + profile + " on all sites")
-                .orElse("make " + peer.name() + " a standby: no profile of timers is made for that distance"));
+                .orElse("make " + peer.name() + " a standby; no timer profile supports this round-trip time"));
     }
 
     private void clock(final SiteMember peer, final long ahead) {
         findings.add("clock", Math.abs(ahead) <= SiteRules.CLOCK_LIMIT_NS, "the clock of " + peer.name() + " is "
             + Findings.millis(Math.abs(ahead)) + (ahead < 0 ? " behind" : " ahead"),
-            "on both machines: systemctl enable --now chrony; chronyc tracking");
+            "on both hosts: systemctl enable --now chrony; chronyc tracking");
     }
 
     /** A standby may have timers of its own, and is held to the rest when it follows. */
@@ -187,7 +189,7 @@ final class NetworkChecks {
         if (votesWith(peer)) {
             findings.add("settings", difference == null,
                 Objects.requireNonNullElse(difference, peer.name() + " has the same settings"),
-                "make the files equal in all but the site.* and readers.* keys");
+                "make the configuration files identical except for the site.* and readers.* keys");
         }
     }
 

@@ -128,7 +128,7 @@ final class BookPrinter implements MarketDataListener {
 
     @Override
     public void onMissedTradesEnd(final long fromSequence, final long toSequence, final String missing) {
-        report.line("trades of sequences %d to %d are fetched%s", fromSequence, toSequence,
+        report.line("recovered the trades of sequences %d to %d%s", fromSequence, toSequence,
             missing == null ? "" : "; missing: " + missing);
     }
 

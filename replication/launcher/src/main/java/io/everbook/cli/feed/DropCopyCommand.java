@@ -24,30 +24,34 @@ import java.util.concurrent.Callable;
  */
 @Command(
     name = "drop-copy",
-    description = "Follows a firm's execution reports and prints them. Exit 1: it was refused.")
+    description = "Subscribe to a firm's execution reports and print them. Exits with 1 if the subscription is"
+        + " refused.")
 public final class DropCopyCommand implements Callable<Integer>, DropCopyListener {
     @Mixin
     private SubscriberOptions options;
 
     @Option(names = "--credentials", paramLabel = "PARTICIPANT:SECRET",
-        description = "As whom. Other users of the machine see it; a file or the environment they don't.")
+        description = "Credentials. They are visible in the process list, so prefer --credentials-file.")
     private String credentials;
 
     @Mixin
     private OwnCredentials own;
 
     @Option(names = "--firm", paramLabel = "ID",
-        description = "The participant; default: the one of the credentials, and every one, 0, for the operator's.")
+        description = "Participant whose reports to print, or 0 for all (default: the participant of the credentials;"
+            + " all for the operator).")
     private Integer firm;
 
-    @Option(names = "--session", paramLabel = "ID", defaultValue = "0", description = "0: every session of the firm.")
+    @Option(names = "--session", paramLabel = "ID", defaultValue = "0",
+        description = "Print only this session's reports (default: 0, all sessions).")
     private int session;
 
-    @Option(names = "--account", paramLabel = "ID", defaultValue = "0", description = "0: every account.")
+    @Option(names = "--account", paramLabel = "ID", defaultValue = "0",
+        description = "Print only this account's reports (default: 0, all accounts).")
     private int account;
 
     @Option(names = "--from", paramLabel = "ID", defaultValue = "1",
-        description = "The execution id to begin with; default ${DEFAULT-VALUE}.")
+        description = "First execution id to print (default: ${DEFAULT-VALUE}).")
     private long from;
 
     @Mixin
@@ -85,7 +89,7 @@ public final class DropCopyCommand implements Callable<Integer>, DropCopyListene
             final int own = Integer.parseInt(credentials, 0, Math.max(0, colon), 10);
             return own == Genesis.OPERATOR_PARTICIPANT ? 0 : own;
         } catch (final NumberFormatException e) {
-            throw new EverbookException("--credentials are a participant's number, a colon and the secret: 2:SECRET");
+            throw new EverbookException("--credentials must have the form PARTICIPANT:SECRET, such as 2:SECRET");
         }
     }
 
@@ -142,7 +146,7 @@ public final class DropCopyCommand implements Callable<Integer>, DropCopyListene
     @Override
     public void onRefused(final DropCopyRefusedDecoder refusal, final long firstExecutionId) {
         report.line("refused: %s%s", refusal.result(), firstExecutionId == 0 ? ""
-            : "; the journal doesn't hold that any more, but --from " + firstExecutionId + " on");
+            : "; the journal no longer holds that execution; use --from " + firstExecutionId + " or later");
         report.field("firstExecutionId", firstExecutionId);
     }
 }

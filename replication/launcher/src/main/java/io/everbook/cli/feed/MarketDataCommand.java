@@ -22,28 +22,29 @@ import java.util.concurrent.TimeUnit;
  */
 @Command(
     name = "market-data",
-    description = "Follows a site's market data and prints the books. Exit 1: it was not in step at the end, or its"
-        + " source was silent.")
+    description = "Subscribe to a site's market data and print the order books. Exits with 1 if the feed is out of"
+        + " sync or stale at the end.")
 public final class MarketDataCommand implements Callable<Integer> {
     @Mixin
     private SubscriberOptions options;
 
     @Option(names = "--channel", paramLabel = "NAME", defaultValue = "LEVELS",
-        description = "TOP, LEVELS or ORDERS; default ${DEFAULT-VALUE}.")
+        description = "Feed channel: TOP, LEVELS or ORDERS (default: ${DEFAULT-VALUE}).")
     private FeedChannel channel;
 
-    @Option(names = "--instrument", paramLabel = "ID", description = "The one to print; default: all.")
+    @Option(names = "--instrument", paramLabel = "ID", description = "Print only this instrument (default: all).")
     private Integer instrument;
 
     @Option(names = "--depth", paramLabel = "N", defaultValue = "5",
-        description = "Price levels to print; default ${DEFAULT-VALUE}.")
+        description = "Price levels to print per side (default: ${DEFAULT-VALUE}).")
     private int depth;
 
     @Option(names = "--every", paramLabel = "MS", defaultValue = "500",
-        description = "The least time between two prints; default ${DEFAULT-VALUE}.")
+        description = "Minimum interval between updates, in milliseconds (default: ${DEFAULT-VALUE}).")
     private int everyMs;
 
-    @Option(names = "--partition", paramLabel = "N", defaultValue = "1", description = "Default ${DEFAULT-VALUE}.")
+    @Option(names = "--partition", paramLabel = "N", defaultValue = "1",
+        description = "The site's engine.partition (default: ${DEFAULT-VALUE}).")
     private int partition;
 
     @Mixin

@@ -21,25 +21,28 @@ import java.nio.file.Path;
 final class SubscriberOptions {
     private static final long IDLE_MAX_NS = 1_000_000;
 
-    @Option(names = "--config", paramLabel = "FILE", description = "The site's properties file, for its endpoints.")
+    @Option(names = "--config", paramLabel = "FILE",
+        description = "Configuration file of the site, which supplies the defaults for --live and --requests.")
     private Path config;
 
-    @Option(names = "--live", paramLabel = "IP:PORT", description = "Where market data is joined.")
+    @Option(names = "--live", paramLabel = "IP:PORT",
+        description = "Endpoint of the live market data (the site's readers.live).")
     private String live;
 
     @Option(names = "--requests", paramLabel = "IP:PORT",
-        description = "Where packets, snapshots and drop copies are asked for.")
+        description = "Endpoint for retransmission, snapshot and drop copy requests (the site's readers.requests).")
     private String requests;
 
     @Option(names = "--address", paramLabel = "IP", defaultValue = "127.0.0.1",
-        description = "This machine's address, for what is sent to it; default ${DEFAULT-VALUE}.")
+        description = "Local IP address on which to receive data (default: ${DEFAULT-VALUE}).")
     private String address;
 
-    @Option(names = "--ipc", paramLabel = "DIR", description = "Instead of UDP: the readers' media driver's directory.")
+    @Option(names = "--ipc", paramLabel = "DIR",
+        description = "Connect by IPC instead of UDP, through the readers' media driver in this directory.")
     private String ipc;
 
     @Option(names = "--seconds", paramLabel = "N", defaultValue = "0",
-        description = "How long to follow; default: until it is told to end.")
+        description = "Stop after this many seconds (default: run until stopped).")
     private int seconds;
 
     /** Whether the time is over that a command was started for. */
@@ -81,8 +84,8 @@ final class SubscriberOptions {
 
     private static String required(final String key, final String value) {
         if (value == null) {
-            throw new EverbookException("name --live and --requests, or a --config that has readers.live and"
-                + " readers.requests, or --ipc; there is no " + key);
+            throw new EverbookException("no endpoint for " + key + ": pass --live and --requests, a --config that sets"
+                + " readers.live and readers.requests, or --ipc");
         }
         return value;
     }

@@ -54,7 +54,7 @@ final class ConfigDraft {
         final List<SiteMember> all = Stream.concat(sites(MEMBERS).stream(), standbys.stream()).toList();
         requireDistinct(all);
         final SiteMember self = all.stream().filter(each -> each.name().equals(site)).findFirst().orElseThrow(
-            () -> new EverbookException("--site " + site + " is neither a member nor a standby; these are: "
+            () -> new EverbookException("--site " + site + " is neither a member nor a standby; expected one of: "
                 + all.stream().map(SiteMember::name).collect(Collectors.joining(", "))));
         set("site.name", site);
         set("site.member", Integer.toString(self.id()));
@@ -83,8 +83,9 @@ final class ConfigDraft {
     }
 
     String text() {
-        return "# This site's own. docs/reference/configuration.md has every key.\n" + lines(true)
-            + "\n# The same on every site. Whoever reads the secret can act as a site.\n" + lines(false);
+        return "# Settings of this site. docs/reference/configuration.md describes every key.\n" + lines(true)
+            + "\n# Settings shared by all sites. Keep this file private: the secret authenticates a site.\n"
+            + lines(false);
     }
 
     private void take(final String key, final String value) {
@@ -108,7 +109,7 @@ final class ConfigDraft {
         for (final SiteMember each : sites) {
             Stream.of(each.name(), each.ingress(), each.consensus(), each.log(), each.catchup(), each.archive(),
                 each.inquiry()).filter(claim -> !taken.add(claim)).findFirst().ifPresent(claim -> {
-                    throw new EverbookException(claim + " comes twice: each site needs its own name and six ports");
+                    throw new EverbookException(claim + " is used twice; each site needs its own name and six ports");
                 });
         }
     }

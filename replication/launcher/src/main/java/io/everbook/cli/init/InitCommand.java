@@ -28,40 +28,46 @@ import java.util.stream.Stream;
 /**
  * {@code everbook init}: writes a site's configuration, all of it or nothing, and never over a file that is there.
  */
-@Command(name = "init", description = "Writes a site's configuration and makes its directory. The first member makes"
-    + " the sites' secret and the operator's key; all others are made --like it.")
+@Command(name = "init",
+    description = "Create a site's configuration file and data directory. For the first member this also generates the"
+        + " cluster secret and the operator's key. Create the other sites with --like.")
 public final class InitCommand implements Callable<Integer> {
     private static final String SERVICE_USER = "everbook";
     private static final int SECRET_LENGTH = 32;
 
-    @Option(names = "--site", paramLabel = "NAME", required = true, description = "The site on this machine.")
+    @Option(names = "--site", paramLabel = "NAME", required = true, description = "Name of the site on this host.")
     private String site;
 
     @Option(names = "--members", paramLabel = "LIST",
-        description = "The sites that vote: 'aws=0@10.9.0.1:9000; gcp=1@10.9.0.2:9000; azure=2@10.9.0.3:9000'.")
+        description = "The voting members, each as NAME=ID@IP:PORT, where PORT is the first of six ports. Example:"
+            + " 'aws=0@10.9.0.1:9000; gcp=1@10.9.0.2:9000; azure=2@10.9.0.3:9000'.")
     private String members;
 
-    @Option(names = "--standbys", paramLabel = "LIST", description = "The sites without a vote, written as members.")
+    @Option(names = "--standbys", paramLabel = "LIST", description = "The standbys, in the format of --members.")
     private String standbys;
 
-    @Option(names = "--like", paramLabel = "FILE", description = "Another site's configuration: all is taken but"
-        + " site.*, readers and readers.*. --members and --standbys replace its own.")
+    @Option(names = "--like", paramLabel = "FILE",
+        description = "Copy the settings of another site's configuration file, except site.*, readers and readers.*."
+            + " The options --members and --standbys override the copied values.")
     private Path like;
 
     @Option(names = "--readers", paramLabel = "LIST",
-        description = "Which of outcomes, market-data and drop-copy run in the site's process; default: none.")
+        description = "Readers to run in the site's process, separated by commas: outcomes, market-data, drop-copy"
+            + " (default: none).")
     private String readers;
 
     @Option(names = "--to", paramLabel = "DIR",
-        description = "Where NAME.properties is written; default: ~/.config/everbook, for root /etc/everbook.")
+        description = "Directory for NAME.properties (default: ~/.config/everbook, or /etc/everbook for root).")
     private Path to;
 
-    @Option(names = "--data", paramLabel = "DIR", description = "The site's directory, new or empty; default:"
-        + " ~/.local/share/everbook/NAME, for root /var/lib/everbook/NAME.")
+    @Option(names = "--data", paramLabel = "DIR",
+        description = "The site's data directory, which must be new or empty (default: ~/.local/share/everbook/NAME,"
+            + " or /var/lib/everbook/NAME for root).")
     private Path data;
 
     @Option(names = "--owner", paramLabel = "USER",
-        description = "For root: who runs the site and gets its files; default: everbook, if there is such a user.")
+        description = "When run as root, the user that runs the site and owns its files (default: everbook, if that"
+            + " user exists).")
     private String user;
 
     @Mixin
@@ -75,14 +81,15 @@ public final class InitCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        require(site.matches("\\w[\\w.-]*"), "--site " + site + " names files: use letters, digits, '.', '_' and '-'");
+        require(site.matches("\\w[\\w.-]*"), "--site " + site + " is not valid in a file name; use letters, digits,"
+            + " '.', '_' and '-'");
         require(like != null || members != null && !members.isBlank(),
-            "which sites? Name the --members, or another site's configuration by --like");
+            "pass --members for the first member, or --like with another site's configuration file");
         try {
             init(DefaultDirectories.ofThisUser());
             return ExitCode.DONE;
         } catch (final IOException ex) {
-            throw new EverbookException("can't make the files of " + site + ": " + ex, ex);
+            throw new EverbookException("cannot create the files of " + site + ": " + ex, ex);
         }
     }
 
@@ -124,9 +131,9 @@ public final class InitCommand implements Callable<Integer> {
     /** The same line typed on every machine would give each site a secret of its own, and they would never meet. */
     private void requireFirstOrAlike(final SiteConfig config) {
         final String first = config.sites().get(0).name();
-        require(like != null || first.equals(site), "the first of --members makes the sites' secret: run init for "
-            + first + ", copy its file here, and type: everbook init --site " + site + " --like " + first
-            + ".properties");
+        require(like != null || first.equals(site), "only the first site in --members generates the cluster secret;"
+            + " run init for " + first + ", copy its file here, and run: everbook init --site " + site + " --like "
+            + first + ".properties");
     }
 
     /** Null for whoever runs this. */
@@ -176,9 +183,9 @@ public final class InitCommand implements Callable<Integer> {
             .field("config", file.toString()).field("data", config.directory().toString()).field("operatorKey", key)
             .field("owner", owner == null ? System.getProperty("user.name") : owner.getName());
         report.line("configuration of %s, %s %d: %s", site, role, config.member(), file);
-        report.line("its directory: %s", config.directory());
+        report.line("data directory: %s", config.directory());
         if (key != null) {
-            report.line("the operator's key, for --credentials-file; keep a copy, no site needs it: %s", key);
+            report.line("operator's key (for --credentials-file; back it up, the sites do not need it): %s", key);
         }
     }
 
@@ -188,12 +195,12 @@ public final class InitCommand implements Callable<Integer> {
                 + file.getFileName() + (readers == null ? "" : " --readers " + word(readers))).toList();
         report.field("leftOut", leftOut).field("others", others);
         if (!leftOut.isEmpty()) {
-            report.line("not taken, since each site has its own: %s", String.join(", ", leftOut));
+            report.line("site-specific settings that were not copied: %s", String.join(", ", leftOut));
         }
         if (like != null) {
-            report.line("if %s is a copy, delete it: it may hold the sites' secret", like);
+            report.line("if %s is a copy, delete it, because it may contain the cluster secret", like);
         } else if (!others.isEmpty()) {
-            report.line("%ncopy %s to the other machines, by scp since it holds the sites' secret, and type there:",
+            report.line("%ncopy %s to the other hosts securely (it contains the cluster secret), and run there:",
                 file);
             others.forEach(line -> report.line("    %s", line));
         }
@@ -207,7 +214,7 @@ public final class InitCommand implements Callable<Integer> {
         final List<String> next = List.of(as + "everbook doctor" + config + " --wait 60",
             isService ? "systemctl enable --now everbook-site@" + site : as + "everbook site" + config,
             "everbook status" + config);
-        report.field("next", next).line("%nthen type here:");
+        report.field("next", next).line("%nthen run on this host:");
         next.forEach(line -> report.line("    %s", line));
     }
 
@@ -226,7 +233,7 @@ public final class InitCommand implements Callable<Integer> {
 
     private static Path requireNew(final Path file) {
         require(!Files.exists(file, LinkOption.NOFOLLOW_LINKS),
-            file + " is there already, and stays: move it away, or name another directory by --to");
+            file + " already exists; move it away, or choose another directory with --to");
         return file;
     }
 
@@ -234,13 +241,15 @@ public final class InitCommand implements Callable<Integer> {
     private static void requireEmpty(final Path directory) throws IOException {
         try (Stream<Path> entries = Files.isDirectory(directory) ? Files.list(directory) : Stream.empty()) {
             require(entries.allMatch(entry -> entry.endsWith("lost+found")),
-                directory + " isn't empty, and may be another site's: move it away, or name another by --data");
+                directory + " is not empty and may belong to another site; move it away, or choose another directory"
+                    + " with --data");
         }
     }
 
     private static void requireOwned(final Path directory, final UserPrincipal owner) throws IOException {
         require(owner == null ? Files.isWritable(directory) : Files.getOwner(directory).equals(owner), directory
-            + " isn't " + (owner == null ? "yours" : owner.getName() + "'s") + ": chown it, or name another by --data");
+            + " is not " + (owner == null ? "writable" : "owned by " + owner.getName()) + "; change its owner, or"
+            + " choose another directory with --data");
     }
 
     private static void require(final boolean holds, final String otherwise) {

@@ -25,7 +25,8 @@ public final class AdminCommands {
      */
     public static int template(final String name) {
         return NAMES.keySet().stream().filter(template -> name(template).equalsIgnoreCase(name)).findFirst()
-            .orElseThrow(() -> new EverbookException("'" + name + "' is none of " + NAMES.values()));
+            .orElseThrow(() -> new EverbookException("'" + name + "' is not an admin command; expected one of "
+                + NAMES.values()));
     }
 
     /**

@@ -19,12 +19,14 @@ import java.util.concurrent.Callable;
 /**
  * {@code everbook audit}: who did what to the exchange, when and why.
  */
-@Command(name = "audit", description = "Lists operators' commands, each with its person, its reason and its outcome.")
+@Command(name = "audit",
+    description = "List the admin commands in a journal, each with its sender, reason and outcome.")
 public final class AuditCommand implements Callable<Integer> {
-    @Parameters(paramLabel = "DIR", description = "The journal's directory, or an archive of it.")
+    @Parameters(paramLabel = "DIR", description = "Journal directory, or an archive of it.")
     private Path directory;
 
-    @Option(names = "--by", paramLabel = "NAME", description = "Only what the key of this name sent or proposed.")
+    @Option(names = "--by", paramLabel = "NAME",
+        description = "Show only commands sent or proposed with the key of this name.")
     private String by;
 
     @Mixin
@@ -46,10 +48,12 @@ public final class AuditCommand implements Callable<Integer> {
         try (ReadableJournal journal = ReadableJournal.of(directory);
             JournalReader reader = JournalReader.open(journal.directory())) {
             if (reader.firstSequence() == 0) {
-                throw new EverbookException("there are no records in " + directory + "; a site's are in 'journal'");
+                throw new EverbookException("there are no records in " + directory + "; a site's journal is in the"
+                    + " subdirectory 'journal' of site.dir");
             }
             if (reader.firstSequence() > 1) {
-                report.line("the journal begins at sequence %d: see an archive for the rest", reader.firstSequence());
+                report.line("the journal begins at sequence %d; use an archive for earlier records",
+                    reader.firstSequence());
             }
             read(reader, Quarantine.load(directory.toAbsolutePath().getParent()));
             report.field("firstSequence", reader.firstSequence()).field("entries", entries).end();

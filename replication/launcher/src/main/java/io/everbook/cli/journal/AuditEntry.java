@@ -37,7 +37,7 @@ record AuditEntry(
 
     String line() {
         final StringBuilder line = new StringBuilder().append(sequence).append(' ').append(time).append(' ').append(by)
-            .append(proposer.isEmpty() ? "" : " after " + proposer)
+            .append(proposer.isEmpty() ? "" : " approving " + proposer)
             .append(session == 0 ? "" : " (session " + session + ")").append(": ").append(command);
         fields.forEach((name, value) -> line.append(' ').append(name).append('=').append(value));
         return PlainText.of(line.append(": ").append(outcome).append(reason.isEmpty() ? "" : "; reason: " + reason));

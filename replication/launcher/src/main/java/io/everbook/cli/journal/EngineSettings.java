@@ -22,12 +22,12 @@ final class EngineSettings {
     private static final String SITE_KEY = "site.";
 
     @Option(names = "--config", paramLabel = "FILE",
-        description = "The site's properties, or the exchange's engine.config; unless given, the latter beside the"
-            + " journal, or the engine's default settings.")
+        description = "Source of the engine settings: a site's configuration file or an engine.config (default:"
+            + " engine.config next to the journal directory, otherwise the engine's defaults).")
     private Path config;
 
     @Option(names = "--snapshots", paramLabel = "DIR",
-        description = "The engine's snapshots; unless given, the directory of that name beside the journal.")
+        description = "Snapshot directory (default: 'snapshots' next to the journal directory).")
     private Path snapshots;
 
     private SiteConfig site;
@@ -58,8 +58,8 @@ final class EngineSettings {
     private void requireSamePolicies(final EngineConfig given, final Path recorded) {
         final List<String> expected = policies(EngineFile.read(recorded));
         if (!expected.equals(policies(given))) {
-            throw new EverbookException("the journal began with the policies " + expected + ", according to "
-                + recorded + ", but " + config + " names " + policies(given) + ". Name the same, or omit --config");
+            throw new EverbookException("the journal began with the policies " + expected + ", according to " + recorded
+                + ", but " + config + " names " + policies(given) + "; configure the same policies, or omit --config");
         }
     }
 

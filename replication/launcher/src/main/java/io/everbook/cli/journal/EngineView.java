@@ -164,7 +164,7 @@ final class EngineView {
         }
         final int deepest = Math.max(bids.size(), asks.size());
         if (deepest > shown) {
-            lines.add("  and as far as level " + deepest);
+            lines.add("  ... " + deepest + " levels in total");
         }
     }
 

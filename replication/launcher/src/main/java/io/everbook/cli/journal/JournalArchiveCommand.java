@@ -18,21 +18,23 @@ import java.util.concurrent.locks.LockSupport;
  */
 @Command(
     name = "archive",
-    description = "Copies the journal's full files, compressed, to a mounted directory; retention waits for it.")
+    description = "Compress the journal's completed files into an archive directory. From then on, retention deletes"
+        + " only files that have been archived.")
 public final class JournalArchiveCommand implements Callable<Integer> {
     private static final long LOOK_NS = TimeUnit.SECONDS.toNanos(1);
 
-    @Parameters(paramLabel = "DIR", description = "The journal's directory.")
+    @Parameters(paramLabel = "DIR", description = "Journal directory.")
     private Path directory;
 
-    @Option(names = "--to", paramLabel = "DIR", required = true, description = "The archive: new, or to be continued.")
+    @Option(names = "--to", paramLabel = "DIR", required = true,
+        description = "Archive directory. An existing archive is extended.")
     private Path to;
 
-    @Option(names = "--reader", defaultValue = "archive",
-        description = "The name by which the journal keeps how far it is archived (${DEFAULT-VALUE}).")
+    @Option(names = "--reader", paramLabel = "NAME", defaultValue = "archive",
+        description = "Reader name under which the journal records the archive's progress (default: ${DEFAULT-VALUE}).")
     private String reader;
 
-    @Option(names = "--follow", description = "Go on until ended, and archive each file when it is full.")
+    @Option(names = "--follow", description = "Keep running, and archive each file when it is completed.")
     private boolean follow;
 
     @Mixin

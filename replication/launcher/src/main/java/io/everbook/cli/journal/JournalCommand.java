@@ -10,7 +10,8 @@ import picocli.CommandLine.Spec;
  */
 @Command(
     name = "journal",
-    description = "Verifies, shows, compares, copies, cuts and archives journals; the journal itself is never changed.",
+    description = "Verify, print, compare, copy and archive journals. These commands never modify the records of the"
+        + " source journal.",
     subcommands = {
         JournalArchiveCommand.class, JournalCopyCommand.class, JournalCutCommand.class, JournalDiffCommand.class,
         JournalDumpCommand.class, JournalReplayCommand.class, JournalRestoreCommand.class, JournalVerifyCommand.class},
@@ -27,6 +28,6 @@ public final class JournalCommand implements Runnable {
 
     @Override
     public void run() {
-        throw new ParameterException(spec.commandLine(), "Name what to do with the journal.");
+        throw new ParameterException(spec.commandLine(), "Missing journal command.");
     }
 }

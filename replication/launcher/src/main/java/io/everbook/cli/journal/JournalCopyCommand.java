@@ -20,16 +20,18 @@ import java.util.concurrent.Callable;
  */
 @Command(
     name = "copy",
-    description = "Copies a journal that may be in use; what can't be read of it comes from another site's.")
+    description = "Make a consistent copy of a journal, even while it is in use. Damaged records can be repaired from"
+        + " another site's journal.")
 public final class JournalCopyCommand implements Callable<Integer> {
-    @Parameters(paramLabel = "DIR", description = "The journal's directory; it is not changed.")
+    @Parameters(paramLabel = "DIR", description = "Journal directory.")
     private Path directory;
 
     @Option(names = "--repair-from", paramLabel = "DIR",
-        description = "Another site's journal, for what can't be read; may be given again.")
+        description = "Another site's journal, from which unreadable records are taken. May be repeated.")
     private List<Path> others = List.of();
 
-    @Option(names = "--out", paramLabel = "DIR", required = true, description = "For the copy; new or empty.")
+    @Option(names = "--out", paramLabel = "DIR", required = true,
+        description = "Directory for the copy. It must be new or empty.")
     private Path out;
 
     @Mixin

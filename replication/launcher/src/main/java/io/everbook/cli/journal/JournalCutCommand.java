@@ -24,15 +24,16 @@ import java.util.concurrent.Callable;
  */
 @Command(
     name = "cut",
-    description = "Copies a journal up to a sequence, and prints who was told what by the rest, which stays.")
+    description = "Copy a journal up to a sequence, and list the events of the omitted records by session.")
 public final class JournalCutCommand implements Callable<Integer> {
-    @Parameters(paramLabel = "DIR", description = "The journal's directory; it is not changed.")
+    @Parameters(paramLabel = "DIR", description = "Journal directory.")
     private Path directory;
 
     @Option(names = "--to", paramLabel = "SEQ", required = true, description = "The last sequence to keep.")
     private long to;
 
-    @Option(names = "--out", paramLabel = "DIR", required = true, description = "For the copy; new or empty.")
+    @Option(names = "--out", paramLabel = "DIR", required = true,
+        description = "Directory for the copy. It must be new or empty.")
     private Path out;
 
     @Mixin
@@ -49,10 +50,10 @@ public final class JournalCutCommand implements Callable<Integer> {
         final long chain = JournalCut.copy(directory, to, out);
         report.line("%s holds sequences 1 to %d, chain 0x%x.", out, to, chain);
         final List<Map<String, Object>> told = told();
-        report.line("%d events to sessions are left out; %s keeps them as evidence.", told.size(), directory);
+        report.line("The copy omits %d events to sessions; %s keeps them as evidence.", told.size(), directory);
         told.forEach(event -> report.line("  session %s, sequence %s: %s",
             event.get("session"), event.get("sequence"), event.get("event")));
-        report.line("To start the site on it, move %s away and %s into its place.", directory, out);
+        report.line("To start the site from the copy, move %s away and move %s into its place.", directory, out);
         report.field("out", out.toString()).field("lastSequence", to).field("chain", Long.toHexString(chain))
             .field("told", told).end();
         return ExitCode.DONE;

@@ -22,13 +22,13 @@ import java.util.concurrent.Callable;
  */
 @Command(
     name = "diff",
-    description = "Compares journals byte for byte, and shows the first record that differs. Exit 1: one does.")
+    description = "Compare journals byte for byte and show the first record that differs. Exits with 1 if they differ.")
 public final class JournalDiffCommand implements Callable<Integer> {
-    @Parameters(arity = "2..*", paramLabel = "DIR", description = "The journals' directories.")
+    @Parameters(arity = "2..*", paramLabel = "DIR", description = "Two or more journal directories.")
     private List<Path> directories;
 
     @Option(names = "--common",
-        description = "Compare as far as the shortest goes, as for sites that run: the rest is no difference.")
+        description = "Compare only up to the end of the shortest journal. Use this for running sites.")
     private boolean common;
 
     @Mixin
@@ -78,7 +78,7 @@ public final class JournalDiffCommand implements Callable<Integer> {
     private void tellFields(final Path directory, final DecodedRecord first, final DecodedRecord record) {
         if (first != null) {
             final Map<String, List<String>> fields = first.differences(record);
-            report.line("  differs from the first in %d fields:", fields.size());
+            report.line("  differs from the first journal in %d fields:", fields.size());
             fields.forEach((field, values) -> report.line("    %s: %s, here %s", field, values.get(0), values.get(1)));
             report.field("differences",
                 VerificationResult.describe(fields, directories.get(0).toString(), directory.toString()));

@@ -24,18 +24,19 @@ import java.util.function.Function;
  */
 @Command(
     name = "dump",
-    description = "Prints records with all their fields, by filters.")
+    description = "Print the records of a journal, optionally filtered.")
 public final class JournalDumpCommand implements Callable<Integer> {
     private static final int CHECK_EVERY = 1 << 10;
 
     @Spec
     private CommandSpec spec;
 
-    @Parameters(paramLabel = "DIR", description = "The journal's directory, or an archive of it.")
+    @Parameters(paramLabel = "DIR", description = "Journal directory, or an archive of it.")
     private Path directory;
 
-    @Option(names = "--format", description = "${COMPLETION-CANDIDATES}: a table for a person, lines with every"
-        + " field, an object a record, or a row a message; default: table on a terminal, else text.")
+    @Option(names = "--format", paramLabel = "FORMAT",
+        description = "Output format: table (a summary), text (all fields), json (one object per record) or csv (one"
+            + " row per message). The default is table on a terminal, otherwise text.")
     private DumpFormat format = Table.isTerminal() ? DumpFormat.TABLE : DumpFormat.TEXT;
 
     @Mixin

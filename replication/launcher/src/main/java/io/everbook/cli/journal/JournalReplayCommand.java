@@ -25,26 +25,27 @@ import java.util.concurrent.Callable;
  */
 @Command(
     name = "replay",
-    description = "Rebuilds the state at a sequence or time, and prints books and sessions.")
+    description = "Rebuild the engine's state at a given sequence or time, and print the order books and sessions.")
 public final class JournalReplayCommand implements Callable<Integer> {
     private static final long PROGRESS_EVERY = 1 << 14;
 
-    @Parameters(paramLabel = "DIR", description = "The journal's directory, or an archive of it.")
+    @Parameters(paramLabel = "DIR", description = "Journal directory, or an archive of it.")
     private Path directory;
 
     @Option(names = "--until", paramLabel = "SEQ|TIME",
-        description = "The last sequence, or the last engine time, as in 2026-03-01T09:30:00.5Z or"
-            + " 1772357400500000000ns, that the state is to hold; unless given, all that is there.")
+        description = "Last sequence to apply, or last engine time, such as 2026-03-01T09:30:00.5Z or"
+            + " 1772357400500000000ns (default: the end of the journal).")
     private String until;
 
-    @Option(names = "--depth", defaultValue = "10",
-        description = "Levels of each side to print (${DEFAULT-VALUE}); with --json every one is there.")
+    @Option(names = "--depth", paramLabel = "N", defaultValue = "10",
+        description = "Price levels to print per side (default: ${DEFAULT-VALUE}). The JSON output always has all"
+            + " levels.")
     private int depth;
 
-    @Option(names = "--instrument", paramLabel = "ID", description = "Print the book of this one alone.")
+    @Option(names = "--instrument", paramLabel = "ID", description = "Print only this instrument's book.")
     private Integer instrument;
 
-    @Option(names = "--orders", description = "Print each order of the books.")
+    @Option(names = "--orders", description = "Also print the individual orders.")
     private boolean orders;
 
     @Mixin
@@ -66,7 +67,7 @@ public final class JournalReplayCommand implements Callable<Integer> {
             final long target = target(reader);
             final EngineStart start = settings.start(directory);
             final MatchingEngine engine = start.latest(reader, target);
-            start.passedOver().forEach(snapshot -> report.line("Passed over: %s", snapshot));
+            start.passedOver().forEach(snapshot -> report.line("Skipped snapshot: %s", snapshot));
             report.field("startedFrom", engine.sequence());
             replay(new JournalReplay(engine, reader, settings.skipped()), start, target);
             tell(engine, reader.chain());
@@ -95,7 +96,7 @@ public final class JournalReplayCommand implements Callable<Integer> {
         try {
             return Long.parseLong(until);
         } catch (final NumberFormatException e) {
-            throw new EverbookException("--until: no sequence is as large as " + until, e);
+            throw new EverbookException("--until: " + until + " is not a valid 64-bit sequence", e);
         }
     }
 

@@ -16,12 +16,13 @@ import java.util.concurrent.Callable;
  */
 @Command(
     name = "restore",
-    description = "Makes a journal of an archive, and verifies its checksums on the way.")
+    description = "Restore a journal from an archive and verify its checksums.")
 public final class JournalRestoreCommand implements Callable<Integer> {
-    @Parameters(paramLabel = "ARCHIVE", description = "As made by journal archive.")
+    @Parameters(paramLabel = "ARCHIVE", description = "Directory written by 'everbook journal archive'.")
     private Path archive;
 
-    @Option(names = "--out", paramLabel = "DIR", required = true, description = "For the journal; new or empty.")
+    @Option(names = "--out", paramLabel = "DIR", required = true,
+        description = "Directory for the restored journal. It must be new or empty.")
     private Path out;
 
     @Mixin

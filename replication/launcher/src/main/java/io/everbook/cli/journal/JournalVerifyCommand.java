@@ -25,17 +25,18 @@ import java.util.concurrent.TimeUnit;
  */
 @Command(
     name = "verify",
-    description = "Walks the chain, computes every command anew, and names the first record at fault.")
+    description = "Verify a journal's checksum chain, and replay every command to check its recorded events. Reports"
+        + " the first invalid record and exits with 1 if there is one.")
 public final class JournalVerifyCommand implements Callable<Integer> {
-    @Parameters(paramLabel = "DIR", description = "The journal's directory, or an archive of it.")
+    @Parameters(paramLabel = "DIR", description = "Journal directory, or an archive of it.")
     private Path directory;
 
     @Option(names = "--from", paramLabel = "SEQ",
-        description = "Begin with the newest snapshot below this sequence, and not with the first record.")
+        description = "Start from the newest snapshot before this sequence (default: start from the first record).")
     private long from;
 
     @Option(names = "--chain", paramLabel = "DIR",
-        description = "Another site's journal, whose checksums are to be the same.")
+        description = "Also compare the checksums with this journal of another site.")
     private Path chain;
 
     @Mixin
@@ -57,10 +58,10 @@ public final class JournalVerifyCommand implements Callable<Integer> {
         schema = Schema.load();
         final EngineStart start = settings.start(directory);
         final VerificationResult found = verify(start);
-        start.passedOver().forEach(snapshot -> report.line("Passed over: %s", snapshot));
+        start.passedOver().forEach(snapshot -> report.line("Skipped snapshot: %s", snapshot));
         report.field("valid", found == null);
         if (found == null) {
-            report.line("All verify.");
+            report.line("The journal is valid.");
         } else {
             tell(found);
         }
@@ -79,7 +80,7 @@ public final class JournalVerifyCommand implements Callable<Integer> {
         try (JournalVerification verification = new JournalVerification(journal, start);
             Progress progress = report.progress("verify", Math.max(1, verification.lastSequence()))) {
             if (verification.firstSequence() == 0) {
-                throw new EverbookException("there is no record of a journal in " + directory);
+                throw new EverbookException("there are no journal records in " + directory);
             }
             final long startNs = System.nanoTime();
             final JournalFault fault =
@@ -118,8 +119,8 @@ public final class JournalVerifyCommand implements Callable<Integer> {
         report.field("records", verification.records()).field("firstSequence", verification.firstSequence())
             .field("lastSequence", verification.lastSequence()).field("recordsPerSecond", perSecond)
             .field("statesCompared", verification.hashesCompared()).field("settings", settings.source());
-        report.line("%d records verified and computed anew, %d a second, with %s as the engine's settings; "
-            + "%d snapshots compared.", verification.records(), perSecond, settings.source(),
+        report.line("%d records verified and replayed (%d per second); engine settings: %s; %d snapshots compared.",
+            verification.records(), perSecond, settings.source(),
             verification.hashesCompared());
         if (verification.engine() != null) {
             report.field("stateHash", Long.toHexString(verification.engine().fullHash()));
@@ -129,7 +130,7 @@ public final class JournalVerifyCommand implements Callable<Integer> {
     private void tell(final VerificationResult found) {
         final JournalFault fault = found.fault();
         report.field("fault", found.toJson());
-        report.line("At fault: sequence %d, %s, offset %d", fault.sequence(), fault.file(), fault.offset());
+        report.line("First invalid record: sequence %d, %s, offset %d", fault.sequence(), fault.file(), fault.offset());
         report.line("  %s", fault.what());
         if (fault.expected() != null) {
             report.line("  expected %s, found %s", fault.expected(), fault.found());

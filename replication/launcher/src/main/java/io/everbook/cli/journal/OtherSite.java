@@ -40,7 +40,8 @@ final class OtherSite {
     private VerificationResult describe(final JournalReader ours, final long sequence) {
         ours.seek(sequence);
         ours.next(new RecordView());
-        return VerificationResult.of(JournalFault.of(ours.fault("the journal in " + other + " holds another record")),
+        return VerificationResult.of(JournalFault.of(ours.fault("the journal in " + other
+            + " holds a different record")),
             differences(sequence));
     }
 

@@ -14,27 +14,29 @@ final class RecordFilter {
     private static final Set<String> INSTRUMENT = Set.of("instrument");
     private static final Set<String> ORDER = Set.of("orderId");
 
-    @Option(names = "--from", paramLabel = "SEQ", description = "The first sequence.")
+    @Option(names = "--from", paramLabel = "SEQ", description = "First sequence to include.")
     private long from;
 
-    @Option(names = "--to", paramLabel = "SEQ", description = "The last sequence.")
+    @Option(names = "--to", paramLabel = "SEQ", description = "Last sequence to include.")
     private long to = Long.MAX_VALUE;
 
     @Option(names = "--from-time", paramLabel = "TIME", converter = TimeArgument.Converter.class,
-        description = "The first engine time, as in 2026-03-01T09:30:00.5Z or 1772357400500000000ns.")
+        description = "Earliest engine time to include, such as 2026-03-01T09:30:00.5Z or 1772357400500000000ns.")
     private TimeArgument fromTime;
 
     @Option(names = "--to-time", paramLabel = "TIME", converter = TimeArgument.Converter.class,
-        description = "The last engine time.")
+        description = "Latest engine time to include.")
     private TimeArgument toTime;
 
-    @Option(names = "--session", paramLabel = "ID", description = "Whose command or event it is, or is about.")
+    @Option(names = "--session", paramLabel = "ID", description = "Include only records that involve this session.")
     private Integer session;
 
-    @Option(names = "--instrument", paramLabel = "ID", description = "That the command or an event is about.")
+    @Option(names = "--instrument", paramLabel = "ID",
+        description = "Include only records that involve this instrument.")
     private Integer instrument;
 
-    @Option(names = "--order", paramLabel = "ID", description = "Exchange order id, decimal or 0x….")
+    @Option(names = "--order", paramLabel = "ID",
+        description = "Include only records with this exchange order id (decimal, or hexadecimal with 0x).")
     private String order;
 
     /**

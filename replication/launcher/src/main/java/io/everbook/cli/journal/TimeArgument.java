@@ -43,7 +43,8 @@ public record TimeArgument(long timeNs) {
                 Math.multiplyExact(instant.getEpochSecond(), TimeUnit.SECONDS.toNanos(1)), instant.getNano()));
         } catch (final DateTimeParseException | NumberFormatException | ArithmeticException e) {
             throw new TypeConversionException(
-                "'" + text + "' is no time; write it like 2026-03-01T09:30:00.5Z or 1772357400500000000ns");
+                "'" + text + "' is not a valid time; expected a value such as 2026-03-01T09:30:00.5Z or"
+                    + " 1772357400500000000ns");
         }
     }
 

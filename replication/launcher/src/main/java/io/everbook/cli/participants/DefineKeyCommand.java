@@ -23,30 +23,33 @@ import java.util.stream.IntStream;
  */
 @Command(
     name = "key",
-    description = "Gives a participant a key. One of the same name is replaced, and its connections end.")
+    description = "Register a key for a participant. An existing key of the same name is replaced, and its connections"
+        + " are closed.")
 final class DefineKeyCommand implements Callable<Integer> {
-    @Parameters(index = "0", paramLabel = "PARTICIPANT")
+    @Parameters(index = "0", paramLabel = "PARTICIPANT", description = "Participant id.")
     private int participant;
 
-    @Parameters(index = "1", paramLabel = "NAME", description = "Of the person or the program that holds it.")
+    @Parameters(index = "1", paramLabel = "NAME",
+        description = "Name of the key, which identifies the person or program that holds it.")
     private String name;
 
-    @Parameters(index = "2", paramLabel = "PROOF", description = "What 'everbook key' printed behind 'auth.N='.")
+    @Parameters(index = "2", paramLabel = "PROOF",
+        description = "Public key or digest, which 'everbook key' prints after 'auth.N='.")
     private String proof;
 
     @Option(names = "--rights", paramLabel = "RIGHT", split = ",", defaultValue = "TRADER",
-        description = "${COMPLETION-CANDIDATES}; default ${DEFAULT-VALUE}.")
+        description = "Rights of the key: ${COMPLETION-CANDIDATES} (default: ${DEFAULT-VALUE}).")
     private KeyRight[] rights;
 
-    @Option(names = "--sessions", paramLabel = "ID", split = ",", description = "The only ones that it opens.")
+    @Option(names = "--sessions", paramLabel = "ID", split = ",", description = "Restrict the key to these sessions.")
     private int[] sessions = {};
 
     @Option(names = "--from", paramLabel = "NETWORK", split = "\\s*,\\s*", splitSynopsisLabel = ",",
-        description = "The only addresses that it is taken from, such as 10.20.0.0/16.")
+        description = "Accept the key only from these addresses or networks, such as 10.20.0.0/16.")
     private List<String> networks = new ArrayList<>();
 
     @Option(names = "--expires", paramLabel = "TIME", converter = TimeArgument.Converter.class,
-        description = "Such as 2027-06-30T00:00:00Z.")
+        description = "Expiry time, such as 2027-06-30T00:00:00Z (default: never).")
     private TimeArgument expires;
 
     @Mixin
@@ -56,14 +59,15 @@ final class DefineKeyCommand implements Callable<Integer> {
     public Integer call() {
         final String known = proof.replaceFirst("^auth\\.\\d+=", "").toLowerCase(Locale.ROOT);
         require(
-            KeyCommandParser.isName(name), "a key's name is made of letters, digits and . _ @ -, and is not 'auth'");
+            KeyCommandParser.isName(name), "a key's name must consist of letters, digits and . _ @ -, and must not be"
+                + " 'auth'");
         require(KeyCommandParser.isProof(known),
-            "PROOF is what 'everbook key' printed behind 'auth.N=', and nothing private");
+            "PROOF must be the value that 'everbook key' prints after 'auth.N=', not the private key or secret");
         networks.forEach(network -> require(!network.isEmpty() && KeyCommandParser.areNetworks(network),
-            "--from: '" + network + "' is no IP address, and no network such as 10.20.0.0/16"));
-        require(IntStream.of(sessions).allMatch(session -> session > 0), "--sessions are numbered from 1");
+            "--from: '" + network + "' is not a valid IP address or network; expected a value such as 10.20.0.0/16"));
+        require(IntStream.of(sessions).allMatch(session -> session > 0), "--sessions: ids must be 1 or greater");
         require(expires == null || expires.timeNs() > TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis()),
-            "--expires lies in the past");
+            "--expires must be in the future");
         return errand.step("key " + name, new DefineKey().participant(participant).name(name).proof(known)
             .rights(rights).sessions(sessions).networks(String.join(",", networks))
             .expireTimeNs(expires == null ? 0 : expires.timeNs())).run();

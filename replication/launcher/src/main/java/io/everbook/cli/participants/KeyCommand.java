@@ -24,20 +24,22 @@ import java.util.concurrent.Callable;
  */
 @Command(
     name = "key",
-    description = "Makes a participant's key, which it keeps to itself, and the line by which every site knows it.")
+    description = "Generate a participant's private key, and the public 'auth' line with which the sites verify it.")
 public final class KeyCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec;
 
-    @Parameters(paramLabel = "PARTICIPANT", description = "Its number, from 1.")
+    @Parameters(paramLabel = "PARTICIPANT", description = "Participant id, 1 or greater.")
     private int participant;
 
     @Option(names = "--secret",
-        description = "A secret instead, for a client that can't sign: it crosses the network at each logon.")
+        description = "Generate a shared secret instead, for a client that cannot sign. The secret is sent over the"
+            + " network at each logon.")
     private boolean secret;
 
     @Option(names = "--to", paramLabel = "FILE",
-        description = "A new file for what the participant keeps, open to its owner alone, in place of printing that.")
+        description = "Write the private credentials to this new file, readable only by its owner, instead of printing"
+            + " them.")
     private Path file;
 
     @Mixin
@@ -52,7 +54,7 @@ public final class KeyCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         if (participant < 1) {
-            throw new ParameterException(spec.commandLine(), "participants are numbered from 1, not " + participant);
+            throw new ParameterException(spec.commandLine(), "PARTICIPANT must be 1 or greater, not " + participant);
         }
         final NewKey key = secret ? NewKey.secret() : NewKey.pair();
         tell(key.own(), key.known());
@@ -61,13 +63,14 @@ public final class KeyCommand implements Callable<Integer> {
 
     private void tell(final String own, final String known) {
         if (file == null) {
-            report.line("for the participant alone, as its secret, or with its number as EVERBOOK_CREDENTIALS:");
+            report.line("private credentials (for EVERBOOK_CREDENTIALS; the part after the id is the client's"
+                + " secret):");
             report.line("%d:%s", participant, own);
         } else {
             write(participant + ":" + own + "\n");
-            report.line("for the participant alone, as its --credentials-file: %s", file);
+            report.line("private credentials (for --credentials-file): %s", file);
         }
-        report.line("for every site's configuration, or what follows the '=' for 'everbook participants key':");
+        report.line("add this line to every site's configuration, or pass its value to 'everbook participants key':");
         report.line("auth.%d=%s", participant, known);
         report.field("participant", participant).field("secret", file == null ? own : null).field("auth", known).end();
     }
@@ -77,9 +80,9 @@ public final class KeyCommand implements Callable<Integer> {
             Files.writeString(Files.createFile(file,
                 PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"))), credentials);
         } catch (final FileAlreadyExistsException ex) {
-            throw new EverbookException(file + " is there already, and may hold a key: name another file", ex);
+            throw new EverbookException(file + " already exists and may contain a key; choose another file", ex);
         } catch (final IOException ex) {
-            throw new EverbookException("can't write " + file + ": " + ex, ex);
+            throw new EverbookException("cannot write " + file + ": " + ex, ex);
         }
     }
 }

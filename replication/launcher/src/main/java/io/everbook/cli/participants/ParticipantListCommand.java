@@ -31,15 +31,16 @@ import java.util.stream.Stream;
 /**
  * {@code everbook participants list}: who may come in, as a site has written it down.
  */
-@Command(name = "list", description = "Shows participants with their sessions, keys and quotas; on a site's machine.")
+@Command(name = "list",
+    description = "List the participants with their sessions, keys and quotas. Run this on a site's host.")
 final class ParticipantListCommand implements Callable<Integer> {
-    @Option(names = "--config", paramLabel = "FILE", required = true, description = "The site's properties file.")
+    @Option(names = "--config", paramLabel = "FILE", required = true, description = "Configuration file of the site.")
     private Path config;
 
     @Mixin
     private Report report;
 
-    private final Table table = new Table(">participant", "has", "may", "limits");
+    private final Table table = new Table(">participant", "session or key", "rights", "limits");
     private SiteConfig site;
     private AccessView view;
 
@@ -48,14 +49,14 @@ final class ParticipantListCommand implements Callable<Integer> {
         site = SiteConfig.load(config);
         view = new KeyFile(site.directory()).read().view();
         if (view == AccessView.NONE) {
-            throw new EverbookException(site.directory() + " has no list of keys. A running site writes one from logic"
-                + " version 3 on: 'everbook upgrade commit'");
+            throw new EverbookException(site.directory() + " has no list of keys; a running site writes one from logic"
+                + " version 3 onwards, so run 'everbook upgrade commit'");
         }
         report.field("participants", view.firms().stream().map(this::tell).toList());
         table.print(report);
         final List<String> approvals = view.approvals().stream().map(AdminCommands::name).toList();
         if (!approvals.isEmpty()) {
-            report.line("two persons for: %s", String.join(", ", approvals));
+            report.line("dual control is required for: %s", String.join(", ", approvals));
         }
         report.field("approvals", approvals).end();
         return ExitCode.DONE;
@@ -65,7 +66,7 @@ final class ParticipantListCommand implements Callable<Integer> {
         final int id = firm.participant();
         final Quota quota = firm.quota();
         table.row(Tone.STRONG, id, "", "", limits(limit(quota.connections(), "connections"),
-            limit(quota.messages(), "messages/s"), limit(quota.questions(), "questions/s")));
+            limit(quota.messages(), "messages/s"), limit(quota.questions(), "queries/s")));
         final boolean isConfigured = !firm.isConfiguredRevoked() && site.participants().ids().contains(id);
         final Map<String, Object> fields = new LinkedHashMap<>(Map.of("participant", id));
         fields.put("quota", quota);

@@ -21,7 +21,8 @@ import java.util.Set;
  */
 @Command(
     name = "participants",
-    description = "Participants, their sessions, keys and quotas: in force at every site at once. Exit 1: rejected.",
+    description = "Manage participants and their sessions, keys and quotas on a running cluster. Exits with 1 if a"
+        + " change is rejected or awaits approval.",
     subcommands = {DefineKeyCommand.class, ParticipantListCommand.class})
 public final class ParticipantsCommand {
     /**
@@ -33,19 +34,23 @@ public final class ParticipantsCommand {
     /** What a session may be. */
     enum SessionRole { TRADER, RISK, MARKET_OPS, SYSTEM }
 
-    @Command(description = "Adds a participant.")
-    int add(@Parameters(paramLabel = "PARTICIPANT") final int participant, @Mixin final AdminCommandRunner errand) {
+    @Command(description = "Add a participant.")
+    int add(
+        @Parameters(paramLabel = "PARTICIPANT", description = "Participant id.") final int participant,
+        @Mixin final AdminCommandRunner errand) {
         return errand.step("participant " + participant, new DefineParticipant().participant(participant)).run();
     }
 
-    @Command(description = "Gives a participant sessions.")
+    @Command(description = "Create sessions for a participant.")
     int session(
-        @Parameters(index = "0", paramLabel = "PARTICIPANT") final int participant,
-        @Parameters(index = "1", paramLabel = "SESSION", split = ",") final List<Integer> sessions,
+        @Parameters(index = "0", paramLabel = "PARTICIPANT", description = "Participant id.") final int participant,
+        @Parameters(index = "1", paramLabel = "SESSION", split = ",", description = "Ids of the new sessions.")
+        final List<Integer> sessions,
         @Option(names = "--roles", paramLabel = "ROLE", split = ",", defaultValue = "TRADER",
-            description = "${COMPLETION-CANDIDATES}; default ${DEFAULT-VALUE}.") final Set<SessionRole> roles,
+            description = "Roles: ${COMPLETION-CANDIDATES} (default: ${DEFAULT-VALUE}).") final Set<SessionRole> roles,
         @Option(names = "--window", paramLabel = "N", defaultValue = "64",
-            description = "Commands under way, a power of two; default ${DEFAULT-VALUE}.") final int window,
+            description = "Maximum number of commands in flight, a power of two (default:"
+                + " ${DEFAULT-VALUE}).") final int window,
         @Mixin final AdminCommandRunner errand) {
         sessions.forEach(session -> errand.step("session " + session, new DefineSession()
             .newSession(session).participant(participant).window(window)
@@ -54,34 +59,43 @@ public final class ParticipantsCommand {
         return errand.run();
     }
 
-    @Command(description = "Ends a key and its connections; 'auth' is the participant's line in the configurations.")
+    @Command(description = "Revoke a key and close its connections.")
     int revoke(
-        @Parameters(index = "0", paramLabel = "PARTICIPANT") final int participant,
-        @Parameters(index = "1", paramLabel = "NAME") final String name,
+        @Parameters(index = "0", paramLabel = "PARTICIPANT", description = "Participant id.") final int participant,
+        @Parameters(index = "1", paramLabel = "NAME",
+            description = "Name of the key. Use 'auth' for the key in the sites' configuration files.")
+        final String name,
         @Mixin final AdminCommandRunner errand) {
         return errand.step("revoke " + name, new RevokeKey().participant(participant).name(name)).run();
     }
 
-    @Command(description = "Ends a participant's connections. It may log on again, unless its keys are revoked.")
-    int logout(@Parameters(paramLabel = "PARTICIPANT") final int participant, @Mixin final AdminCommandRunner errand) {
+    @Command(description = "Close a participant's connections. It can log on again unless its keys are revoked.")
+    int logout(
+        @Parameters(paramLabel = "PARTICIPANT", description = "Participant id.") final int participant,
+        @Mixin final AdminCommandRunner errand) {
         return errand.step("log out " + participant, new LogOutParticipant().participant(participant)).run();
     }
 
-    @Command(description = "Sets a participant's quota; what isn't named has no limit.")
+    @Command(description = "Set a participant's connection and rate limits. An omitted limit becomes unlimited.")
     int limit(
-        @Parameters(paramLabel = "PARTICIPANT") final int participant,
-        @Option(names = "--connections", paramLabel = "N", description = "At once.") final int connections,
-        @Option(names = "--messages", paramLabel = "N", description = "Commands a second.") final int messages,
-        @Option(names = "--questions", paramLabel = "N", description = "A second.") final int questions,
+        @Parameters(paramLabel = "PARTICIPANT", description = "Participant id.") final int participant,
+        @Option(names = "--connections", paramLabel = "N", description = "Maximum concurrent connections.")
+        final int connections,
+        @Option(names = "--messages", paramLabel = "N", description = "Maximum commands per"
+            + " second.") final int messages,
+        @Option(names = "--questions", paramLabel = "N", description = "Maximum queries per second.")
+        final int questions,
         @Mixin final AdminCommandRunner errand) {
         return errand.step("quota of " + participant, new SetQuota()
             .participant(participant).connections(connections).messages(messages).questions(questions)).run();
     }
 
-    @Command(description = "Has a kind of command take two persons; keys and this command take two then as well.")
+    @Command(description = "Require dual control (approval by a second person) for a type of command. Key changes and"
+        + " this command then require it too.")
     int approval(
-        @Parameters(paramLabel = "COMMAND", description = "Such as AdjustBalance, or MoveLeader.") final String name,
-        @Option(names = "--off", description = "One person suffices again.") final boolean off,
+        @Parameters(paramLabel = "COMMAND",
+            description = "Name of the admin command, such as AdjustBalance or MoveLeader.") final String name,
+        @Option(names = "--off", description = "Remove the requirement.") final boolean off,
         @Mixin final AdminCommandRunner errand) {
         final RequireApproval command = new RequireApproval().commandTemplate(AdminCommands.template(name));
         return errand.step("approval of " + name, command.required(!off)).run();

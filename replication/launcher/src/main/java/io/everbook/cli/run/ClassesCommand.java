@@ -24,8 +24,9 @@ import java.util.concurrent.Callable;
  * process makes the {@link ClassPreloader} and lists what it loads, another writes those classes out, parsed and
  * verified.
  */
-@Command(name = "classes", description = "Prepares the classes of a site and of its commands, so that they start"
-    + " sooner. Run it again after an upgrade of Everbook or of Java.")
+@Command(name = "classes",
+    description = "Create a class data sharing (CDS) archive, so that sites and commands start faster. Run this again"
+        + " after upgrading Everbook or Java.")
 public final class ClassesCommand implements Callable<Integer> {
     private static final String ARCHIVE_FLAG = "-XX:SharedArchiveFile=";
 
@@ -43,19 +44,21 @@ public final class ClassesCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         if (!Files.isRegularFile(jar) || !jar.toString().endsWith(".jar")) {
-            throw new EverbookException("that takes the launcher, or java -jar: the class path is not one jar");
+            throw new EverbookException("the class path is not one jar; run this command with the everbook script or"
+                + " with java -jar");
         }
         final Path archive = Path.of(jar.toString().replaceFirst("jar$", "jsa"));
         if (!Files.isWritable(jar.getParent())) {
-            throw new EverbookException("can't write " + archive + ": run it as the owner of that directory");
+            throw new EverbookException("cannot write " + archive + "; run this command as the owner of that"
+                + " directory");
         }
         try {
             write(archive);
-            report.line("%s is written: from now on sites and commands start with it", archive);
+            report.line("wrote %s; sites and commands will use it from their next start", archive);
             report.field("archive", archive.toString()).field("bytes", Files.size(archive)).end();
             return ExitCode.DONE;
         } catch (final IOException ex) {
-            throw new EverbookException("can't write " + archive + ": " + ex, ex);
+            throw new EverbookException("cannot write " + archive + ": " + ex, ex);
         }
     }
 

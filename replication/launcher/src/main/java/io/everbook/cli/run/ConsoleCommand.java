@@ -17,18 +17,19 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 
 /** {@code everbook console}. */
-@Command(name = "console", description = "Serves metrics, health and a page about the sites, until it is told to end.")
+@Command(name = "console", description = "Serve Prometheus metrics, health checks and a status page for the cluster.")
 public final class ConsoleCommand implements Callable<Integer> {
     @Option(names = "--config", paramLabel = "FILE", required = true,
-        description = "The properties file of the site on this machine; once for each, if there are several.")
+        description = "Configuration file of the site on this host. Repeat the option if the host has several sites.")
     private List<Path> configs;
 
     @Option(names = "--listen", paramLabel = "[IP:]PORT", defaultValue = "127.0.0.1:" + ConsoleConfig.PORT,
-        converter = ListenAddress.class, description = "It asks for no password; default ${DEFAULT-VALUE}.")
+        converter = ListenAddress.class,
+            description = "HTTP address to listen on. There is no authentication (default: ${DEFAULT-VALUE}).")
     private InetSocketAddress listen;
 
     @Option(names = "--host", paramLabel = "IP",
-        description = "This machine's address, for the sites' answers; default: that of the configuration's site.")
+        description = "Local IP address on which to receive responses (default: the address of the site in --config).")
     private String host;
 
     @Mixin

@@ -17,13 +17,14 @@ import java.util.concurrent.Callable;
 /**
  * {@code everbook gateway}: doors for FIX and JSON in front of the sites.
  */
-@Command(name = "gateway", description = "Serves FIX and JSON in front of the sites, until it is told to end.")
+@Command(name = "gateway", description = "Run a FIX and JSON gateway that connects to the cluster.")
 public final class GatewayCommand implements Callable<Integer> {
-    @Option(names = "--config", paramLabel = "FILE", required = true, description = "The gateway's properties file.")
+    @Option(names = "--config", paramLabel = "FILE", required = true,
+        description = "Configuration file of the gateway.")
     private Path config;
 
     @Option(names = "--metrics", paramLabel = "[IP:]PORT", converter = ListenAddress.class,
-        description = "Serves /metrics, /health/live and /health/ready there.")
+        description = "Serve /metrics, /health/live and /health/ready at this address. The default IP is 127.0.0.1.")
     private InetSocketAddress metrics;
 
     @Mixin

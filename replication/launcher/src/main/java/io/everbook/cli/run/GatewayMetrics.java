@@ -21,12 +21,15 @@ final class GatewayMetrics {
 
     static MetricsServer serve(final InetSocketAddress address, final Supplier<GatewayStatus> status) {
         final GatewayMetrics metrics = new GatewayMetrics(status);
-        metrics.gauge("ready", "1 if it serves customers.", now -> now.isReady() ? 1 : 0);
-        metrics.gauge("connections", "Customers' connections.", GatewayStatus::connections);
-        metrics.gauge("commands_waiting", "Commands that aren't decided yet.", GatewayStatus::commandsWaiting);
-        metrics.counter("commands_total", "Its commands that were decided.", GatewayStatus::commandsDecided);
-        metrics.counter("records_total", "The sequence that it has read up to.", GatewayStatus::sequence);
-        metrics.counter("connections_refused_total", "Connections over a limit.", GatewayStatus::connectionsRefused);
+        metrics.gauge("ready", "1 if the gateway is ready to serve clients.", now -> now.isReady() ? 1 : 0);
+        metrics.gauge("connections", "Open client connections.", GatewayStatus::connections);
+        metrics.gauge("commands_waiting", "Commands that are not yet decided.", GatewayStatus::commandsWaiting);
+        metrics.counter("commands_total", "Commands of this gateway that were decided.",
+            GatewayStatus::commandsDecided);
+        metrics.counter("records_total", "Sequence of the last record that the gateway has read.",
+            GatewayStatus::sequence);
+        metrics.counter("connections_refused_total", "Connections refused because of a limit.",
+            GatewayStatus::connectionsRefused);
         return new MetricsServer(address, metrics.registry, () -> status.get().notReady());
     }
 

@@ -22,13 +22,14 @@ import java.util.concurrent.CountDownLatch;
  */
 @Command(
     name = "readers",
-    description = "Runs the readers of a site's journal beside the site, until it is told to end.")
+    description = "Run a site's journal readers (outcomes, market data and drop copy) in a separate process on the"
+        + " site's host.")
 public final class ReadersCommand implements Callable<Integer> {
-    @Option(names = "--config", paramLabel = "FILE", required = true, description = "The site's properties file.")
+    @Option(names = "--config", paramLabel = "FILE", required = true, description = "Configuration file of the site.")
     private Path config;
 
     @Option(names = "--only", paramLabel = "LIST", defaultValue = "outcomes,market-data,drop-copy",
-        description = "Which of outcomes, market-data and drop-copy; default: all.")
+        description = "Readers to run, separated by commas: outcomes, market-data, drop-copy (default: all).")
     private String kinds;
 
     @Mixin

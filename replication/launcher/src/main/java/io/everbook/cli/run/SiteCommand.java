@@ -18,19 +18,19 @@ import java.util.concurrent.Callable;
  */
 @Command(
     name = "site",
-    description = "Runs one site until it is told to end.")
+    description = "Run a site: a voting member or a standby.")
 public final class SiteCommand implements Callable<Integer> {
-    @Option(names = "--config", paramLabel = "FILE", required = true, description = "The site's properties file.")
+    @Option(names = "--config", paramLabel = "FILE", required = true, description = "Configuration file of the site.")
     private Path config;
 
     @Option(names = "--seed-from", paramLabel = "PEER",
-        description = "After the loss of its disk, or when superseded: the name of a site that is ready. The directory"
-            + " must be empty, or of a generation that is over, which is kept as evidence.")
+        description = "Copy the state from this ready site first, after a disk loss or when this site is superseded."
+            + " The data directory must be empty or belong to an earlier generation, whose files are kept as evidence.")
     private String peer;
 
     @Option(names = "--begin-with", paramLabel = "DIR",
-        description = "At the very first start: what 'serve' has stored becomes the sites' first state. Give every"
-            + " member a copy of the same directory.")
+        description = "At the cluster's first start, import the state that 'everbook serve' stored in this directory."
+            + " Give every member a copy of the same directory.")
     private Path beginning;
 
     @Mixin

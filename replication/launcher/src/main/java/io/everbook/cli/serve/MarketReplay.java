@@ -32,7 +32,7 @@ final class MarketReplay {
                     play(maker, rows, TimeUnit.SECONDS.toNanos(1) / rate);
                 }
             } catch (final CompletionException | EverbookException ex) {
-                System.err.println("the recorded orders have ended: " + ex.getMessage());
+                System.err.println("the replay of recorded orders has stopped: " + ex.getMessage());
             }
         }, "living-market");
         thread.setDaemon(true);

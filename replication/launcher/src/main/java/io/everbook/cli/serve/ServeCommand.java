@@ -31,8 +31,8 @@ import java.util.stream.Collectors;
  */
 @Command(
     name = "serve",
-    description = "Runs an embedded exchange with FIX and JSON on loopback, two instruments and two traders, until it "
-        + "is told to end.")
+    description = "Run a sandbox exchange in one process, with FIX and JSON on loopback, two instruments and two"
+        + " traders.")
 public final class ServeCommand implements Callable<Integer> {
     private static final int TRADERS = 2;
     private static final int MAKER = SandboxMarket.FIRST_TRADER + TRADERS;
@@ -44,25 +44,29 @@ public final class ServeCommand implements Callable<Integer> {
     private Report report;
 
     @Option(names = "--dir", paramLabel = "DIR", required = true,
-        description = "For the exchange and the traders' keys; with one that has them, it goes on.")
+        description = "Directory for the exchange's data and the traders' keys. An existing exchange is resumed.")
     private Path directory;
 
-    @Option(names = "--fix-port", defaultValue = "9880", description = "0: any (${DEFAULT-VALUE}).")
+    @Option(names = "--fix-port", paramLabel = "PORT", defaultValue = "9880",
+        description = "FIX port, or 0 for any free port (default: ${DEFAULT-VALUE}).")
     private int fixPort;
 
-    @Option(names = "--json-port", defaultValue = "9881", description = "0: any (${DEFAULT-VALUE}).")
+    @Option(names = "--json-port", paramLabel = "PORT", defaultValue = "9881",
+        description = "HTTP and WebSocket port, or 0 for any free port (default: ${DEFAULT-VALUE}).")
     private int jsonPort;
 
     @Option(names = "--replay", paramLabel = "FILE",
-        description = "Recorded orders, as 'replay --orders' reads them, are traded in BTC/USDT again and again.")
+        description = "Replay recorded orders into BTC/USDT in a loop. The CSV file has the columns msg_index, time,"
+            + " action, order_id, side, price and qty.")
     private Path recorded;
 
-    @Option(names = "--rate", defaultValue = "200", description = "Of those, a second (${DEFAULT-VALUE}).")
+    @Option(names = "--rate", paramLabel = "N", defaultValue = "200",
+        description = "Commands per second for --replay (default: ${DEFAULT-VALUE}).")
     private int rate;
 
     @Option(names = "--engine", paramLabel = "KEY=VALUE",
-        description = "An engine setting as in a site's file, such as fees=NAME; may be repeated. Without any, the"
-            + " directory's recorded settings apply.")
+        description = "Engine setting, as in a site's configuration file, such as fees=NAME. May be repeated (default:"
+            + " the settings recorded in --dir).")
     private Map<String, String> settings = new TreeMap<>();
 
     /**

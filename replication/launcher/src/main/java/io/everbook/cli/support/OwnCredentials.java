@@ -13,7 +13,8 @@ import java.nio.file.Path;
  */
 public final class OwnCredentials {
     @Option(names = "--credentials-file", paramLabel = "FILE",
-        description = "Holds PARTICIPANT:SECRET, as 'everbook key --to' writes it; default: EVERBOOK_CREDENTIALS does.")
+        description = "File that contains PARTICIPANT:SECRET, as written by 'everbook key --to' (default: the"
+            + " credentials in the environment variable EVERBOOK_CREDENTIALS).")
     private Path file;
 
     /**
@@ -35,12 +36,12 @@ public final class OwnCredentials {
      */
     public String text() {
         if (!areGiven()) {
-            throw new EverbookException("as whom? Name a --credentials-file, or set EVERBOOK_CREDENTIALS");
+            throw new EverbookException("no credentials: pass --credentials-file or set EVERBOOK_CREDENTIALS");
         }
         final String text = file == null ? ofEnvironment() : SavedText.secret("--credentials-file", file);
         if (!text.matches("[0-9]{1,10}:.+")) {
             throw new EverbookException((file == null ? "EVERBOOK_CREDENTIALS" : file)
-                + " must hold a participant's number, a colon and the secret: 2:SECRET");
+                + " must contain PARTICIPANT:SECRET, such as 2:SECRET");
         }
         return text;
     }

@@ -20,7 +20,7 @@ public final class Report {
     @Spec(MIXEE)
     private CommandSpec command;
 
-    @Option(names = "--json", description = "Print one JSON object as the last line.")
+    @Option(names = "--json", description = "Print the result as one JSON object on the last line.")
     private boolean json;
 
     /**

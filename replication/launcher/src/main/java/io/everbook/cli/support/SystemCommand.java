@@ -40,7 +40,7 @@ public final class SystemCommand {
         final Ended ended = end(input, command);
         if (ended.code != 0) {
             throw new EverbookException(
-                String.join(" ", command) + " ended with " + ended.code + ": " + ended.output.strip());
+                String.join(" ", command) + " exited with " + ended.code + ": " + ended.output.strip());
         }
         return ended.output;
     }
@@ -92,7 +92,7 @@ public final class SystemCommand {
             throw new EverbookException("cannot run " + String.join(" ", command), e);
         } catch (final InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new EverbookException("interrupted in " + String.join(" ", command), e);
+            throw new EverbookException("interrupted while running " + String.join(" ", command), e);
         }
     }
 

@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
  */
 record Firewall(Set<Integer> clientPorts, List<String> networks) {
     private static final String RULES = """
-        # UDP to %1$s; loading it again replaces it.
+        # Filters UDP traffic to %1$s. Loading this file again replaces the table.
         table inet %2$s
         delete table inet %2$s
         table inet %2$s {

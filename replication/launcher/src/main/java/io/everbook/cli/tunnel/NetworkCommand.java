@@ -21,33 +21,34 @@ import java.util.concurrent.Callable;
  */
 @Command(
     name = "network",
-    description = "Writes the files of WireGuard and nftables that put the sites into one encrypted network.")
+    description = "Generate the WireGuard and nftables files that connect the sites through an encrypted network.")
 public final class NetworkCommand implements Callable<Integer> {
     @Option(names = "--config", paramLabel = "FILE", required = true,
-        description = "Any site's properties file; cluster.members has addresses inside the tunnel.")
+        description = "Configuration file of any site. Its cluster.members must use addresses inside the tunnel.")
     private Path config;
 
     @Option(names = "--endpoint", paramLabel = "SITE=ADDRESS:PORT",
-        description = "Where WireGuard reaches a site from outside; one for each.")
+        description = "Public WireGuard endpoint of a site. Give one for every site.")
     private Map<String, String> endpoints = new LinkedHashMap<>();
 
     @Option(names = "--key", paramLabel = "NAME=PUBLICKEY",
-        description = "The public key of a site or client that made its own, as wg pubkey prints it.")
+        description = "Public key of a site or client that generated its own key pair, as printed by 'wg pubkey'.")
     private Map<String, String> keys = new LinkedHashMap<>();
 
     @Option(names = "--client", paramLabel = "NAME=ADDRESS",
-        description = "A machine of clients or operators, with its address inside the tunnel.")
+        description = "A client or operator host, with its address inside the tunnel. May be repeated.")
     private Map<String, String> clients = new LinkedHashMap<>();
 
     @Option(names = "--allow", paramLabel = "NETWORK",
-        description = "Lets clients in that don't come through the tunnel, such as 10.20.0.0/16.")
+        description = "Also admit clients from this network outside the tunnel, such as 10.20.0.0/16.")
     private List<String> networks = new ArrayList<>();
 
-    @Option(names = "--site", paramLabel = "NAME", description = "Only the files of this site or client.")
+    @Option(names = "--site", paramLabel = "NAME", description = "Generate only the files of this site or client.")
     private String only;
 
     @Option(names = "--to", paramLabel = "DIR",
-        description = "Writes the files there, with private keys where no --key is given; else they are printed.")
+        description = "Write the files to this directory instead of printing them, and generate a private key for each"
+            + " host without a --key.")
     private Path directory;
 
     @Mixin
@@ -105,7 +106,7 @@ public final class NetworkCommand implements Callable<Integer> {
         texts.forEach((host, each) -> each.forEach((suffix, text) ->
             byPath.put(files.path(host.name(), suffix), text)));
         files.write(byPath);
-        texts.keySet().forEach(host -> report.line("%s: copy %s/* to its /etc/wireguard, and there run"
+        texts.keySet().forEach(host -> report.line("%s: copy %s/* to /etc/wireguard on that host, and run there:"
             + " systemctl enable --now wg-quick@%s", host.name(), directory.resolve(host.name()),
             TunnelFiles.INTERFACE));
     }

@@ -61,8 +61,8 @@ final class TunnelFiles {
         if (stored != null) {
             final String kept = TunnelKey.publicOf(TunnelKey.checked(path(host, "key").toString(), stored.strip()));
             if (given != null && !given.equals(kept)) {
-                throw new EverbookException(path(host, "key") + " holds another key than --key " + host
-                    + " gives; remove that file if " + host + " has made its own");
+                throw new EverbookException(path(host, "key") + " does not match --key " + host
+                    + "; remove that file if " + host + " has generated its own key");
             }
             return kept;
         }
@@ -71,8 +71,8 @@ final class TunnelFiles {
 
     private String make(final String host, final boolean wanted) {
         if (root == null || !wanted) {
-            throw new EverbookException("no key of " + host + ": give --key " + host
-                + "=PUBLICKEY, as wg pubkey prints it there, or have all keys made here with --to DIR");
+            throw new EverbookException("no key for " + host + ": pass --key " + host + "=PUBLICKEY, as printed by 'wg"
+                + " pubkey' on that host, or generate all keys here with --to DIR");
         }
         made.put(host, TunnelKey.makePrivate());
         return TunnelKey.publicOf(made.get(host));
@@ -96,14 +96,14 @@ final class TunnelFiles {
                 replace(text.getKey(), text.getValue());
             }
         } catch (final IOException e) {
-            throw new EverbookException("can't write the files of the tunnel: " + e, e);
+            throw new EverbookException("cannot write the tunnel files: " + e, e);
         }
     }
 
     /** A configuration that somebody else made may be the only place of a key. */
     private static void requireNoKeyIn(final Path file) {
         if (Files.exists(file) && read(file).lines().anyMatch(line -> line.strip().startsWith("PrivateKey"))) {
-            throw new EverbookException(file + " holds a private key and stays as it is; move it away first");
+            throw new EverbookException(file + " holds a private key and was not overwritten; move it away first");
         }
     }
 
@@ -118,7 +118,7 @@ final class TunnelFiles {
         try {
             return Files.readString(file);
         } catch (final IOException e) {
-            throw new EverbookException("can't read " + file + ": " + e, e);
+            throw new EverbookException("cannot read " + file + ": " + e, e);
         }
     }
 }

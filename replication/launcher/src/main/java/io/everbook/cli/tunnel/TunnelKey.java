@@ -41,7 +41,7 @@ final class TunnelKey {
                 new XECPublicKeySpec(NamedParameterSpec.X25519, BASE_POINT)), true);
             return Base64.getEncoder().encodeToString(agreement.generateSecret());
         } catch (final GeneralSecurityException e) {
-            throw new EverbookException("this JDK can't make keys of " + CURVE, e);
+            throw new EverbookException("this JDK cannot generate " + CURVE + " keys", e);
         }
     }
 
@@ -58,8 +58,8 @@ final class TunnelKey {
                 return key;
             }
         } catch (final IllegalArgumentException e) {
-            throw new EverbookException(whose + " is no key of WireGuard: it isn't base64", e);
+            throw new EverbookException(whose + " is not a valid WireGuard key: expected base64", e);
         }
-        throw new EverbookException(whose + " is no key of WireGuard: it hasn't " + LENGTH + " bytes");
+        throw new EverbookException(whose + " is not a valid WireGuard key: expected " + LENGTH + " bytes");
     }
 }

@@ -52,7 +52,8 @@ final class TunnelPlan {
 
     void requireKnown(final String option, final Set<String> names) {
         for (final String name : names) {
-            require(addresses.containsKey(name), option + ": there is no " + name + " among " + addresses.keySet());
+            require(addresses.containsKey(name), option + ": unknown name " + name + "; expected one of "
+                + addresses.keySet());
         }
     }
 
@@ -95,20 +96,19 @@ final class TunnelPlan {
 
     private void add(final String name, final String address) {
         require(NAME.matcher(name).matches(),
-            "'" + name + "' can't name a directory: letters, digits, '.', '_' and '-' can");
-        require(!addresses.containsKey(name), "there are two of the name " + name);
-        require(!addresses.containsValue(address), name + " has the address of another, " + address
-            + "; each needs its own inside the tunnel, such as 10.9.0.1");
+            "'" + name + "' is not a valid directory name; use letters, digits, '.', '_' and '-'");
+        require(!addresses.containsKey(name), "the name " + name + " is used twice");
+        require(!addresses.containsValue(address), name + " shares the address " + address + " with another host; each"
+            + " needs its own inside the tunnel, such as 10.9.0.1");
         addresses.put(name, address);
     }
 
     private void checkEndpoint(final String site) {
         final String endpoint = endpoints.get(site);
-        require(endpoint != null, "where is " + site + " reached from outside? Give --endpoint " + site
-            + "=ADDRESS:PORT");
+        require(endpoint != null, "no public endpoint for " + site + ": pass --endpoint " + site + "=ADDRESS:PORT");
         IpEndpoint.check("--endpoint " + site, endpoint);
-        require(!addresses.containsValue(TunnelHost.address(endpoint)), "cluster.members has the address at which "
-            + site + " is reached from outside, " + endpoint + "; it needs one inside the tunnel, such as 10.9.0.1");
+        require(!addresses.containsValue(TunnelHost.address(endpoint)), "cluster.members uses the public address of "
+            + site + ", " + endpoint + "; it needs an address inside the tunnel, such as 10.9.0.1");
     }
 
     private void checkFamily(final String name, final String address) {
@@ -122,23 +122,23 @@ final class TunnelPlan {
         checkFamily("--allow", address);
         require(parts.length == 1 || parts[1].matches("[0-9]{1,3}")
                 && Integer.parseInt(parts[1]) <= (isIpv6(address) ? Long.SIZE * 2 : Integer.SIZE),
-            "--allow: '" + network + "' is no network, such as 10.20.0.0/16");
+            "--allow: '" + network + "' is not a valid network; expected a value such as 10.20.0.0/16");
     }
 
     private static String address(final SiteMember member) {
         final Set<String> all = Stream.of(member.ingress(), member.consensus(), member.log(), member.catchup(),
             member.archive(), member.inquiry()).map(TunnelHost::address).collect(Collectors.toCollection(TreeSet::new));
-        require(all.size() == 1, "cluster.members has " + member.name() + " at several addresses, " + all
-            + "; all its ports belong inside the tunnel");
+        require(all.size() == 1, "cluster.members lists " + member.name() + " at several addresses, " + all
+            + "; all its ports must use one address inside the tunnel");
         final String address = all.iterator().next();
-        require(!isLoopback(address), "cluster.members has " + member.name() + " at " + address
-            + ", which no other machine reaches; it needs an address inside the tunnel, such as 10.9.0.1");
+        require(!isLoopback(address), "cluster.members lists " + member.name() + " at the loopback address " + address
+            + "; it needs an address inside the tunnel, such as 10.9.0.1");
         return address;
     }
 
     private static String checkedAddress(final String option, final String address) {
         require(IpEndpoint.isEndpoint((isIpv6(address) ? "[" + address + "]" : address) + ":0"),
-            option + ": '" + address + "' is no IP address");
+            option + ": '" + address + "' is not a valid IP address");
         return address;
     }
 
@@ -150,7 +150,7 @@ final class TunnelPlan {
         try {
             return InetAddress.getByName(address).isLoopbackAddress();
         } catch (final UnknownHostException e) {
-            throw new EverbookException("cluster.members: '" + address + "' is no IP address", e);
+            throw new EverbookException("cluster.members: '" + address + "' is not a valid IP address", e);
         }
     }
 

@@ -9,8 +9,8 @@ import java.util.stream.Collectors;
  */
 final class WireGuardFile {
     private static final String HEAD = """
-        # %1$s in the tunnel of the exchange. Its private key is in /etc/wireguard/%2$s.key.
-        # After a change restart wg-quick@%2$s: a reload would take the key away.
+        # WireGuard configuration of %1$s. The private key is in /etc/wireguard/%2$s.key.
+        # After a change, restart wg-quick@%2$s. A reload would remove the key from the interface.
         [Interface]
         Address = %3$s
         """;

@@ -69,7 +69,7 @@ class LimitsCommandTest {
     private void raise() {
         assertThat(run("limits --config " + config)).containsPattern("(?m)^connections +5$").endsWith("exit 0");
         assertThat(operate("limits --orders 70000 --connections 4"))
-            .contains("--connections 4: a limit can't shrink, and 5 is in force", "exit 2");
+            .contains("--connections 4: a limit cannot be lowered, and the current value is 5", "exit 2");
         assertThat(operate("limits --accounts 20000000")).contains("must be in 1..16777215", "exit 2");
         assertThat(operate("limits --orders 70000 --participants 5001 --sessions 5002 --connections 7"
             + " --instruments 5003 --accounts 5004 --json")).contains("\"done\":true", "exit 0");

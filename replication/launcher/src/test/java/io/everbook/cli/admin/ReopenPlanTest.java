@@ -36,9 +36,10 @@ class ReopenPlanTest {
 
     @ParameterizedTest
     @CsvSource({"'', must end in", "auction 1m, must end in", "auction 10|continuous, line 1: expected",
-        "continuous|auction 1m, line 2: the step before", "post-only 1m band=1%|continuous, a band is for an auction",
+        "continuous|auction 1m, line 2: the previous step", "post-only 1m band=1%|continuous, only in an auction step",
         "instruments 1-5|continuous|instruments 5|continuous, line 3: an earlier group",
-        "instruments 9-1|continuous, names no instruments", "instruments 1|auction 1m|instruments 2, the group before"})
+        "instruments 9-1|continuous, not a valid instrument list",
+        "instruments 1|auction 1m|instruments 2, the previous group"})
     void shouldNameTheLineThatIsWrong(final String text, final String message) {
         assertThatThrownBy(() -> read(text)).hasMessageContaining(message);
     }

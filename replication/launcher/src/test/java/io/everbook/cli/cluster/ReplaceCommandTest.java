@@ -88,7 +88,7 @@ class ReplaceCommandTest {
 
     private void aFileIsCheckedBeforeItsRestart() {
         sites.set("durability", "DISK_QUORUM");
-        assertThat(at(1, "config check")).contains("durability", "while sites restart", "can be restarted", "exit 0");
+        assertThat(at(1, "config check")).contains("durability", "rolling restart", "can be restarted", "exit 0");
         assertThat(at(1, withDelta)).contains("durability is DISK_QUORUM here", "exit 1");
         sites.set("durability", "MEMORY_QUORUM").set("engine.maxOrders", "70000");
         assertThat(at(1, "config check --json")).contains("everbook limits", "\"safe\":false", "exit 1");
@@ -96,7 +96,7 @@ class ReplaceCommandTest {
 
         sites.process(0).kill();
         aCommandIsDecided();
-        assertThat(at(1, "config check")).contains("alpha doesn't answer", "no majority is ready", "exit 1");
+        assertThat(at(1, "config check")).contains("alpha does not respond", "no majority is ready", "exit 1");
     }
 
     private void nothingChangesUntilTheNewSiteRuns() {

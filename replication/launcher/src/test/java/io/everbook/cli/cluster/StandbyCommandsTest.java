@@ -114,7 +114,7 @@ class StandbyCommandsTest {
 
     private void standbysFollowAndServeReaders() {
         assertThat(order()).isEqualTo(Reason.NONE);
-        awaitStatus("could be promoted; promotion never proven", "epsilon follows delta",
+        awaitStatus("can be promoted; no successful drill yet", "epsilon replicates from delta",
             "holds the promotion right", "exit 0");
         open.push(Readers.launch(ReadersConfig.of(SiteConfig.load(sites.writeConfig(DELTA)),
             Set.of(ReaderKind.OUTCOMES, ReaderKind.MARKET_DATA)).conclude()));
@@ -126,7 +126,7 @@ class StandbyCommandsTest {
         assertThat(at(DELTA, "promote --drill --record " + record)).contains("two test sessions traded", "exit 0");
         assertThat(at(0, "promote --drill --record " + record)).contains("is a member", "exit 1");
         assertThat(record).content().containsSubsequence("\"proven\":true", "\"proven\":false");
-        awaitStatus("could be promoted; promotion last proven 2");
+        awaitStatus("can be promoted; last successful drill 2");
     }
 
     private void theRightIsPassedOn() {
@@ -141,16 +141,16 @@ class StandbyCommandsTest {
         Journals.assertEqual(List.of(sites.directory(0), sites.directory(1)), 1);
         Stream.of(0, 1, 2).forEach(site -> sites.process(site).kill());
         Stream.of(DELTA, EPSILON).forEach(sites::start);
-        awaitStatus("epsilon follows nobody", "delta follows nobody");
+        awaitStatus("epsilon replicates from no site", "delta replicates from no site");
 
         assertThat(at(DELTA, "promote --reason fire")).contains("holds the promotion right (epsilon)", "exit 1");
-        assertThat(at(0, "promote --reason fire")).contains("generation 36: epsilon", "halted", "exit 0");
+        assertThat(at(0, "promote --reason fire")).contains("generation 36: members epsilon", "halted", "exit 0");
         assertThat(sites.directory(EPSILON).resolve("promotion-36.txt")).content().contains("keptCommand 1 ");
         assertThat(order()).isEqualTo(Reason.WRONG_STATE);
         assertThat(losses).extracting(Loss::firstCommand, Loss::lastCommand).containsExactly(tuple(2L, 2L));
 
         assertThat(operator("reopen --plan crypto")).endsWith("exit 0");
-        awaitStatus("instruments that re-open: {CANCEL_ONLY=1}");
+        awaitStatus("instruments reopening: {CANCEL_ONLY=1}");
         assertThat(run("market-data --seconds 2 --ipc " + sites.aeronDirectory("delta-readers")))
             .contains("CANCEL_ONLY", "exit 0");
         assertThat(operator("reopen --steer next")).endsWith("exit 0");
@@ -179,7 +179,7 @@ class StandbyCommandsTest {
         Stream.of(0, EPSILON).forEach(sites::start);
         await("an outage", () -> at(0, "status --timeout 700").split("OUTAGE: waiting for word from gamma").length > 2);
         assertThat(at(DELTA, "promote --reason impatient")).contains("exit 1");
-        assertThat(at(0, "standby override --reason scrapped")).contains("alpha, epsilon go on", "exit 0");
+        assertThat(at(0, "standby override --reason scrapped")).contains("accepted by alpha, epsilon", "exit 0");
         assertThat(order()).isEqualTo(Reason.WRONG_STATE);
 
         IoUtil.delete(sites.directory(1).toFile(), false);

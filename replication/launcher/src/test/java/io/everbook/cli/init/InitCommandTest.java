@@ -95,10 +95,10 @@ class InitCommandTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', value = {
         "gcp|--readers|outcomes|everbook init --site gcp --like aws.properties",
-        "oslo|--readers|outcomes|these are: aws, gcp, azure", "../aws|--readers|outcomes|use letters",
+        "oslo|--readers|outcomes|expected one of: aws, gcp, azure", "../aws|--readers|outcomes|use letters",
         "aws|--readers|outcome|no reader 'outcome'", "aws|--owner|no-such-user|no user no-such-user",
         "aws|--standbys|oslo=3@oslo.example:9000|cluster.standbys: 'oslo.example:9000' names a host",
-        "aws|--standbys|oslo=3@10.9.0.3:9005|10.9.0.3:9005 comes twice",
+        "aws|--standbys|oslo=3@10.9.0.3:9005|10.9.0.3:9005 is used twice",
         "aws|--standbys|oslo=2@10.9.0.4:9000|oslo needs an id", "gcp|--like|no-such-file|no-such-file"})
     void shouldNameTheCauseAndLeaveNothing(
         final String site, final String option, final String value, final String cause) {

@@ -27,7 +27,7 @@ class JournalDiffTest {
         assertThat(run.exitCode()).isEqualTo(ExitCode.CHECK_FAILED);
         assertThat(run.text()).contains("14 records are equal").contains("sequence 15 differs")
             .contains("    command.price: 100, here 105").contains("    event 1.price: 100, here 105")
-            .contains("differs from the first in 3 fields");
+            .contains("differs from the first journal in 3 fields");
         final JsonObject first = JournalCli.run("diff", one, other, "--json").json()
             .getAsJsonArray("differences").get(0).getAsJsonObject();
         assertThat(first.get("field").getAsString()).isEqualTo("command.price");

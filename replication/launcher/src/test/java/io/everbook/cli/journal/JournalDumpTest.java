@@ -97,7 +97,7 @@ class JournalDumpTest {
         final JournalCli dump = JournalCli.run("dump", everyMessage(), "--from-time", "yesterday");
 
         assertThat(dump.exitCode()).isEqualTo(ExitCode.NOT_ABLE);
-        assertThat(dump.text()).contains("'yesterday' is no time");
+        assertThat(dump.text()).contains("'yesterday' is not a valid time");
     }
 
     @Test

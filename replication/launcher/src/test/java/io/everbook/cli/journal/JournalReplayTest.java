@@ -77,7 +77,7 @@ class JournalReplayTest {
         final JournalCli run = JournalCli.run("replay", journal, "--until", "19");
 
         assertThat(run.exitCode()).isEqualTo(ExitCode.DONE);
-        assertThat(run.text()).contains("Passed over").contains("belongs to another journal").contains("| 110");
+        assertThat(run.text()).contains("Skipped snapshot").contains("belongs to another journal").contains("| 110");
     }
 
     @Test
@@ -86,7 +86,7 @@ class JournalReplayTest {
 
         assertThat(run.text()).contains("State after sequence 19, 2026-03-01T09:30:00.018Z")
             .contains("Instrument tickSize=5").contains("       1               20               95 | 110")
-            .contains("and as far as level 2").contains("Session lastCommandNumber=2")
+            .contains("2 levels in total").contains("Session lastCommandNumber=2")
             .contains("session=11 participant=2").doesNotContain("| 115");
     }
 
@@ -95,6 +95,6 @@ class JournalReplayTest {
         final JournalCli run = JournalCli.run("replay", EveryMessage.write(directory), "--until", "noon");
 
         assertThat(run.exitCode()).isEqualTo(ExitCode.NOT_ABLE);
-        assertThat(run.text()).contains("'noon' is no time");
+        assertThat(run.text()).contains("'noon' is not a valid time");
     }
 }

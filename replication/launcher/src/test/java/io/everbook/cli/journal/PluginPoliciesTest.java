@@ -162,7 +162,7 @@ class PluginPoliciesTest {
         for (final String command : List.of("verify", "replay")) {
             final JournalCli run = JournalCli.run(command, journal);
             assertThat(run.exitCode()).as(run::toString).isEqualTo(ExitCode.NOT_ABLE);
-            assertThat(run.text()).contains(expected).doesNotContain("At fault");
+            assertThat(run.text()).contains(expected).doesNotContain("First invalid record");
         }
     }
 

@@ -91,7 +91,7 @@ class ParticipantsCommandTest {
             "auth (session 1): DefineKey name=alice", ": UNKNOWN_TEMPLATE; reason: ticket\\u001b#1",
             "alice (session 1): RevokeKey name=auth participant=1: DONE; reason: ticket",
             "name=books proof=secret", "alice (session 1): MoveLeader", "AWAITS_APPROVAL",
-            "bob after alice (session 1): MoveLeader", "DONE");
+            "bob approving alice (session 1): MoveLeader", "DONE");
         aQuarantineNamesItsPerson();
         sites.succeeded();
     }
@@ -103,7 +103,7 @@ class ParticipantsCommandTest {
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(directory.resolve("bob"))))
             .isEqualTo("rw-------");
         done("alice", "participants revoke 1 auth");
-        assertThat(as("auth", "participants add 9")).contains("doesn't take these credentials", "exit 2");
+        assertThat(as("auth", "participants add 9")).contains("rejected the credentials", "exit 2");
         assertThat(leadersLog()).contains("the key auth of participant 1 is revoked");
     }
 
@@ -112,7 +112,7 @@ class ParticipantsCommandTest {
         done("alice", "participants session 7 70,71");
         done("alice", "participants key 7 desk " + key(FIRM, "desk") + " --from 127.0.0.0/8");
         done("alice", "participants key 7 away " + key(FIRM, "away") + " --from 192.0.2.0/24");
-        assertThat(as("desk", "participants add 9")).contains("session 1 is refused: WRONG_CREDENTIALS");
+        assertThat(as("desk", "participants add 9")).contains("session 1 was refused: WRONG_CREDENTIALS");
         awaitRefused(client("away", TRADER));
         final ExchangeClient desk = client("desk", TRADER);
         send(desk, 3);
@@ -165,7 +165,7 @@ class ParticipantsCommandTest {
         sites.process(leader).kill();
         sites.start(leader);
         sites.awaitReady(leader);
-        assertThat(as("desk", "participants add 9")).contains("doesn't take these credentials");
+        assertThat(as("desk", "participants add 9")).contains("rejected the credentials");
         final ExchangeClient next = client("next", TRADER);
         await("all events so far", () -> next.nextEventNumber() - 1 == orders);
     }
@@ -175,17 +175,17 @@ class ParticipantsCommandTest {
         sites.await(() -> "all are ready", () -> run("status --config " + config).endsWith("exit 0"));
         final String target = TestCluster.NAMES.get((sites.awaitLeader() + 1) % TestCluster.NAMES.size());
         assertThat(run("switchover --config " + config + " --to " + target)).as("by the sites' secret")
-            .contains("not moved");
+            .contains("switchover failed");
         assertThat(leadersLog()).contains("requires dual control");
         assertThat(as("alice", "switchover --to " + target)).contains("AWAITS_APPROVAL", "exit 1");
-        assertThat(as("bob", "switchover --to " + target)).contains(" leads; connections held");
+        assertThat(as("bob", "switchover --to " + target)).contains("; connections were held");
     }
 
     private void aQuarantineNamesItsPerson() {
         sites.process(0).kill();
         final String quarantine =
             "quarantine --sequence 99999 --reason why --config " + config + " --credentials-file ";
-        assertThat(run(quarantine + directory.resolve("wall"))).contains("no person's key with the right SYSTEM");
+        assertThat(run(quarantine + directory.resolve("wall"))).contains("personal key with the SYSTEM right");
         assertThat(run(quarantine + directory.resolve("bob"))).endsWith("exit 0");
         assertThat(Quarantine.load(sites.directory(0)).entry(99_999)).endsWith("[bob] why");
     }

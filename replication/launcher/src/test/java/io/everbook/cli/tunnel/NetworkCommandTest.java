@@ -139,7 +139,7 @@ class NetworkCommandTest {
         assertThat(Files.readString(to.resolve("a/everbook.conf"))).contains("# desk");
 
         assertThat(run(ENDPOINTS, PUBLIC_KEYS, List.of("--to", to.toString()))).isEqualTo(2);
-        assertThat(said).contains("holds another key than --key a gives");
+        assertThat(said).contains("does not match --key a");
         assertThat(key).hasContent(made);
     }
 
@@ -150,7 +150,7 @@ class NetworkCommandTest {
 
         assertThat(run(ENDPOINTS, List.of("--to", directory.resolve("net").toString()))).isEqualTo(2);
 
-        assertThat(said).contains("holds a private key and stays as it is");
+        assertThat(said).contains("holds a private key and was not overwritten");
         assertThat(files(directory.resolve("net"))).containsExactly("c/everbook.conf");
     }
 
@@ -168,16 +168,16 @@ class NetworkCommandTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', value = {
-        "--site d            | --site: there is no d among [a, b, c]",
-        "--endpoint d=1.2.3.4:5 | --endpoint: there is no d among [a, b, c]",
+        "--site d            | --site: unknown name d; expected one of [a, b, c]",
+        "--endpoint d=1.2.3.4:5 | --endpoint: unknown name d; expected one of [a, b, c]",
         "--endpoint a=one.example:5 | names a host; only IP addresses are accepted",
-        "--endpoint a=10.9.0.1:5 | cluster.members has the address at which a is reached from outside",
-        "--client d=10.9.0.2 | d has the address of another, 10.9.0.2",
-        "--client ../d=10.9.0.9 | '../d' can't name a directory",
-        "--client d=desk     | --client d: 'desk' is no IP address",
+        "--endpoint a=10.9.0.1:5 | cluster.members uses the public address of a",
+        "--client d=10.9.0.2 | d shares the address 10.9.0.2",
+        "--client ../d=10.9.0.9 | '../d' is not a valid directory name",
+        "--client d=desk     | --client d: 'desk' is not a valid IP address",
         "--client d=fd00::9  | addresses in the tunnel must be all IPv4 or all IPv6",
-        "--allow 10.0.0.0/33 | '10.0.0.0/33' is no network",
-        "--client d=10.9.0.9 | no key of d: give --key d=PUBLICKEY"})
+        "--allow 10.0.0.0/33 | '10.0.0.0/33' is not a valid network",
+        "--client d=10.9.0.9 | no key for d: pass --key d=PUBLICKEY"})
     void shouldNameWhatIsWrong(final String options, final String message) {
         assertThat(run(ENDPOINTS, PUBLIC_KEYS, List.of(options.split(" ")))).isEqualTo(2);
         assertThat(said).contains(message);
@@ -185,8 +185,8 @@ class NetworkCommandTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', value = {
-        "a=0@127.0.0.1:9000; b=1@10.9.0.2:9000 | which no other machine reaches",
-        "a=0@10.9.0.1:9000; b=1@10.9.0.1:9010  | b has the address of another",
+        "a=0@127.0.0.1:9000; b=1@10.9.0.2:9000 | at the loopback address",
+        "a=0@10.9.0.1:9000; b=1@10.9.0.1:9010  | b shares the address",
         "0,a,1.2.3.4:1,10.9.0.1:2,10.9.0.1:3,10.9.0.1:4,10.9.0.1:5,10.9.0.1:6 | at several addresses"})
     void shouldNameMembersThatNoTunnelCanHave(final String members, final String message) throws IOException {
         config = configure(members);
@@ -197,7 +197,7 @@ class NetworkCommandTest {
     @Test
     void shouldAskForAMissingEndpoint() {
         assertThat(run(ENDPOINTS.subList(0, 4), PUBLIC_KEYS)).isEqualTo(2);
-        assertThat(said).contains("Give --endpoint c=ADDRESS:PORT");
+        assertThat(said).contains("pass --endpoint c=ADDRESS:PORT");
     }
 
     private Path configure(final String members) throws IOException {

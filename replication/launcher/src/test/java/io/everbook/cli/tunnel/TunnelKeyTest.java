@@ -39,7 +39,7 @@ class TunnelKeyTest {
     void shouldRefuseWhatIsNoKeyWithoutShowingIt() {
         for (final String text : new String[] {"", "c2hvcnQ=", "not base64!", PUBLIC + "A"}) {
             assertThatThrownBy(() -> TunnelKey.checked("--key a", text)).isInstanceOf(EverbookException.class)
-                .hasMessageStartingWith("--key a is no key of WireGuard").hasMessageNotContaining("c2hv");
+                .hasMessageStartingWith("--key a is not a valid WireGuard key").hasMessageNotContaining("c2hv");
         }
     }
 

@@ -63,7 +63,7 @@ class CsvFileTest {
         "5802300,3|1.000,3|line 5, column price", "5802300,3|5.8E+06,3|line 5, column price",
         "5802300,3|99999999999999999999,3|line 5, column price", "5802300,3|5,802,300,3|line 5, column 9",
         "IOC|FOK|line 5, column action", ",S,|,,|line 4, column side", "0,5,|0|line 4, column qty",
-        "qty|size|line 3: the heading has no column qty", "expect_resting_id|Price|more than one column price",
+        "qty|size|line 3: the header has no column qty", "expect_resting_id|Price|more than one column price",
         "IOC|\"IOC|line 5", "1,2,IOC|#REF!,2,IOC|line 5, column msg_index"})
     void shouldNameLineAndColumnOfWhatItWouldHaveToGuess(final String was, final String is, final String named)
         throws IOException {
