@@ -15,7 +15,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 
-/** Follows the market data of a site on this machine, for as long as somebody looks at the page. */
+/**
+ * Subscribes to the market data of a local site on its own thread, but only while the page is being viewed.
+ */
 final class Books implements AutoCloseable {
     private static final long WANTED_NS = TimeUnit.SECONDS.toNanos(10);
     private static final long REST_NS = TimeUnit.MILLISECONDS.toNanos(5);
@@ -24,19 +26,19 @@ final class Books implements AutoCloseable {
     private final Thread thread = new Thread(this::run, "console-books");
     private final MarketView view = new MarketView();
     private final List<SiteConfig> sites;
-    private final Supplier<ClusterView> picture;
+    private final Supplier<ClusterView> cluster;
     private volatile long wantedUntilNs = System.nanoTime();
     private volatile String missing = "Connecting to market data.";
     private volatile boolean isClosed;
 
-    Books(final List<SiteConfig> sites, final Supplier<ClusterView> picture) {
+    Books(final List<SiteConfig> sites, final Supplier<ClusterView> cluster) {
         this.sites = List.copyOf(sites);
-        this.picture = picture;
+        this.cluster = cluster;
         thread.setDaemon(true);
         thread.start();
     }
 
-    /** Of the first instrument where the one wanted isn't there. */
+    /** Describes the requested instrument, or the first instrument if the requested one does not exist. */
     Map<String, Object> describe(final int instrument) {
         wantedUntilNs = System.nanoTime() + WANTED_NS;
         synchronized (view) {
@@ -78,12 +80,12 @@ final class Books implements AutoCloseable {
     }
 
     private boolean publishes(final SiteConfig site) {
-        return picture.get().notReady(site.self()).isEmpty() && Files.isDirectory(Path.of(driver(site)));
+        return cluster.get().notReady(site.self()).isEmpty() && Files.isDirectory(Path.of(driver(site)));
     }
 
-    /** Changes when the site ends. */
+    /** Returns the site's start time, which changes when the site stops or restarts. */
     private long startedMs(final SiteConfig site) {
-        return picture.get().of(site.self()).map(status -> ClusterView.figure(status, "startedMs")).orElse(-1L);
+        return cluster.get().of(site.self()).map(status -> ClusterView.figure(status, "startedMs")).orElse(-1L);
     }
 
     private static String driver(final SiteConfig site) {

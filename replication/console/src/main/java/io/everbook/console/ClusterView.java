@@ -12,7 +12,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** The sites at one moment, by what they have answered. */
+/**
+ * A view of the cluster at one moment, built from the sites' status responses.
+ */
 record ClusterView(SiteConfig config, Map<Integer, PeerStatus> answers) {
     List<SiteMember> sites() {
         return SiteList.newest(config, answers.values()).sites();
@@ -22,19 +24,19 @@ record ClusterView(SiteConfig config, Map<Integer, PeerStatus> answers) {
         return Optional.ofNullable(answers.get(site.id()));
     }
 
-    /** Of two that believe so, the newer. */
+    /** If two sites claim the leadership, returns the one with the higher epoch. */
     Optional<PeerStatus> leader() {
         return answers.values().stream().filter(status -> status.leads() && status.generation() == generation())
             .max(Comparator.comparingLong(PeerStatus::epoch));
     }
 
-    /** Those of the newest generation. */
+    /** Returns the members of the newest generation. */
     List<SiteMember> members() {
         return answers.values().stream().max(Comparator.comparingInt(PeerStatus::generation))
             .map(status -> status.members(config)).orElse(config.members());
     }
 
-    /** How many more members may be lost before the exchange stops; below 0 it has no majority. */
+    /** Returns how many more members can fail without loss of the quorum. Negative if it is already lost. */
     long spare() {
         return members().stream().filter(this::votes).count() - (members().size() / 2 + 1);
     }
@@ -43,19 +45,19 @@ record ClusterView(SiteConfig config, Map<Integer, PeerStatus> answers) {
         return of(member).filter(status -> status.caughtUp() && status.generation() == generation()).isPresent();
     }
 
-    /** The newest that any site has. */
+    /** Returns the highest sequence of any site in the newest generation. */
     long sequence() {
         return answers.values().stream().filter(status -> status.generation() == generation())
             .mapToLong(PeerStatus::sequence).max().orElse(0);
     }
 
-    /** By its own answer: those of two sites are never of quite the same moment. */
+    /** Uses only the site's own status, because the statuses of two sites are taken at different times. */
     static long lagBytes(final PeerStatus status) {
         return status.standby() != null ? status.standby().lagBytes()
             : Math.max(0, status.commitPosition() - status.logPosition());
     }
 
-    /** In microseconds, by the name of the peer. */
+    /** Returns the round-trip times in microseconds, by peer name. */
     Map<String, Long> roundTripsUs(final PeerStatus status) {
         final Map<String, Long> trips = new LinkedHashMap<>();
         for (final SiteMember peer : sites()) {
@@ -71,12 +73,12 @@ record ClusterView(SiteConfig config, Map<Integer, PeerStatus> answers) {
         return status.figures().getOrDefault(name, 0L);
     }
 
-    /** Empty if it is ready. */
+    /** Returns why the site is not ready, or an empty string if it is ready. */
     String notReady(final SiteMember site) {
         return of(site).map(PeerStatus::notReady).orElse("no response");
     }
 
-    /** Empty if all of them are ready. */
+    /** Returns one line for each of the given sites that is not ready. */
     String notReady(final List<SiteConfig> some) {
         return some.stream().map(SiteConfig::self).filter(site -> !notReady(site).isEmpty())
             .map(site -> site.name() + ": " + notReady(site)).collect(Collectors.joining("\n"));

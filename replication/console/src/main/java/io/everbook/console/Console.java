@@ -9,25 +9,30 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * Serves {@code /metrics}, {@code /health/live}, {@code /health/ready} and a page about the sites of an exchange, from
- * threads of its own. It may run in a site's process; one of its own outlives the site.
+ * An HTTP server for monitoring an exchange. It serves {@code /metrics}, {@code /health/live}, {@code /health/ready}
+ * and a status page.
+ *
+ *
+ * <p>The console runs on its own threads until it is closed. It can run inside a site's process, but in a separate
+ * process it remains available when the site fails.
  */
 public final class Console implements AutoCloseable {
-    private final StatusPoller watch;
+    private final StatusPoller poller;
     private final Books books;
     private MetricsServer server;
 
     private Console(final ConsoleConfig config) {
-        watch =
+        poller =
             new StatusPoller(config.sites.get(0), Objects.requireNonNullElse(config.host, config.sites.get(0).host()));
-        books = new Books(config.sites, watch::picture);
+        books = new Books(config.sites, poller::cluster);
     }
 
     /**
-     * Starts one.
+     * Starts a console.
      *
-     * @param config with a site at least.
-     * @return it listens.
+     * @param config the configuration, with at least one site.
+     * @return the running console, which the caller must close.
+     * @throws EverbookException if no site is configured or the address cannot be bound.
      */
     public static Console launch(final ConsoleConfig config) {
         if (config.sites.isEmpty()) {
@@ -45,20 +50,20 @@ public final class Console implements AutoCloseable {
 
     private void serve(final ConsoleConfig config) {
         final List<SiteConfig> local = List.copyOf(config.sites);
-        new SiteMetrics(config.registry, watch::picture).register();
+        new SiteMetrics(config.registry, poller::cluster).register();
         new MachineMetrics(config.registry, local).register();
-        final Page page = new Page(watch, books, local);
-        server = new MetricsServer(config.address, config.registry, () -> watch.picture().notReady(local),
+        final Page page = new Page(poller, books, local);
+        server = new MetricsServer(config.address, config.registry, () -> poller.cluster().notReady(local),
             Map.of("/", page::file, "/state", page::state));
     }
 
-    /** {@return where it listens} */
+    /** {@return the TCP port on which the console listens} */
     public int port() {
         return server.port();
     }
 
     @Override
     public void close() {
-        CloseHelper.quietCloseAll(server, books, watch);
+        CloseHelper.quietCloseAll(server, books, poller);
     }
 }

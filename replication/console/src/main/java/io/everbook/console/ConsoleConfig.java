@@ -10,9 +10,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 
-/** What a {@link Console} watches, and where it is served. */
+/**
+ * The configuration of a {@link Console}: the sites to monitor and the address to listen on. Not thread-safe.
+ */
 public final class ConsoleConfig {
-    /** Where it listens unless told otherwise. */
+    /** The default TCP port. */
     public static final int PORT = 9870;
 
     final List<SiteConfig> sites = new ArrayList<>();
@@ -20,16 +22,17 @@ public final class ConsoleConfig {
     PrometheusRegistry registry = new PrometheusRegistry();
     String host;
 
-    /** Has no site yet. */
+    /** Creates a configuration without sites that listens on {@link #PORT} of the loopback address. */
     public ConsoleConfig() {
     }
 
     /**
-     * Adds a site of this machine, whose disk, journal, media driver and market data are read. All sites of its
-     * exchange are asked for their status.
+     * Adds a site that runs on this host. The console reads its disk usage, journal, media driver counters and market
+     * data, and polls the status of all sites of its exchange.
      *
-     * @param site its configuration.
-     * @return this.
+     * @param site the site's configuration.
+     * @return this configuration.
+     * @throws EverbookException if the site was already added, or lists other sites than the first one does.
      */
     public ConsoleConfig site(final SiteConfig site) {
         if (!sites.isEmpty() && !sites.get(0).sites().equals(site.sites())) {
@@ -44,10 +47,10 @@ public final class ConsoleConfig {
     }
 
     /**
-     * Sets where it listens. It asks for no password: whoever reaches the port sees all.
+     * Sets the address to listen on. The console has no authentication, so restrict access to this address.
      *
-     * @param where port 0 takes a free one.
-     * @return this.
+     * @param where the address; port 0 selects a free port.
+     * @return this configuration.
      */
     public ConsoleConfig listen(final InetSocketAddress where) {
         address = Objects.requireNonNull(where);
@@ -55,10 +58,10 @@ public final class ConsoleConfig {
     }
 
     /**
-     * Sets the address at which the sites' answers are awaited.
+     * Sets the local IP address on which the console receives status responses.
      *
-     * @param ownHost null for that of the first site.
-     * @return this.
+     * @param ownHost the address, or null for the address of the first site.
+     * @return this configuration.
      */
     public ConsoleConfig host(final String ownHost) {
         host = ownHost;
@@ -66,10 +69,11 @@ public final class ConsoleConfig {
     }
 
     /**
-     * Has the metrics join the embedder's own, which are then served too.
+     * Registers the console's metrics in the application's registry. The console then serves all metrics of that
+     * registry.
      *
-     * @param own takes the metrics of one console.
-     * @return this.
+     * @param own the registry, which can hold the metrics of only one console.
+     * @return this configuration.
      */
     public ConsoleConfig registry(final PrometheusRegistry own) {
         registry = Objects.requireNonNull(own);

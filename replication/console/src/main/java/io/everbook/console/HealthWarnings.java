@@ -7,7 +7,10 @@ import java.io.File;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What needs a hand right now, in words. What takes a trend to see is left to the alerts. */
+/**
+ * Derives the page's warnings from the current state of the cluster. Conditions that show only over time are left to
+ * the Prometheus alerts.
+ */
 final class HealthWarnings {
     private static final long STANDBY_LAG_MS = 5_000;
     private static final int FULL_PERCENT = 90;
@@ -20,23 +23,23 @@ final class HealthWarnings {
     private HealthWarnings() {
     }
 
-    static List<Concern> of(final ClusterView picture, final List<SiteConfig> local) {
+    static List<Concern> of(final ClusterView cluster, final List<SiteConfig> local) {
         final HealthWarnings concerns = new HealthWarnings();
-        concerns.ofQuorum(picture);
-        picture.sites().forEach(site -> picture.of(site).ifPresentOrElse(concerns::ofSite,
+        concerns.ofQuorum(cluster);
+        cluster.sites().forEach(site -> cluster.of(site).ifPresentOrElse(concerns::ofSite,
             () -> concerns.add(site.name() + " does not respond.", "Start it on its host: ./everbook site --config"
                 + " FILE")));
         local.forEach(concerns::ofDisk);
         return concerns.found;
     }
 
-    private void ofQuorum(final ClusterView picture) {
-        if (picture.leader().isEmpty()) {
+    private void ofQuorum(final ClusterView cluster) {
+        if (cluster.leader().isEmpty()) {
             add("There is no leader, so no orders are accepted.",
-                picture.spare() >= 0 ? "A quorum is available and is electing a"
+                cluster.spare() >= 0 ? "A quorum is available and is electing a"
                 + " leader."
                 : "Start the members. If they cannot be recovered: ./everbook promote --config FILE --reason TEXT");
-        } else if (picture.spare() == 0) {
+        } else if (cluster.spare() == 0) {
             add("One more member failure will stop the exchange.", "Restore the other members first.");
         }
     }

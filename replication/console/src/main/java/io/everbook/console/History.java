@@ -9,12 +9,14 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
 
-/** The last five minutes of throughput and latency, and the last changes of the leadership. */
+/**
+ * Keeps five minutes of throughput and latency samples, and the recent leader changes. Thread-safe.
+ */
 final class History {
     private static final int SAMPLES = 300;
     private static final int FAILOVERS = 10;
     private static final long STEP_MS = 1_000;
-    private static final long NS_A_SECOND = TimeUnit.SECONDS.toNanos(1);
+    private static final long NS_PER_SECOND = TimeUnit.SECONDS.toNanos(1);
     private static final List<CommandStage> AT_THE_LEADER =
         List.of(CommandStage.COMMIT, CommandStage.DECISION, CommandStage.JOURNAL, CommandStage.ANSWER);
 
@@ -24,18 +26,18 @@ final class History {
     private long epoch = -1;
     private long sampledMs;
 
-    /** The latency is null where no command was timed. */
+    /** One sample. The latency is null if no command was timed in the interval. */
     record Sample(long atMs, long rate, Long latencyUs) {
     }
 
     record Failover(long atMs, String leader, long gapMs) {
     }
 
-    synchronized void add(final ClusterView picture, final long nowMs) {
-        picture.leader().filter(leader -> leader.epoch() > epoch).ifPresent(this::onTerm);
-        if (Math.abs(nowMs - sampledMs) >= STEP_MS) { // either way: the clock may be set back
+    synchronized void add(final ClusterView cluster, final long nowMs) {
+        cluster.leader().filter(leader -> leader.epoch() > epoch).ifPresent(this::onTerm);
+        if (Math.abs(nowMs - sampledMs) >= STEP_MS) { // the clock may be set back
             sampledMs = nowMs;
-            final PeerStatus now = picture.leader().orElse(null);
+            final PeerStatus now = cluster.leader().orElse(null);
             keep(samples, now == null || before == null ? new Sample(nowMs, 0, null) : sample(now, nowMs), SAMPLES);
             before = now == null ? before : now;
         }
@@ -49,7 +51,7 @@ final class History {
         return List.copyOf(failovers);
     }
 
-    /** The first term of an exchange has no gap before it. */
+    /** Records a failover. The first term of an exchange has no failover time and is skipped. */
     private void onTerm(final PeerStatus leader) {
         final long gapUs = ClusterView.figure(leader, "termGapUs");
         final long atMs = ClusterView.figure(leader, "termBeganMs");
@@ -64,7 +66,7 @@ final class History {
         final long records = Math.max(0, now.sequence() - before.sequence());
         final long timed = timed(now) - timed(before);
         final boolean isTimed = timed > 0 && now.epoch() == before.epoch();
-        return new Sample(nowMs, passedNs <= 0 ? 0 : Math.round((double) records * NS_A_SECOND / passedNs),
+        return new Sample(nowMs, passedNs <= 0 ? 0 : Math.round((double) records * NS_PER_SECOND / passedNs),
             isTimed ? Long.valueOf(TimeUnit.NANOSECONDS.toMicros((sumNs(now) - sumNs(before)) / timed)) : null);
     }
 

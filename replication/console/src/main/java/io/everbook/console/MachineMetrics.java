@@ -22,7 +22,9 @@ import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.function.ToLongFunction;
 
-/** The metrics that are read from the files of the sites on this machine, whether those run or not. */
+/**
+ * Metrics that are read from the files of local sites, and are therefore available while those sites are stopped.
+ */
 final class MachineMetrics {
     private static final List<SystemCounterDescriptor> OF_AERON = List.of(
         SystemCounterDescriptor.BYTES_SENT, SystemCounterDescriptor.BYTES_RECEIVED, SystemCounterDescriptor.ERRORS,
@@ -60,7 +62,7 @@ final class MachineMetrics {
             .forEach(site -> to.add(value.applyAsLong(site.directory().toFile()), site.name())));
     }
 
-    /** A disk that fails doesn't take the other metrics with it. */
+    /** Ignores read errors, so that a failing disk does not fail the whole scrape. */
     private static List<RegisteredReaders.Position> readers(final SiteConfig site) {
         try {
             return RegisteredReaders.positions(site.directory().resolve("journal"));
@@ -69,7 +71,7 @@ final class MachineMetrics {
         }
     }
 
-    /** Mapped anew each time, since a site that starts makes a new file; empty while there is none, or half of one. */
+    /** Maps the file on every call, because a restart replaces it. Empty if it is missing or incomplete. */
     private static OptionalLong read(final SiteConfig site, final SystemCounterDescriptor counter) {
         try (FileChannel file = FileChannel.open(Path.of(site.aeronDirectory(), CncFileDescriptor.CNC_FILE))) {
             final MappedByteBuffer cnc = file.map(FileChannel.MapMode.READ_ONLY, 0, file.size());

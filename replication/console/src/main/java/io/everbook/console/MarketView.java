@@ -21,7 +21,10 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Books, last trades and auctions as the page shows them. Numbers are text: a browser's would round them. */
+/**
+ * Holds the order books, recent trades and auctions for the page. Numbers are sent as strings, because JavaScript would
+ * round large values. The caller synchronises access.
+ */
 final class MarketView implements MarketDataListener {
     private static final int LEVELS = 100;
     private static final int TRADES = 20;

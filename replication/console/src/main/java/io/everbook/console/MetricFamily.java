@@ -6,12 +6,14 @@ import io.prometheus.metrics.model.registry.PrometheusRegistry;
 
 import java.util.function.Consumer;
 
-/** Registers metrics that are read when they are asked for. */
+/**
+ * Registers metrics that share a set of labels and are evaluated at each scrape.
+ */
 final class MetricFamily {
     private final PrometheusRegistry registry;
     private final String[] labels;
 
-    /** Takes one value, with those of the labels. */
+    /** Receives one sample with its label values. */
     @FunctionalInterface
     interface Values {
         void add(double value, String... labels);
@@ -22,7 +24,7 @@ final class MetricFamily {
         this.labels = labels.clone();
     }
 
-    /** It is a counter if its name ends with {@code _total}, else a gauge. */
+    /** Registers a counter if the name ends with {@code _total}, and a gauge otherwise. */
     void add(final String name, final String help, final Consumer<Values> read) {
         if (name.endsWith("_total")) {
             CounterWithCallback.builder().name("everbook_" + name).help(help).labelNames(labels)

@@ -16,24 +16,29 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** Serves {@code /metrics}, {@code /health/live} and {@code /health/ready} of a process, such as a gateway. */
+/**
+ * An HTTP server that serves {@code /metrics}, {@code /health/live} and {@code /health/ready} for a process such as a
+ * gateway. It runs on its own threads until it is closed, and has no authentication.
+ */
 public final class MetricsServer implements AutoCloseable {
     private final Map<String, Function<String, Reply>> routes;
     private final HTTPServer server;
 
     /**
-     * Begins to listen.
+     * Starts the server.
      *
-     * @param address port 0 takes a free one.
-     * @param registry holds the metrics.
-     * @param notReady tells why the process doesn't serve; empty if it does.
+     * @param address the address to listen on; port 0 selects a free port.
+     * @param registry the metrics to serve.
+     * @param notReady returns why the process is not ready, or an empty string if it is ready. It is called on the
+     *     server's threads and must be thread-safe.
+     * @throws EverbookException if the address cannot be bound.
      */
     public MetricsServer(
         final InetSocketAddress address, final PrometheusRegistry registry, final Supplier<String> notReady) {
         this(address, registry, notReady, Map.of());
     }
 
-    /** A route gets the query of a request. */
+    /** Starts the server with additional routes, each of which is called with the request's query string. */
     MetricsServer(
         final InetSocketAddress address, final PrometheusRegistry registry, final Supplier<String> notReady,
         final Map<String, Function<String, Reply>> more) {
@@ -79,7 +84,7 @@ public final class MetricsServer implements AutoCloseable {
             .apply(Objects.requireNonNullElse(exchange.getRequestURI().getQuery(), ""));
     }
 
-    /** {@return where it listens} */
+    /** {@return the TCP port on which the server listens} */
     public int port() {
         return server.getPort();
     }

@@ -17,18 +17,20 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The page's one file, and the state that it asks for. */
+/**
+ * Serves the status page and the JSON state that the page polls. Called on the HTTP server's threads.
+ */
 final class Page {
     private static final Pattern QUERY = Pattern.compile("(?:instrument=(\\d{1,9}))?");
     private static final Gson JSON = new Gson();
 
     private final Reply file = read();
-    private final StatusPoller watch;
+    private final StatusPoller poller;
     private final Books books;
     private final List<SiteConfig> local;
 
-    Page(final StatusPoller watch, final Books books, final List<SiteConfig> local) {
-        this.watch = watch;
+    Page(final StatusPoller poller, final Books books, final List<SiteConfig> local) {
+        this.poller = poller;
         this.books = books;
         this.local = local;
     }
@@ -42,23 +44,23 @@ final class Page {
         if (!asked.matches()) {
             return Reply.text(400, "invalid query; the only parameter is instrument=NUMBER");
         }
-        final ClusterView picture = watch.picture();
+        final ClusterView cluster = poller.cluster();
         return new Reply(200, "application/json", Reply.NOTHING, JSON.toJson(Map.of(
-            "leader", picture.leader().map(PeerStatus::name).orElse(""), "spare", picture.spare(),
-            "concerns", HealthWarnings.of(picture, local),
-            "sites", picture.sites().stream().map(site -> describe(picture, site)).toList(),
-            "samples", watch.history().samples(), "failovers", watch.history().failovers(),
+            "leader", cluster.leader().map(PeerStatus::name).orElse(""), "spare", cluster.spare(),
+            "concerns", HealthWarnings.of(cluster, local),
+            "sites", cluster.sites().stream().map(site -> describe(cluster, site)).toList(),
+            "samples", poller.history().samples(), "failovers", poller.history().failovers(),
             "market", books.describe(asked.group(1) == null ? 0 : Integer.parseInt(asked.group(1))))));
     }
 
-    private static Map<String, Object> describe(final ClusterView picture, final SiteMember site) {
-        return picture.of(site).map(status -> Map.<String, Object>of("name", site.name(), "role", status.roleName(),
+    private static Map<String, Object> describe(final ClusterView cluster, final SiteMember site) {
+        return cluster.of(site).map(status -> Map.<String, Object>of("name", site.name(), "role", status.roleName(),
                 "notReady", status.notReady(), "sequence", status.sequence(), "lagBytes", ClusterView.lagBytes(status),
-                "roundTripsUs", picture.roundTripsUs(status)))
+                "roundTripsUs", cluster.roundTripsUs(status)))
             .orElse(Map.of("name", site.name(), "role", "SILENT", "notReady", "no response", "roundTripsUs", Map.of()));
     }
 
-    /** A browser runs the file's own script, and no other. */
+    /** Loads the page, with a content security policy that allows only its own script and style. */
     private static Reply read() {
         try (InputStream in = Page.class.getResourceAsStream("page.html")) {
             final String html = new String(in.readAllBytes(), StandardCharsets.UTF_8).replace("\r\n", "\n");

@@ -1,6 +1,8 @@
 package io.everbook.console;
 
-/** What a request gets; the policy says what a browser may load and run for it. */
+/**
+ * An HTTP response with its content security policy.
+ */
 record Reply(int status, String type, String policy, String body) {
     static final String NOTHING = "default-src 'none'";
 

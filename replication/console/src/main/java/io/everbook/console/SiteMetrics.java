@@ -15,18 +15,20 @@ import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.DoubleStream;
 
-/** The metrics of all sites, from their answers. One that is silent has {@code everbook_site_up} alone. */
+/**
+ * The metrics of all sites, derived from their status responses. An unreachable site has only {@code everbook_site_up}.
+ */
 final class SiteMetrics {
     private static final double MS = 1e-3;
     private static final double US = 1e-6;
 
     private final PrometheusRegistry registry;
-    private final Supplier<ClusterView> picture;
+    private final Supplier<ClusterView> cluster;
     private final MetricFamily bySite;
 
-    SiteMetrics(final PrometheusRegistry registry, final Supplier<ClusterView> picture) {
+    SiteMetrics(final PrometheusRegistry registry, final Supplier<ClusterView> cluster) {
         this.registry = registry;
-        this.picture = picture;
+        this.cluster = cluster;
         bySite = new MetricFamily(registry, "site");
     }
 
@@ -43,11 +45,11 @@ final class SiteMetrics {
     private void ofExchange() {
         final MetricFamily one = new MetricFamily(registry);
         one.add("leader_present", "1 if the cluster has a leader.",
-            to -> to.add(picture.get().leader().isPresent() ? 1 : 0));
+            to -> to.add(cluster.get().leader().isPresent() ? 1 : 0));
         one.add("members_spare", "Number of members that can fail without loss of the quorum.",
-            to -> to.add(picture.get().spare()));
+            to -> to.add(cluster.get().spare()));
         new MetricFamily(registry, "site", "kind").add("site_up", "1 if the site responds to status requests.", to -> {
-            final ClusterView now = picture.get();
+            final ClusterView now = cluster.get();
             now.sites().forEach(site -> to.add(now.of(site).isPresent() ? 1 : 0, site.name(),
                 now.members().contains(site) ? "member" : "standby"));
         });
@@ -86,7 +88,7 @@ final class SiteMetrics {
 
     private void ofNetwork() {
         new MetricFamily(registry, "site", "peer").add("round_trip_seconds", "Round-trip time to a peer.", to -> {
-            final ClusterView now = picture.get();
+            final ClusterView now = cluster.get();
             now.answers().values().forEach(status ->
                 now.roundTripsUs(status).forEach((peer, us) -> to.add(us * US, status.name(), peer)));
         });
@@ -113,7 +115,7 @@ final class SiteMetrics {
             DoubleStream.of(Double.POSITIVE_INFINITY)).toArray();
         final HistogramSnapshot.Builder stages = HistogramSnapshot.builder().name("everbook_command_stage_seconds")
             .help("Latency of each processing stage at the leader, sampled for one command in 1,024.");
-        for (final PeerStatus status : picture.get().answers().values()) {
+        for (final PeerStatus status : cluster.get().answers().values()) {
             for (final CommandStage stage : CommandStage.values()) {
                 stages.dataPoint(HistogramSnapshot.HistogramDataPointSnapshot.builder()
                     .labels(Labels.of("site", status.name(), "stage", stage.label())).sum(stage.sumNs(status) / 1e9)
@@ -127,7 +129,7 @@ final class SiteMetrics {
         add(name, help, status -> true, value);
     }
 
-    /** A site of an older build may not have it. */
+    /** Registers a metric that is omitted for sites whose build does not report it. */
     private void figure(final String figure, final double unit, final String name, final String help) {
         add(name, help, status -> status.figures().containsKey(figure),
             status -> ClusterView.figure(status, figure) * unit);
@@ -140,7 +142,7 @@ final class SiteMetrics {
     private void add(
         final String name, final String help, final Predicate<PeerStatus> has,
         final ToDoubleFunction<PeerStatus> value) {
-        bySite.add(name, help, to -> picture.get().answers().values().stream().filter(has)
+        bySite.add(name, help, to -> cluster.get().answers().values().stream().filter(has)
             .forEach(status -> to.add(value.applyAsDouble(status), status.name())));
     }
 }

@@ -8,7 +8,9 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
-/** The thread that asks the sites, and keeps the newest picture and the history. */
+/**
+ * Polls the status of all sites on its own thread, and publishes the latest view and the history to other threads.
+ */
 final class StatusPoller implements AutoCloseable {
     private static final long REST_NS = TimeUnit.MILLISECONDS.toNanos(20);
     private static final long RETRY_NS = TimeUnit.SECONDS.toNanos(1);
@@ -18,20 +20,20 @@ final class StatusPoller implements AutoCloseable {
     private final SiteConfig config;
     private final String host;
     private SiteSurvey survey;
-    private volatile ClusterView picture;
+    private volatile ClusterView cluster;
     private volatile boolean isClosed;
 
     StatusPoller(final SiteConfig config, final String host) {
         this.config = config;
         this.host = host;
-        picture = new ClusterView(config, Map.of());
+        cluster = new ClusterView(config, Map.of());
         survey = new SiteSurvey(config, host);
         thread.setDaemon(true);
         thread.start();
     }
 
-    ClusterView picture() {
-        return picture;
+    ClusterView cluster() {
+        return cluster;
     }
 
     History history() {
@@ -45,7 +47,7 @@ final class StatusPoller implements AutoCloseable {
             } catch (final RuntimeException ex) {
                 System.getLogger(Console.class.getName())
                     .log(System.Logger.Level.WARNING, "polling the sites failed and will be retried", ex);
-                picture = new ClusterView(config, Map.of());
+                cluster = new ClusterView(config, Map.of());
                 CloseHelper.quietClose(survey);
                 survey = null;
                 LockSupport.parkNanos(RETRY_NS);
@@ -59,8 +61,8 @@ final class StatusPoller implements AutoCloseable {
             survey = new SiteSurvey(config, host);
         }
         if (survey.poll() == 0) {
-            picture = new ClusterView(config, survey.statuses());
-            history.add(picture, System.currentTimeMillis());
+            cluster = new ClusterView(config, survey.statuses());
+            history.add(cluster, System.currentTimeMillis());
             LockSupport.parkNanos(REST_NS);
         }
     }

@@ -1,4 +1,4 @@
 /**
- * What operators see of running sites: metrics for Prometheus, health, and a page. It reads, and changes nothing.
+ * Read-only monitoring of running sites: Prometheus metrics, health checks and a status page.
  */
 package io.everbook.console;

@@ -39,8 +39,8 @@ import java.util.ServiceLoader;
 import java.util.stream.Stream;
 
 /**
- * The main class of the launcher's jar: one subcommand a job, each with its exit code as {@link ExitCode} says. It has
- * the operators' commands, and those that {@link MoreCommands} brings.
+ * The main class of the {@code everbook} command. It registers the operator commands and those that
+ * {@link MoreCommands} providers add. {@link ExitCode} defines the exit codes.
  */
 @Command(
     name = "everbook",
@@ -73,29 +73,29 @@ public final class Everbook implements Runnable {
     }
 
     /**
-     * Runs the command the arguments name and ends the process with its exit code.
+     * Runs a command and exits the process with its exit code.
      *
-     * @param args as typed.
+     * @param args the command-line arguments.
      */
     public static void main(final String[] args) {
         System.exit(commandLineFor(args).execute(args));
     }
 
     /**
-     * The whole command line.
+     * Builds a parser with all commands.
      *
-     * @return a fresh command line.
+     * @return a new parser.
      */
     public static CommandLine commandLine() {
         return commandLine(commands());
     }
 
     /**
-     * As much of the command line as some arguments need. To read the options of every command takes longer than most
-     * commands do, and an operator may be in a hurry.
+     * Builds a parser with only the command that the arguments name, or with all commands if they name none.
+     * Introspecting every command takes longer than running most of them.
      *
-     * @param args as typed.
-     * @return a fresh command line.
+     * @param args the command-line arguments.
+     * @return a new parser.
      */
     public static CommandLine commandLineFor(final String... args) {
         return commandLine(commands()

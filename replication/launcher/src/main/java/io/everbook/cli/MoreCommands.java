@@ -3,13 +3,9 @@ package io.everbook.cli;
 import java.util.Collection;
 
 /**
- * Commands of another jar on the class path, which names its implementation as {@link java.util.ServiceLoader} says.
+ * A service through which another jar adds commands to the launcher. It is loaded with {@link java.util.ServiceLoader}.
  */
 public interface MoreCommands {
-    /**
-     * Their classes.
-     *
-     * @return of picocli's commands, each with a constructor that takes nothing.
-     */
+    /** {@return the picocli command classes, each with a no-argument constructor} */
     Collection<Class<?>> classes();
 }

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A mixin of commands that a person sends to the log: logs on, sends them one by one, and tells what came of each.
+ * A mixin that logs on as an operator, sends admin commands one at a time and prints the outcome of each.
  */
 public final class AdminCommandRunner {
     @Mixin

@@ -9,14 +9,14 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Instruments from one id to another; all of them where both are 0.
+ * An inclusive range of instrument ids. The range from 0 to 0 means all instruments.
  */
 record InstrumentRange(int first, int last) {
     static final InstrumentRange ALL = new InstrumentRange(0, 0);
 
     private static final Pattern FORM = Pattern.compile("(\\d{1,10})(?:\\s*[-\u2013]\\s*(\\d{1,10}))?");
 
-    /** Reads {@code all}, or such as {@code 1-20, 35}. */
+    /** Parses {@code all} or a list such as {@code 1-20, 35}. */
     static List<InstrumentRange> parseAll(final String text) {
         return text.strip().equalsIgnoreCase("all") ? List.of(ALL)
             : Stream.of(text.split("[,;]", -1)).map(String::strip).map(InstrumentRange::parse).toList();

@@ -19,14 +19,14 @@ import java.util.function.ObjIntConsumer;
 import java.util.stream.Collectors;
 
 /**
- * {@code everbook limits}: shows how much the engine may hold, or raises that.
+ * {@code everbook limits} shows or raises the engine's capacity limits.
  */
 @Command(name = "limits", description = "Show the engine's capacity limits, or raise them. A limit cannot be lowered.")
 public final class LimitsCommand implements Callable<Integer> {
     private static final long TIMEOUT_MS = 5_000;
 
     @Mixin
-    private AdminCommandRunner errand;
+    private AdminCommandRunner runner;
 
     private final Map<Limit, Integer> wanted = new EnumMap<>(Limit.class);
 
@@ -50,7 +50,7 @@ public final class LimitsCommand implements Callable<Integer> {
             return title.toLowerCase(Locale.ROOT);
         }
 
-        /** Null where the site has no engine yet, or an older build. */
+        /** Returns null if the site has no engine yet or runs an older build. */
         Long of(final PeerStatus status) {
             return status.figures().get("limit" + title);
         }
@@ -98,12 +98,12 @@ public final class LimitsCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        final PeerStatus newest = errand.statuses(TIMEOUT_MS).values().stream()
+        final PeerStatus newest = runner.statuses(TIMEOUT_MS).values().stream()
             .filter(status -> Limit.ORDERS.of(status) != null).max(Comparator.comparingLong(PeerStatus::sequence))
             .orElseThrow(() -> new EverbookException(
                 "no site reported its limits; check that the sites are reachable, that the key has the STATUS right,"
                 + " and that their build supports this command"));
-        return wanted.isEmpty() ? show(newest, errand.report()) : raise(newest);
+        return wanted.isEmpty() ? show(newest, runner.report()) : raise(newest);
     }
 
     private static int show(final PeerStatus status, final Report report) {
@@ -118,17 +118,19 @@ public final class LimitsCommand implements Callable<Integer> {
     private int raise(final PeerStatus status) {
         final RaiseLimits command = new RaiseLimits();
         wanted.forEach((limit, most) -> limit.field.accept(command, checked(limit, most, limit.of(status))));
-        return errand.step(wanted.entrySet().stream().map(each -> each.getKey().word() + " " + each.getValue())
+        return runner.step(wanted.entrySet().stream().map(each -> each.getKey().word() + " " + each.getValue())
             .collect(Collectors.joining(", ")), command).run();
     }
 
-    /** The engine would say INVALID_FIELD and no more, and that only to the second person where it takes two. */
+    /**
+     * Validates locally, because the engine reports only INVALID_FIELD, and under dual control only to the approver.
+     */
     private static int checked(final Limit limit, final int most, final long inForce) {
         if (most < inForce) {
             throw new EverbookException(
                 "--" + limit.word() + " " + most + ": a limit cannot be lowered, and the current value is " + inForce);
         }
-        EngineConfig.ofCanonical("max" + limit.title + "=" + most); // throws above the most, and names that
+        EngineConfig.ofCanonical("max" + limit.title + "=" + most); // throws above the maximum
         return most;
     }
 }

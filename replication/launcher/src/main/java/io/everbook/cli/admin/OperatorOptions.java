@@ -8,7 +8,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /**
- * A mixin that says who sends an operator's command, and why.
+ * A mixin with the credentials, session and reason of an admin command.
  */
 public final class OperatorOptions {
     @Mixin

@@ -23,10 +23,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
 /**
- * A person's session for as long as one command of the launcher runs: sends, and waits for each outcome.
+ * An operator's session for the duration of one launcher command. It sends commands and blocks until each has an
+ * outcome. Not thread-safe.
  */
 public final class OperatorSession implements AutoCloseable, EventListener, ClientObserver {
-    private static final long PATIENCE_S = 20;
+    private static final long TIMEOUT_S = 20;
     private static final long BUSY_RETRY_NS = TimeUnit.MILLISECONDS.toNanos(200);
 
     private final IdleStrategy idle = new BackoffIdleStrategy();
@@ -40,7 +41,7 @@ public final class OperatorSession implements AutoCloseable, EventListener, Clie
     private OperatorSession() {
     }
 
-    /** A reason that older rules reject is in the journal all the same. */
+    /** Logs on and sends the reason. An older logic version rejects the reason, but it is still journaled. */
     static OperatorSession open(final ClientConfig config, final Explain reason) {
         final OperatorSession session = new OperatorSession();
         try {
@@ -61,7 +62,7 @@ public final class OperatorSession implements AutoCloseable, EventListener, Clie
      * @return the outcome.
      */
     public Reason send(final Command<?> command) {
-        final long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(PATIENCE_S);
+        final long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(TIMEOUT_S);
         while (sendOnce(command) == Reason.BUSY && System.nanoTime() - deadlineNs < 0) {
             final long retryNs = System.nanoTime() + BUSY_RETRY_NS;
             await(() -> System.nanoTime() - retryNs > 0, "the command was not executed");
@@ -105,11 +106,11 @@ public final class OperatorSession implements AutoCloseable, EventListener, Clie
     }
 
     private void await(final BooleanSupplier condition, final String otherwise) {
-        final long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(PATIENCE_S);
+        final long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(TIMEOUT_S);
         while (!condition.getAsBoolean()) {
             if (refusal != null || System.nanoTime() - deadlineNs > 0) {
                 throw new EverbookException(
-                    (refusal == null ? "no leader responded within " + PATIENCE_S + " s" : refusal) + "; " + otherwise);
+                    (refusal == null ? "no leader responded within " + TIMEOUT_S + " s" : refusal) + "; " + otherwise);
             }
             idle.idle(client.poll());
         }

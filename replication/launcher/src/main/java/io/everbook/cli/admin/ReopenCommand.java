@@ -12,7 +12,7 @@ import java.util.Locale;
 import java.util.concurrent.Callable;
 
 /**
- * {@code everbook reopen}: puts a plan into the log that takes instruments back to trading, or steers one.
+ * {@code everbook reopen} submits or controls a plan that returns instruments to trading in stages.
  */
 @Command(name = "reopen",
     description = "Return instruments to trading in stages, after an outage or at the start of the day.")
@@ -25,7 +25,7 @@ public final class ReopenCommand implements Callable<Integer> {
     private String instruments;
 
     @Mixin
-    private AdminCommandRunner errand;
+    private AdminCommandRunner runner;
 
     private static final class What {
         @Option(names = "--plan", paramLabel = "FILE|PRESET",
@@ -49,11 +49,11 @@ public final class ReopenCommand implements Callable<Integer> {
     public Integer call() {
         final List<InstrumentRange> ranges = InstrumentRange.parseAll(instruments);
         if (what.plan != null) {
-            ReopenPlan.read(what.plan, ranges).forEach((range, plan) -> errand.step("reopen " + range, plan));
+            ReopenPlan.read(what.plan, ranges).forEach((range, plan) -> runner.step("reopen " + range, plan));
         } else {
-            ranges.forEach(range -> errand.step(what.steering.name().toLowerCase(Locale.ROOT) + ", " + range,
+            ranges.forEach(range -> runner.step(what.steering.name().toLowerCase(Locale.ROOT) + ", " + range,
                 new SteerReopening().instruments(range.first(), range.last()).steering(what.steering)));
         }
-        return errand.run();
+        return runner.run();
     }
 }

@@ -21,7 +21,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Reads a plan for a re-opening, all of it before anything is sent:
+ * Parses a reopening plan completely, so that nothing is sent if any line is invalid. For example:
  * <pre>
  * instruments 1-20, 35            # begins a group; without such a line, the steps are for all
  * cancel-only 10m participants=3
@@ -47,7 +47,7 @@ final class ReopenPlan {
     private static final int WHOLE = 10_000;
 
     private final Map<InstrumentRange, Reopen> commands = new LinkedHashMap<>();
-    /** Those of the group that hasn't had its last step. */
+    /** The commands of the group whose final step has not been read yet. */
     private final List<Reopen> open = new ArrayList<>();
     private final List<InstrumentRange> chosen;
 
@@ -55,7 +55,7 @@ final class ReopenPlan {
         this.chosen = chosen;
     }
 
-    /** Of a preset, or else of a file. The chosen instruments are those of a plan without groups. */
+    /** Reads a preset or a file. The chosen instruments apply if the plan has no groups. */
     static Map<InstrumentRange, Reopen> read(final String name, final List<InstrumentRange> chosen) {
         final String preset = PRESETS.get(name.toLowerCase(Locale.ROOT));
         require(preset != null || Files.exists(Path.of(name)),

@@ -16,8 +16,8 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A mixin that says where the sites are: by the configuration of one, or, for who isn't to have their secret, by their
- * addresses alone.
+ * A mixin that locates the sites, either from a site's configuration or, for operators who must not have the cluster
+ * secret, from a list of addresses.
  */
 public final class SiteOptions {
     @Option(names = "--config", paramLabel = "FILE", description = "Configuration file of any site.")

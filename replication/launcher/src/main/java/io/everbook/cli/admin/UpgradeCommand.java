@@ -8,7 +8,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
 /**
- * {@code everbook upgrade commit}: switches the engine's rules to the newest that this build knows.
+ * {@code everbook upgrade commit} activates the newest logic version that this build supports.
  */
 @Command(name = "upgrade",
     description = "Switch a running cluster to a newer logic version (version of the matching rules).")
@@ -22,13 +22,13 @@ public final class UpgradeCommand {
     }
 
     @Command(description = "Activate this build's logic version. Every site must support it. This cannot be undone.")
-    int commit(@Mixin final AdminCommandRunner errand) {
-        final int present = errand.statuses(TIMEOUT_MS).values().stream().mapToInt(PeerStatus::logicVersion).max()
+    int commit(@Mixin final AdminCommandRunner runner) {
+        final int present = runner.statuses(TIMEOUT_MS).values().stream().mapToInt(PeerStatus::logicVersion).max()
             .orElseThrow(() -> new EverbookException("no site reported its status; check the sites with 'everbook"
                 + " status'"));
         for (int version = present + 1; version <= MatchingEngine.LOGIC_VERSION; version++) {
-            errand.step("logic version " + version, new ChangeLogicVersion().logicVersion(version));
+            runner.step("logic version " + version, new ChangeLogicVersion().logicVersion(version));
         }
-        return errand.run();
+        return runner.run();
     }
 }

@@ -17,7 +17,7 @@ import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 
 /**
- * {@code everbook config check}: what would happen if a site were restarted with a file.
+ * {@code everbook config check} predicts the effect of restarting a site with a configuration file.
  */
 @Command(name = "config", description = "Check a configuration file against the running cluster.")
 public final class ConfigCommand {
@@ -42,7 +42,7 @@ public final class ConfigCommand {
         final SiteConfig config = SiteConfig.load(file);
         final RestartPreview restart =
             new RestartPreview(config, SiteStatuses.ask(config, host == null ? config.host() : host, TIMEOUT_NS));
-        tell(restart.differences(), report);
+        print(restart.differences(), report);
         restart.notes().forEach(note -> report.line("%s", note));
         restart.obstacles().forEach(obstacle -> report.line("NO: %s", obstacle));
         final boolean isSafe = restart.obstacles().isEmpty();
@@ -52,7 +52,7 @@ public final class ConfigCommand {
         return isSafe ? ExitCode.DONE : ExitCode.CHECK_FAILED;
     }
 
-    private static void tell(final List<Difference> differences, final Report report) {
+    private static void print(final List<Difference> differences, final Report report) {
         report.field("differences", differences);
         if (!differences.isEmpty()) {
             final Table table = new Table("key", "in the file", "site", "running value", "may differ");

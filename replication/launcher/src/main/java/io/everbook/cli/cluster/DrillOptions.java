@@ -18,7 +18,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.ToIntFunction;
 
 /**
- * A mixin of commands that can be run as a drill, again and again, with a record of every time.
+ * A mixin for commands that can run as repeated drills and record each result.
  */
 final class DrillOptions {
     @Option(names = "--every", defaultValue = "PT1H", paramLabel = "DURATION",
@@ -34,9 +34,9 @@ final class DrillOptions {
         description = "File to which each drill appends one JSON line (default: ${DEFAULT-VALUE}).")
     private Path record;
 
-    private final List<Map<String, Object>> told = new ArrayList<>();
+    private final List<Map<String, Object>> results = new ArrayList<>();
 
-    /** Each drill fills in its line, and gives an exit code; gives the worst. */
+    /** Runs the drills and returns the highest exit code. Each drill fills in its own result. */
     int run(final ToIntFunction<Map<String, Object>> drill) throws IOException {
         int exitCode = ExitCode.DONE;
         for (int i = 0; i < times; i++) {
@@ -44,18 +44,18 @@ final class DrillOptions {
                 LockSupport.parkNanos(every.toNanos());
             }
             exitCode = Math.max(exitCode, drill.applyAsInt(nextLine()));
-            Files.writeString(record, Report.toJson(told.get(i)) + System.lineSeparator(),
+            Files.writeString(record, Report.toJson(results.get(i)) + System.lineSeparator(),
                 StandardOpenOption.CREATE, StandardOpenOption.APPEND);
         }
         return exitCode;
     }
 
     Map<String, Object> nextLine() {
-        told.add(new LinkedHashMap<>(Map.of("time", Instant.now().toString())));
-        return told.get(told.size() - 1);
+        results.add(new LinkedHashMap<>(Map.of("time", Instant.now().toString())));
+        return results.get(results.size() - 1);
     }
 
-    List<Map<String, Object>> told() {
-        return told;
+    List<Map<String, Object>> results() {
+        return results;
     }
 }

@@ -19,8 +19,8 @@ import java.util.TreeMap;
 import java.util.concurrent.Callable;
 
 /**
- * {@code everbook promote}: makes a standby the exchange, when the quorum is gone or on purpose; as a drill, a copy of
- * it.
+ * {@code everbook promote} promotes a standby after the loss of the quorum or in a planned migration. As a drill, it
+ * promotes an isolated copy.
  */
 @Command(name = "promote",
     description = "Promote a standby to take over the exchange, after the loss of the quorum or as a planned"
@@ -79,8 +79,8 @@ public final class PromoteCommand implements Callable<Integer> {
         }
         if (drill) {
             final Drill each = options.drill(session);
-            final int exitCode = drills.run(told -> drillOnce(each, told));
-            report.field("drills", drills.told()).end();
+            final int exitCode = drills.run(results -> drillOnce(each, results));
+            report.field("drills", drills.results()).end();
             return exitCode;
         }
         final Promotion promotion =
@@ -89,10 +89,10 @@ public final class PromoteCommand implements Callable<Integer> {
         if (force) {
             report.field("risk", PromotionBlocker.RISK).line("--force: %s", PromotionBlocker.RISK);
         }
-        return StandbyOptions.attempt(report, () -> tell(standby.promote(promotion)));
+        return StandbyOptions.attempt(report, () -> print(standby.promote(promotion)));
     }
 
-    private void tell(final PromotionReport done) {
+    private void print(final PromotionReport done) {
         report.field("site", done.site()).field("generation", done.generation()).field("members", done.members())
             .field("received", done.received().toString()).field("leaderMs", done.leaderMs())
             .field("lastSequence", done.lastSequence()).field("behind", done.behind()).field("outage", done.outage())
@@ -102,12 +102,12 @@ public final class PromoteCommand implements Callable<Integer> {
         if (planned) {
             report.line("migrated at sequence %d; nothing was lost", done.lastSequence());
         } else {
-            tellLoss(done);
+            printLoss(done);
         }
         report.line("report saved on %s in %s", done.site(), done.file());
     }
 
-    private void tellLoss(final PromotionReport done) {
+    private void printLoss(final PromotionReport done) {
         report.line("records kept up to sequence %d, which is %d behind the members' last known commit",
             done.lastSequence(),
             done.behind());
@@ -123,18 +123,18 @@ public final class PromoteCommand implements Callable<Integer> {
             : "instruments keep their trading state");
     }
 
-    private int drillOnce(final Drill each, final Map<String, Object> told) {
+    private int drillOnce(final Drill each, final Map<String, Object> results) {
         try {
             final Drill.Proof proof = each.run();
-            told.putAll(new TreeMap<>(Map.of("proven", true, "sequence", proof.sequence(),
+            results.putAll(new TreeMap<>(Map.of("proven", true, "sequence", proof.sequence(),
                 "leaderMs", proof.leaderMs(), "notTraded", proof.notTraded())));
             report.line("drill passed: a copy at sequence %d became leader after %d ms, and %s",
                 proof.sequence(), proof.leaderMs(),
                 proof.notTraded().isEmpty() ? "two test sessions traded" : "decided commands; " + proof.notTraded());
             return ExitCode.DONE;
         } catch (final EverbookException failed) {
-            told.put("proven", false);
-            told.put("refused", failed.getMessage());
+            results.put("proven", false);
+            results.put("refused", failed.getMessage());
             report.line("drill failed: %s", failed.getMessage());
             return ExitCode.CHECK_FAILED;
         }

@@ -22,8 +22,8 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 
 /**
- * {@code everbook quarantine}: has a site skip a command that broke an invariant and halted every site. To be run on
- * every site, while none runs; the sites compare their lists before they vote.
+ * {@code everbook quarantine} makes a site skip a command that violated an invariant and halted the cluster. It must be
+ * run for every site while all are stopped. The sites compare their lists before they vote.
  */
 @Command(
     name = "quarantine",
@@ -69,7 +69,7 @@ public final class QuarantineCommand implements Callable<Integer> {
         return ExitCode.DONE;
     }
 
-    /** The log can't take it while every site stands, so the name goes into the site's list. */
+    /** The log is unavailable while all sites are stopped, so the operator's name is stored in the quarantine list. */
     private String signature(final SiteConfig site) {
         final Keyring keyring = new KeyFile(site.directory()).read();
         if (keyring == Keyring.NONE) {

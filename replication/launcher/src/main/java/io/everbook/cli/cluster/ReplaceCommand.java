@@ -19,7 +19,7 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 
 /**
- * {@code everbook replace}: sites come, go and move while the exchange runs.
+ * {@code everbook replace} adds, removes and moves sites while the exchange runs.
  */
 @Command(name = "replace",
     description = "Replace, add or remove sites while the exchange runs. Exits with 1 if a step fails; run the same"

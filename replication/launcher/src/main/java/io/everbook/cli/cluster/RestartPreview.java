@@ -17,17 +17,17 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * What a restart of a site with a configuration would come to, by what the sites have answered.
+ * Predicts from the sites' statuses what would happen if one site restarted with a given configuration.
  */
 record RestartPreview(SiteConfig config, Map<Integer, PeerStatus> answers) {
-    /** From the others, and from what the site itself runs with. */
+    /** Returns the differences from the other sites and from the site's own running configuration. */
     List<Difference> differences() {
         return answers.values().stream().flatMap(status -> SiteRules.differences(config, status).stream()
             .map(each -> status.member() == config.member() && !each.key().startsWith("engine.")
                 ? new Difference(each.key(), each.here(), each.site(), each.there(), "") : each)).toList();
     }
 
-    /** Empty if it would be let in, and nothing would stop. */
+    /** Returns the reasons why the site would be refused or the exchange would stop. */
     List<String> obstacles() {
         final List<String> obstacles = new ArrayList<>();
         try {
@@ -35,8 +35,8 @@ record RestartPreview(SiteConfig config, Map<Integer, PeerStatus> answers) {
         } catch (final MissingPolicyException ex) {
             obstacles.add(ex.getMessage());
         }
-        final Set<String> told = new HashSet<>();
-        differences().stream().filter(each -> !each.isAllowed() && told.add(each.refusal()))
+        final Set<String> seen = new HashSet<>();
+        differences().stream().filter(each -> !each.isAllowed() && seen.add(each.refusal()))
             .forEach(each -> obstacles.add(each.what() + ". " + each.refusal()));
         if (answers.isEmpty()) {
             obstacles.add("no site responds, so nothing was compared; before a first start, use 'everbook doctor'");
@@ -72,7 +72,7 @@ record RestartPreview(SiteConfig config, Map<Integer, PeerStatus> answers) {
             .map(status -> status.members(config)).orElse(config.members());
     }
 
-    /** Ready members beyond a majority, this site not counted. */
+    /** Returns the number of ready members in excess of a majority, excluding this site. */
     private long spare() {
         return members().stream().filter(site -> !isSelf(site)).map(site -> answers.get(site.id()))
             .filter(status -> status != null && status.caughtUp()).count() - (members().size() / 2 + 1);

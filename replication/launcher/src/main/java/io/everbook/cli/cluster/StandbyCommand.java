@@ -10,7 +10,7 @@ import picocli.CommandLine.Option;
 import java.util.List;
 
 /**
- * {@code everbook standby}: the two decisions about standbys that promote none.
+ * {@code everbook standby} transfers the promotion right, or overrides the members' wait for a standby.
  */
 @Command(name = "standby",
     description = "Transfer the promotion right, or let members start while a standby is unreachable.")

@@ -14,7 +14,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * A mixin of orders to a standby: which, from where, by whom and why.
+ * A mixin with the target site, local address, credentials and reason of an admin request.
  */
 final class StandbyOptions {
     @Option(names = "--config", paramLabel = "FILE", required = true,
@@ -61,10 +61,10 @@ final class StandbyOptions {
         return credentials.areGiven() ? drill.operator(credentials.text().split(":", 2)[1], session) : drill;
     }
 
-    /** A site's refusal is a check that failed, and no wrong use. */
-    static int attempt(final Report report, final Runnable order) {
+    /** Runs a request, and reports a site's refusal as a failed check instead of a usage error. */
+    static int attempt(final Report report, final Runnable request) {
         try {
-            order.run();
+            request.run();
             report.field("done", true).end();
             return ExitCode.DONE;
         } catch (final EverbookException refused) {

@@ -25,7 +25,7 @@ import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 
 /**
- * {@code everbook status}: role, epoch, positions and lag of every site, and whether it is ready, or why not.
+ * {@code everbook status} prints the role, epoch, positions, lag and readiness of every site.
  */
 @Command(
     name = "status",
@@ -64,10 +64,10 @@ public final class StatusCommand implements Callable<Integer> {
         listed = SiteList.newest(where.list(), answers.values()).sites();
         for (final SiteMember member : listed) {
             sites.add(describe(member, answers.get(member.id()), leader));
-            tell(sites.get(sites.size() - 1));
+            addRow(sites.get(sites.size() - 1));
         }
         table.print(report);
-        answers.values().stream().filter(each -> each.standby() != null).forEach(this::tellStandby);
+        answers.values().stream().filter(each -> each.standby() != null).forEach(this::printStandby);
         if (leader != null && !leader.reopening().isEmpty()) {
             report.field("reopening", leader.reopening()).line("instruments reopening: %s", leader.reopening());
         }
@@ -89,7 +89,7 @@ public final class StatusCommand implements Callable<Integer> {
         return fields;
     }
 
-    private void tell(final Map<String, Object> site) {
+    private void addRow(final Map<String, Object> site) {
         final boolean isReady = Boolean.TRUE.equals(site.get("ready"));
         final String ready = isReady ? "yes" : "no: " + site.get("reason");
         table.row(isReady ? Tone.GOOD : site.containsKey("role") ? Tone.DOUBTFUL : Tone.BAD, Stream.concat(
@@ -98,13 +98,13 @@ public final class StatusCommand implements Callable<Integer> {
             Stream.of(ready)).toArray());
     }
 
-    /** Generation and term, once there is more than one generation. */
-    private static String epoch(final Object told) {
-        final long epoch = (Long) told;
+    /** Formats an epoch as generation.term, or as the term alone in generation 0. */
+    private static String epoch(final Object value) {
+        final long epoch = (Long) value;
         return (Epoch.generation(epoch) == 0 ? "" : Epoch.generation(epoch) + ".") + Epoch.term(epoch);
     }
 
-    private void tellStandby(final PeerStatus status) {
+    private void printStandby(final PeerStatus status) {
         final StandbyStatus standby = status.standby();
         report.line("%s replicates from %s, %d commands, %d bytes and %d ms behind; %s; %s", status.name(),
             Objects.requireNonNullElse(source(standby), "no site"), standby.lagCommands(), standby.lagBytes(),

@@ -27,8 +27,8 @@ import java.util.Map;
 import java.util.concurrent.Callable;
 
 /**
- * {@code everbook switchover}: moves the leadership to a named site on purpose; as a drill, to the next site again and
- * again, with a record of every one.
+ * {@code everbook switchover} transfers the leadership to a named member. As a drill, it repeatedly transfers it to the
+ * next member and records each result.
  */
 @Command(
     name = "switchover",
@@ -77,30 +77,30 @@ public final class SwitchoverCommand implements Callable<Integer> {
         try {
             return drill ? drills.run(this::moveOnce) : moveOnce(drills.nextLine());
         } finally {
-            report.field("moves", drills.told()).end();
+            report.field("moves", drills.results()).end();
         }
     }
 
-    private int moveOnce(final Map<String, Object> told) {
+    private int moveOnce(final Map<String, Object> results) {
         try {
             final Switchover.Moved moved = move();
-            told.put("from", moved.from());
-            told.put("to", moved.to());
-            told.put("moved", moved.moved());
-            told.put("gapMs", moved.gapMs());
-            told.put("epoch", moved.epoch());
+            results.put("from", moved.from());
+            results.put("to", moved.to());
+            results.put("moved", moved.moved());
+            results.put("gapMs", moved.gapMs());
+            results.put("epoch", moved.epoch());
             report.line("leader was %s and is now %s; connections were held for %.0f ms",
                 moved.from(), moved.to(), moved.gapMs());
             return moved.moved() ? ExitCode.DONE : ExitCode.CHECK_FAILED;
         } catch (final EverbookException refused) {
-            told.put("moved", false);
-            told.put("refused", refused.getMessage());
+            results.put("moved", false);
+            results.put("refused", refused.getMessage());
             report.line("switchover failed: %s", refused.getMessage());
             return ExitCode.CHECK_FAILED;
         }
     }
 
-    /** Everything is opened for one move: hours may pass until the next. */
+    /** Opens new connections for each switchover, because drills can be hours apart. */
     private Switchover.Moved move() {
         final SiteConfig site = SiteConfig.load(config);
         try (OperatorSession session = person.isNamed() ? person.logOn(SiteOptions.client(site, host)) : null;
@@ -117,7 +117,7 @@ public final class SwitchoverCommand implements Callable<Integer> {
         }
     }
 
-    /** It sleeps: the command often runs beside a site, which needs its processors most during the election. */
+    /** The driver sleeps when idle, because it often shares a host with a site that needs the CPU for the election. */
     private static MediaDriver.Context driver() {
         return new MediaDriver.Context()
             .dirDeleteOnShutdown(true)

@@ -1,4 +1,4 @@
 /**
- * The commands of an operator: status of the sites, moves of the leadership, repair of a site that doesn't run.
+ * The commands that inspect and change the cluster: status, switchover, promotion, replacement and quarantine.
  */
 package io.everbook.cli.cluster;

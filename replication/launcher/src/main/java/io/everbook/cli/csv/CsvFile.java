@@ -22,8 +22,8 @@ import java.util.function.Function;
 import java.util.zip.GZIPInputStream;
 
 /**
- * Reads the rows of a CSV file as people and spreadsheets save it: gzipped or not, UTF-8 or UTF-16, with commas,
- * semicolons, tabs or bars, below a title, and with its columns in any order.
+ * Reads CSV files in the variants that editors and spreadsheets produce: optionally gzipped, in UTF-8 or UTF-16,
+ * separated by commas, semicolons, tabs or vertical bars, with title lines, and with columns in any order.
  */
 public final class CsvFile {
     private static final int BUFFER = 1 << 16;
@@ -34,13 +34,13 @@ public final class CsvFile {
     /**
      * Reads every row.
      *
-     * @param file     to read.
-     * @param columns  their names; none: it is a table of numbers, without a heading.
-     * @param required how many of them, from the first on, it must have.
-     * @param parse    makes a row.
-     * @param <T>      the row's type.
-     * @return the rows in order, at least one.
-     * @throws EverbookException naming line, column and cause.
+     * @param file the file to read.
+     * @param columns the column names, or an empty list for a table of numbers without a header.
+     * @param required the number of leading entries of {@code columns} that the file must have.
+     * @param parse converts a row.
+     * @param <T> the type of a converted row.
+     * @return at least one row, in file order.
+     * @throws EverbookException if the file is unreadable or invalid; the message gives the line and column.
      */
     public static <T> List<T> read(
         final Path file, final List<String> columns, final int required, final Function<CsvRow, T> parse) {
@@ -62,7 +62,7 @@ public final class CsvFile {
         for (int i = 0; i < layout.linesAbove(); i++) {
             text.readLine();
         }
-        // Empty lines in their place, so that the parser's messages count as an editor does.
+        // Replace the skipped lines with empty ones, so that the parser reports correct line numbers.
         final PushbackReader lines = new PushbackReader(text, layout.linesAbove() + 1);
         lines.unread("\n".repeat(layout.linesAbove()).toCharArray());
         final List<T> rows = new ArrayList<>();
@@ -90,7 +90,7 @@ public final class CsvFile {
         return opens(bytes, "1f8b") ? new BufferedInputStream(new GZIPInputStream(bytes, BUFFER)) : bytes;
     }
 
-    /** All that counts is ASCII, so that a note in another encoding does no harm. */
+    /** All significant content is ASCII, so a comment in another encoding is harmless. */
     private static BufferedReader text(final InputStream bytes) throws IOException {
         if (opens(bytes, "504b0304") || opens(bytes, "d0cf11e0")) {
             throw new IllegalArgumentException("line 1: this is a workbook or a zip file; save the sheet as CSV");

@@ -14,19 +14,19 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * How one CSV file is laid out, as its first lines show.
+ * The layout of a CSV file, detected from its first lines.
  *
- * @param format     by which its rows are split.
- * @param linesAbove its first row: titles and the heading.
- * @param heading    as written; empty for a table of numbers.
- * @param places     of the columns that are wanted, by name; -1: it lacks that one.
+ * @param format the format that splits its rows.
+ * @param linesAbove the number of title and header lines before the first row.
+ * @param heading the header's cells, or empty for a table of numbers.
+ * @param places the index of each requested column by name, or -1 if it is missing.
  */
 record CsvLayout(CSVFormat format, int linesAbove, List<String> heading, Map<String, Integer> places) {
     private static final int LINES_MAX = 100;
     private static final List<CSVFormat> FORMATS = Stream.of('\t', ';', '|', ',').map(delimiter -> CSVFormat.DEFAULT
         .builder().setDelimiter(delimiter).setIgnoreSurroundingSpaces(true).setTrim(true).get()).toList();
 
-    /** The heading is the line that names most columns; numbers begin at the first line that is no title. */
+    /** The header is the line that names the most columns. A table of numbers starts after any title lines. */
     static CsvLayout find(final List<String> lines, final List<String> columns, final int required) {
         CsvLayout best = null;
         for (int line = 0; line < Math.min(lines.size(), LINES_MAX); line++) {
@@ -47,7 +47,7 @@ record CsvLayout(CSVFormat format, int linesAbove, List<String> heading, Map<Str
         return best.checked(columns, required);
     }
 
-    /** Neither a comment, nor empty, nor the heading again. Among numbers, empty cells are an empty book. */
+    /** Excludes comments, empty rows and repeated headers. In a table of numbers, empty cells mean an empty book. */
     boolean isRow(final String[] cells) {
         final String first = cells[0];
         if (first.isEmpty()) {
@@ -56,7 +56,7 @@ record CsvLayout(CSVFormat format, int linesAbove, List<String> heading, Map<Str
         return !isComment(cells) && !heading.equals(Arrays.asList(cells));
     }
 
-    /** A spreadsheet's #REF! in the first column is none. */
+    /** A spreadsheet error such as #REF! in the first column is not a comment. */
     private static boolean isComment(final String[] cells) {
         return cells[0].startsWith("# ") || cells.length == 1 && cells[0].startsWith("#");
     }
@@ -76,7 +76,7 @@ record CsvLayout(CSVFormat format, int linesAbove, List<String> heading, Map<Str
         return this;
     }
 
-    /** Behind columns in their usual order, one that may be left out needs no name of its own. */
+    /** An optional column needs no name if the preceding columns are in their standard order. */
     private static Map<String, Integer> places(
         final List<String> cells, final List<String> columns, final int required) {
         final List<String> names = cells.stream().map(CsvLayout::plain).toList();
@@ -90,7 +90,7 @@ record CsvLayout(CSVFormat format, int linesAbove, List<String> heading, Map<Str
         return places;
     }
 
-    /** Empty cells belong to a title above them. */
+    /** A row of empty cells counts as part of a preceding title. */
     private static boolean isTitle(final List<String> cells, final int line) {
         return String.join("", cells).isEmpty() ? line > 0
             : cells.stream().noneMatch(cell -> cell.matches("[-+]?\\d[\\d.,Ee+]*"));
@@ -104,7 +104,7 @@ record CsvLayout(CSVFormat format, int linesAbove, List<String> heading, Map<Str
         try (CSVParser parser = CSVParser.parse(line, format)) {
             return parser.stream().findFirst().map(CSVRecord::toList).orElse(List.of());
         } catch (final IOException | UncheckedIOException e) {
-            return List.of(); // its quotes are those of another delimiter
+            return List.of(); // the quotes do not fit this delimiter
         }
     }
 }

@@ -12,10 +12,11 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * One row of a CSV file. What can't be read, or could mean two things, is refused with its line and column.
+ * One row of a CSV file. An invalid or ambiguous value causes an {@link IllegalArgumentException} that gives its line
+ * and column.
  */
 public final class CsvRow {
-    /** One comma or point before three digits may group them or end the whole number: that isn't guessed. */
+    /** A single comma or point before three digits is rejected: it could be a thousands or a decimal separator. */
     private static final Pattern SPELLED = Pattern.compile(
         "([-+]?(?:\\d+|\\d{1,3}(?:(?:[\\h'\u2019]\\d{3})+|(?:,\\d{3}){2,}|(?:\\.\\d{3}){2,})))(?:[.,]00?)?");
 
@@ -133,7 +134,7 @@ public final class CsvRow {
         }
     }
 
-    /** An exponent counts only if no digit was rounded away. */
+    /** Normalises a number. Scientific notation is accepted only if no digit was lost to rounding. */
     private static String digits(final String text) {
         if (text.matches("[-+]?\\d\\.\\d{1,18}[Ee]\\+?\\d\\d?")) {
             final BigDecimal number = new BigDecimal(text);

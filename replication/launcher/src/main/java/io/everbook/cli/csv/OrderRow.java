@@ -9,17 +9,17 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A row of an orders file: one command, and for an immediate-or-cancel the resting order it is to hit.
+ * A row of a file of recorded orders, which describes one command.
  *
- * @param message  the number of the recorded message it belongs to; -1 before the first.
- * @param time     as written.
- * @param action   what is asked.
- * @param orderId  of the new order, or of the order named.
- * @param side     of that order.
- * @param price    its limit.
- * @param quantity to enter, or to take off.
- * @param resting  the order that an IOC is to hit; 0 on the others.
- * @param state    that the instrument is to enter; null but on STATE.
+ * @param message the index of the recorded message, or -1 before the first.
+ * @param time the time as written in the file.
+ * @param action the type of command.
+ * @param orderId the id of the new or affected order.
+ * @param side the order's side.
+ * @param price the limit price.
+ * @param quantity the quantity to enter or remove.
+ * @param resting the resting order that an IOC is expected to match, otherwise 0.
+ * @param state the target state of a STATE row, otherwise null.
  */
 public record OrderRow(
     int message,
@@ -43,27 +43,25 @@ public record OrderRow(
     private static final Map<String, InstrumentState> STATES =
         CsvRow.byName(EnumSet.complementOf(EnumSet.of(InstrumentState.NULL_VAL)));
 
-    /**
-     * What a row asks.
-     */
+    /** The type of command in a row. */
     public enum Action {
         /** A limit order. */
         NEW,
-        /** A limit order that came into the window of the recording. */
+        /** A limit order that entered the recorded depth of the book. */
         SEED,
         /** The aggressor of a recorded execution. */
         IOC,
-        /** A market order; a call keeps it until it ends. */
+        /** A market order. During an auction it rests until the auction ends. */
         MARKET,
-        /** Has the instrument enter the state that stands in place of the order's id. */
+        /** Moves the instrument to the state given in the order id column. */
         STATE,
-        /** Ends an order. */
+        /** Cancels an order. */
         CANCEL,
-        /** Takes quantity off, priority kept. */
+        /** Reduces an order's quantity and keeps its priority. */
         REDUCE,
-        /** Takes off quantity that left the window of the recording. */
+        /** Removes quantity that left the recorded depth of the book. */
         PURGE,
-        /** Takes off what was executed out of priority at the source. */
+        /** Removes quantity that the source venue executed out of priority. */
         XEXEC
     }
 
@@ -79,20 +77,20 @@ public record OrderRow(
     }
 
     /**
-     * The largest tick that every price is a whole number of.
+     * Derives the tick size as the greatest common divisor of all prices.
      *
-     * @param rows of a file.
-     * @return the tick, in the file's price unit; 1 where no row has a price.
+     * @param rows the rows of a file.
+     * @return the tick size in the file's price units, or 1 if no row has a price.
      */
     public static long tick(final List<OrderRow> rows) {
         return Math.max(1, rows.stream().mapToLong(OrderRow::price).reduce(0, OrderRow::greatestDivisor));
     }
 
     /**
-     * The state that the instrument begins in.
+     * Returns the instrument's initial state.
      *
-     * @param rows of a file.
-     * @return that of the first row if it is a STATE, else CONTINUOUS.
+     * @param rows the rows of a file.
+     * @return the state of the first row if that is a STATE row, otherwise CONTINUOUS.
      */
     public static InstrumentState firstState(final List<OrderRow> rows) {
         return rows.isEmpty() || rows.get(0).action != Action.STATE ? InstrumentState.CONTINUOUS : rows.get(0).state;
@@ -108,7 +106,7 @@ public record OrderRow(
         return action == Action.IOC && next.action == Action.IOC && side == next.side && time.equals(next.time);
     }
 
-    /** What names an order that is there may leave its side and price out. */
+    /** A row that refers to an existing order may omit the side and price. */
     private static OrderRow of(final CsvRow row) {
         final int message = row.index("msg_index");
         final Action action = row.choice("action", ACTIONS);

@@ -14,7 +14,10 @@ import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-/** The site's directory and that of its media driver; where one isn't there yet, the nearest above it. */
+/**
+ * Checks the site's data directory and media driver directory. If one does not exist yet, its nearest existing parent
+ * is checked.
+ */
 final class DiskChecks {
     private static final long DRIVER_BYTES = 512L << 20;
     private static final long LEAST_BYTES = 1L << 30;
@@ -63,26 +66,26 @@ final class DiskChecks {
         findings.add("sync", speed.syncNs() <= (waits ? QUORUM_SYNC_NS : SYNC_NS),
             "an fsync takes " + Findings.millis(speed.syncNs()) + (waits ? ", and every command waits for one" : ""),
             "put site.dir on a local SSD" + (waits ? ", or set durability=MEMORY_QUORUM on all sites" : ""));
-        findings.add("disk-speed", speed.bytesASecond() >= LEAST_SPEED,
-            "the disk writes " + (speed.bytesASecond() >> 20) + " MiB/s", "put site.dir on a local SSD");
+        findings.add("disk-speed", speed.bytesPerSecond() >= LEAST_SPEED,
+            "the disk writes " + (speed.bytesPerSecond() >> 20) + " MiB/s", "put site.dir on a local SSD");
     }
 
     private void space(final long free) {
-        final String cure = "enlarge the disk, or configure journal retention and run: ./everbook journal archive "
+        final String fix = "enlarge the disk, or configure journal retention and run: ./everbook journal archive "
             + config.directory().resolve("journal") + " --to DIR --follow";
         try {
-            final double days = free / bytesADay();
+            final double days = free / bytesPerDay();
             findings.add("space", free >= LEAST_BYTES && days >= LEAST_DAYS, (free >> 20) + " MiB are free"
                 + (Double.isFinite(days) ? String.format(Locale.ROOT, ": %.1f days at the present rate", days) : ""),
-                cure);
+                fix);
         } catch (final EverbookException ex) {
             findings.wrong("space", "cannot read the journal: " + ex.getMessage(),
                 "./everbook journal verify " + config.directory().resolve("journal"));
         }
     }
 
-    /** Of journal and log, by the newest records; 0 where there are too few to tell. */
-    private double bytesADay() {
+    /** Estimates the growth of journal and log from the newest records. Returns 0 if there are too few. */
+    private double bytesPerDay() {
         final Path journal = config.directory().resolve("journal");
         if (!Files.isDirectory(journal)) {
             return 0;
@@ -90,11 +93,11 @@ final class DiskChecks {
         try (JournalReader reader = JournalReader.open(journal)) {
             final RecordView record = new RecordView();
             reader.seek(Math.max(reader.nextSequence(), reader.lastSequence() - RECENT));
-            return reader.next(record) ? bytesADay(reader, record) : 0;
+            return reader.next(record) ? bytesPerDay(reader, record) : 0;
         }
     }
 
-    private static double bytesADay(final JournalReader reader, final RecordView record) {
+    private static double bytesPerDay(final JournalReader reader, final RecordView record) {
         final long firstNs = record.timeNs();
         final long firstPosition = record.logPosition();
         long bytes = 0;

@@ -17,7 +17,9 @@ import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 
-/** {@code everbook doctor}. */
+/**
+ * {@code everbook doctor} checks a site's host, disks and network, and suggests fixes.
+ */
 @Command(name = "doctor",
     description = "Check this host and its connectivity to the other sites, and suggest fixes. The site may be running"
         + " or stopped. Exits with 1 if a check fails.")
@@ -38,7 +40,7 @@ public final class DoctorCommand implements Callable<Integer> {
     @Mixin
     private Report report;
 
-    /** Made by the launcher. */
+    /** Creates the command. */
     public DoctorCommand() {
     }
 
@@ -71,10 +73,10 @@ public final class DoctorCommand implements Callable<Integer> {
     private void print(final Findings findings) {
         final Table table = new Table("", "check", "found");
         for (final Findings.Finding finding : findings.all()) {
-            final boolean isWell = finding.cure() == null;
-            table.row(isWell ? Table.Tone.GOOD : Table.Tone.BAD, isWell ? "ok" : "WRONG", finding.check(),
+            final boolean passed = finding.cure() == null;
+            table.row(passed ? Table.Tone.GOOD : Table.Tone.BAD, passed ? "ok" : "WRONG", finding.check(),
                 finding.found());
-            if (!isWell) {
+            if (!passed) {
                 table.row(Table.Tone.PLAIN, "", "",
                     "fix: " + finding.cure().replace("--config FILE", "--config " + config));
             }

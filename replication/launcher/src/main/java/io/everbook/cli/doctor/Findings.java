@@ -4,18 +4,20 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/** What the checks have found. */
+/**
+ * Collects the results of the checks.
+ */
 final class Findings {
     private final List<Finding> all = new ArrayList<>();
 
-    /** The cure is null where all is well. */
+    /** The result of one check. The fix, whose JSON key is {@code cure}, is null if the check passed. */
     record Finding(String check, String found, String cure) {
     }
 
-    /** {@return whether it is well} */
-    boolean add(final String check, final boolean isWell, final String found, final String cure) {
-        all.add(new Finding(check, found, isWell ? null : cure));
-        return isWell;
+    /** Adds a result and returns whether the check passed. */
+    boolean add(final String check, final boolean passed, final String found, final String cure) {
+        all.add(new Finding(check, found, passed ? null : cure));
+        return passed;
     }
 
     void wrong(final String check, final String found, final String cure) {

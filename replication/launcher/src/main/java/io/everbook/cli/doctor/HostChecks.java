@@ -9,7 +9,9 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;
 import java.util.List;
 
-/** Kernel, memory, JDK, and who may read the configuration. */
+/**
+ * Checks the kernel settings, the memory, the JDK and the permissions of the configuration file.
+ */
 final class HostChecks {
     private static final long MEMORY_KIB = 1 << 20;
 
@@ -31,12 +33,12 @@ final class HostChecks {
         secret(file);
     }
 
-    /** Wrong only where the site itself is to keep outcomes: readers beside it may have another Java. */
+    /** Fails only if the outcomes reader runs in the site's process. A separate process may use another JDK. */
     void compiler(final boolean keepsOutcomes) {
         final boolean isThere = machine.hasCompiler();
         findings.add("compiler", isThere || !keepsOutcomes,
             isThere ? "this Java has the compiler that the outcomes reader needs" : JavaRuntime.NO_COMPILER,
-            JavaRuntime.CURE + ", or remove outcomes from the setting 'readers'");
+            JavaRuntime.FIX + ", or remove outcomes from the setting 'readers'");
     }
 
     /** A network namespace may hide the setting. */

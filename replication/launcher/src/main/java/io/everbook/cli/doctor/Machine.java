@@ -16,16 +16,18 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** What the checks ask of the machine. Tests stand in for what they can't set, such as the kernel's limits. */
+/**
+ * The checks' access to the host. Tests override what they cannot configure, such as kernel limits.
+ */
 class Machine {
     private static final int SYNCS = 20;
     private static final int PAGE = 4_096;
     private static final int BULK = 8 << 20;
 
-    record Speed(long syncNs, long bytesASecond) {
+    record Speed(long syncNs, long bytesPerSecond) {
     }
 
-    /** The first number behind a line's beginning, in a file of {@code /proc}; -1 where there is none. */
+    /** Returns the first number after a line prefix in a file under {@code /proc}, or -1 if there is none. */
     long kernel(final String file, final String line) {
         try {
             final Matcher number =
@@ -53,7 +55,7 @@ class Machine {
         return JavaRuntime.hasCompiler();
     }
 
-    /** Writes a file there, and takes it away again. */
+    /** Measures fsync latency and write throughput with a temporary file. */
     Speed speed(final Path directory) throws IOException {
         try (FileChannel file = FileChannel.open(Files.createTempFile(directory, "doctor", ".tmp"),
             StandardOpenOption.WRITE, StandardOpenOption.DELETE_ON_CLOSE)) {

@@ -23,7 +23,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 
-/** Own address and ports; and for every other site the way there and back, its length, its clock and its settings. */
+/**
+ * Checks the site's own address and ports, and each peer's reachability, round-trip time, clock and settings.
+ */
 final class NetworkChecks {
     private static final long ASK_NS = TimeUnit.MILLISECONDS.toNanos(1_500);
     private static final long REST_NS = TimeUnit.MICROSECONDS.toNanos(100);
@@ -46,7 +48,7 @@ final class NetworkChecks {
         members = SiteRules.members(config).stream().map(SiteMember::id).toList();
     }
 
-    /** {@return whether this machine's site runs} */
+    /** Runs the checks and returns whether the local site is running. */
     boolean run(final long waitNs) {
         try (Probes probes = new Probes(config, machine)) {
             ask();
@@ -60,7 +62,7 @@ final class NetworkChecks {
         return running.containsKey(config.member());
     }
 
-    /** The answer that was least delayed tells most of a clock. */
+    /** Polls the running sites. The response with the least delay gives the best estimate of a clock offset. */
     private void ask() {
         try (SiteSurvey survey = new SiteSurvey(config, config.host())) {
             for (final long endNs = System.nanoTime() + ASK_NS; System.nanoTime() - endNs < 0;) {
@@ -90,7 +92,10 @@ final class NetworkChecks {
             "stop the program that uses them (see 'ss -ulpn'), or change the site's ports in cluster.members");
     }
 
-    /** A site that starts needs its ports in a moment. The lock isn't tried: that could turn it away, too. */
+    /**
+     * Finds the process that owns the directory, so that its ports are left free while it starts. The lock is not
+     * tested, because holding it even briefly could make that start fail.
+     */
     private Optional<ProcessHandle> process() {
         try {
             final Path lock = config.directory().resolve("site.lock");
@@ -135,7 +140,7 @@ final class NetworkChecks {
         }
     }
 
-    /** Its answer's delay makes its clock seem behind. */
+    /** Allows for network delay, which makes the peer's clock appear to be behind. */
     private void ofRunning(final SiteMember peer, final PeerStatus status) {
         findings.add("reach", true, peer.name() + " is running and responds", null);
         final Long us = status.figures().get("roundTripUsTo" + config.member());
@@ -147,17 +152,17 @@ final class NetworkChecks {
         settings(peer, SiteRules.difference(config, status));
     }
 
-    private void ofProbed(final SiteMember peer, final List<Probes.Way> ways) {
-        final Probes.Way best = Collections.min(ways, Comparator.comparingLong(way -> way.roundTripNs));
+    private void ofProbed(final SiteMember peer, final List<Probes.Route> routes) {
+        final Probes.Route best = Collections.min(routes, Comparator.comparingLong(route -> route.roundTripNs));
         if (!findings.add("reach", best.isOpen(), peer.name() + (best.isOpen() ? " responds to probes" : " does not"
             + " respond"),
             "start that site, or run doctor with --wait 60 on both hosts at the same time; otherwise " + FIREWALL)) {
             return;
         }
-        final List<String> shut = shut(ways, Probe.LENGTH);
+        final List<String> shut = shut(routes, Probe.LENGTH);
         findings.add("firewall", shut.isEmpty(),
             shut.isEmpty() ? "all ports of " + peer.name() + " respond" : "no response from " + shut, FIREWALL);
-        final boolean passes = shut.containsAll(shut(ways, SiteRules.PACKET_LENGTH));
+        final boolean passes = shut.containsAll(shut(routes, SiteRules.PACKET_LENGTH));
         findings.add("mtu", passes, "packets of " + SiteRules.PACKET_LENGTH + " bytes " + (passes ? "" : "do not ")
             + "reach " + peer.name(), "raise the MTU (ip link set INTERFACE mtu 1440, or more), or allow IP fragments");
         roundTrip(peer, best.roundTripNs);
@@ -165,8 +170,9 @@ final class NetworkChecks {
         settings(peer, best.isAgreed ? null : "a setting or the cluster secret differs on " + peer.name());
     }
 
-    private static List<String> shut(final List<Probes.Way> ways, final int length) {
-        return ways.stream().filter(way -> way.length == length && !way.isOpen()).map(way -> way.endpoint).toList();
+    private static List<String> shut(final List<Probes.Route> routes, final int length) {
+        return routes.stream().filter(route -> route.length == length && !route.isOpen())
+            .map(route -> route.endpoint).toList();
     }
 
     private void roundTrip(final SiteMember peer, final long tookNs) {
@@ -184,7 +190,9 @@ final class NetworkChecks {
             "on both hosts: systemctl enable --now chrony; chronyc tracking");
     }
 
-    /** A standby may have timers of its own, and is held to the rest when it follows. */
+    /**
+     * Compares members only. A standby may have its own timers, and its other settings are checked when it replicates.
+     */
     private void settings(final SiteMember peer, final String difference) {
         if (votesWith(peer)) {
             findings.add("settings", difference == null,

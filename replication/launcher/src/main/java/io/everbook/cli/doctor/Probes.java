@@ -21,8 +21,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Tries the ports of sites that don't run, where a doctor answers in their place; and answers in the place of this
- * machine's site, to the addresses of sites alone.
+ * Probes the ports of stopped sites, where another doctor process responds. It also responds on the local site's ports,
+ * but only to the addresses of configured sites. Not thread-safe.
  */
 final class Probes implements AutoCloseable {
     private static final long INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(200);
@@ -30,7 +30,7 @@ final class Probes implements AutoCloseable {
     private static final int OF_MEMBERS = 0xFFFF;
 
     private final List<DatagramChannel> channels = new ArrayList<>();
-    private final List<Way> ways = new ArrayList<>();
+    private final List<Route> routes = new ArrayList<>();
     private final ByteBuffer packet = ByteBuffer.allocate(SiteRules.PACKET_LENGTH);
     private final Set<InetAddress> ofSites;
     private final Machine machine;
@@ -38,8 +38,8 @@ final class Probes implements AutoCloseable {
     private final int compared;
     private long nextNs = System.nanoTime();
 
-    /** To one port, with packets of one length; it keeps what the quickest answer said. */
-    static final class Way {
+    /** One port probed with one packet length, and the measurements of its fastest response. */
+    static final class Route {
         final SiteMember site;
         final String endpoint;
         final int length;
@@ -47,7 +47,7 @@ final class Probes implements AutoCloseable {
         long aheadNs;
         boolean isAgreed;
 
-        Way(final SiteMember site, final String endpoint, final int length) {
+        Route(final SiteMember site, final String endpoint, final int length) {
             this.site = site;
             this.endpoint = endpoint;
             this.length = length;
@@ -58,7 +58,7 @@ final class Probes implements AutoCloseable {
         }
     }
 
-    /** Throws where the machine doesn't have the site's address. */
+    /** Throws if this host does not have the site's address. */
     Probes(final SiteConfig config, final Machine machine) throws IOException {
         this.machine = machine;
         settings = hash(config.agreement());
@@ -68,7 +68,7 @@ final class Probes implements AutoCloseable {
         open(new InetSocketAddress(IpEndpoint.address(config.self().consensus()).getAddress(), 0));
     }
 
-    /** The members have their own bits: once sites were replaced, the files needn't name the same. */
+    /** Hashes the member list into separate bits, because the files may differ in it after a replacement. */
     static int hash(final String agreement) {
         final Map<Boolean, String> parts = agreement.lines()
             .collect(Collectors.partitioningBy(line -> line.startsWith("cluster.member."), Collectors.joining("\n")));
@@ -83,7 +83,7 @@ final class Probes implements AutoCloseable {
         return Stream.of(site.ingress(), site.consensus(), site.log(), site.catchup(), site.archive(), site.inquiry());
     }
 
-    /** Answers there from now on. */
+    /** Starts responding to probes at an address. */
     void open(final InetSocketAddress address) throws IOException {
         final DatagramChannel channel = DatagramChannel.open();
         try {
@@ -97,21 +97,21 @@ final class Probes implements AutoCloseable {
 
     void aimAt(final SiteMember site) {
         endpoints(site).forEach(endpoint -> {
-            ways.add(new Way(site, endpoint, Probe.LENGTH));
-            ways.add(new Way(site, endpoint, SiteRules.PACKET_LENGTH));
+            routes.add(new Route(site, endpoint, Probe.LENGTH));
+            routes.add(new Route(site, endpoint, SiteRules.PACKET_LENGTH));
         });
     }
 
-    List<Way> to(final SiteMember site) {
-        return ways.stream().filter(way -> way.site.equals(site)).toList();
+    List<Route> to(final SiteMember site) {
+        return routes.stream().filter(route -> route.site.equals(site)).toList();
     }
 
     void poll() throws IOException {
         if (System.nanoTime() - nextNs >= 0) {
             nextNs = System.nanoTime() + INTERVAL_NS;
-            for (int i = 0; i < ways.size(); i++) {
-                send(channels.get(0), new Probe(false, i, System.nanoTime(), 0, 0).write(ways.get(i).length),
-                    IpEndpoint.address(ways.get(i).endpoint));
+            for (int i = 0; i < routes.size(); i++) {
+                send(channels.get(0), new Probe(false, i, System.nanoTime(), 0, 0).write(routes.get(i).length),
+                    IpEndpoint.address(routes.get(i).endpoint));
             }
         }
         for (final DatagramChannel channel : channels) {
@@ -120,27 +120,27 @@ final class Probes implements AutoCloseable {
     }
 
     private void receive(final DatagramChannel channel) throws IOException {
-        for (int left = Math.max(ways.size(), Probe.LENGTH);
+        for (int left = Math.max(routes.size(), Probe.LENGTH);
             left > 0 && channel.receive(packet.clear()) instanceof final InetSocketAddress from; left--) {
             final Probe probe = ofSites.contains(from.getAddress()) ? Probe.read(packet.flip()) : null;
             if (probe != null && !probe.isAnswer()) {
                 send(channel, probe.answer(machine.wallNs(), settings).write(packet.limit()), from);
-            } else if (probe != null && probe.way() >= 0 && probe.way() < ways.size()) {
-                onAnswer(ways.get(probe.way()), probe);
+            } else if (probe != null && probe.route() >= 0 && probe.route() < routes.size()) {
+                onAnswer(routes.get(probe.route()), probe);
             }
         }
     }
 
-    private void onAnswer(final Way way, final Probe answer) {
+    private void onAnswer(final Route route, final Probe answer) {
         final long tookNs = System.nanoTime() - answer.sentNs();
-        if (tookNs < way.roundTripNs) {
-            way.roundTripNs = tookNs;
-            way.aheadNs = answer.wallNs() + tookNs / 2 - machine.wallNs();
-            way.isAgreed = ((answer.settings() ^ settings) & compared) == 0;
+        if (tookNs < route.roundTripNs) {
+            route.roundTripNs = tookNs;
+            route.aheadNs = answer.wallNs() + tookNs / 2 - machine.wallNs();
+            route.isAgreed = ((answer.settings() ^ settings) & compared) == 0;
         }
     }
 
-    /** {@return false where no route leads there, or a firewall forbids it: the way stays shut} */
+    /** Returns false if the packet cannot be sent, for example because of a missing route or a firewall. */
     private static boolean send(final DatagramChannel channel, final ByteBuffer bytes, final InetSocketAddress to) {
         try {
             return channel.send(bytes, to) > 0;

@@ -1,4 +1,4 @@
 /**
- * The checks of {@code everbook doctor}: what is wrong with a site's machine and its ways, and what mends it.
+ * The host, disk and network checks of {@code everbook doctor}.
  */
 package io.everbook.cli.doctor;

@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Prints books as they stand at the end of an event, best prices in the middle, at most once in a while. One thread.
+ * Prints order books at a limited rate, with the asks above the bids. Not thread-safe.
  */
 final class BookPrinter implements MarketDataListener {
     private final Map<Integer, FollowedInstrument> instruments = new TreeMap<>();
@@ -38,7 +38,7 @@ final class BookPrinter implements MarketDataListener {
         this.intervalNs = intervalNs;
     }
 
-    /** Fetches the trades of records. */
+    /** Fetches the trades of a range of records. */
     @FunctionalInterface
     interface FetchTrades {
         void fetch(long fromSequence, long toSequence);
@@ -72,7 +72,7 @@ final class BookPrinter implements MarketDataListener {
         }
     }
 
-    /** Every book, each side's levels as price, quantity and count of orders. */
+    /** Returns every book, with each level as price, quantity and order count. */
     Map<String, Object> books() {
         final Map<String, Object> books = new TreeMap<>();
         instruments.forEach((id, instrument) -> books.put(String.valueOf(id), Map.of(

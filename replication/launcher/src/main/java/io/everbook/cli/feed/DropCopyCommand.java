@@ -20,7 +20,7 @@ import picocli.CommandLine.Option;
 import java.util.concurrent.Callable;
 
 /**
- * {@code everbook drop-copy}: a sample subscriber, which prints a firm's execution reports.
+ * {@code everbook drop-copy} is a sample subscriber that prints a firm's execution reports.
  */
 @Command(
     name = "drop-copy",

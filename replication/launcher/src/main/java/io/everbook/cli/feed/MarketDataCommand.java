@@ -17,8 +17,8 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 
 /**
- * {@code everbook market-data}: a sample subscriber, which joins a site's market data whenever it is started, prints
- * the books as they change, and recovers what it misses.
+ * {@code everbook market-data} is a sample subscriber that joins a site's feed at any time, recovers from gaps and
+ * prints the books as they change.
  */
 @Command(
     name = "market-data",

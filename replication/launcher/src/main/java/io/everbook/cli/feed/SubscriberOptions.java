@@ -16,7 +16,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 
 /**
- * How a subscribing command reaches the readers of a site, over a media driver of its own unless it comes by IPC.
+ * A mixin that connects a subscriber to a site's readers, by IPC or by UDP through an embedded media driver.
  */
 final class SubscriberOptions {
     private static final long IDLE_MAX_NS = 1_000_000;
@@ -45,12 +45,12 @@ final class SubscriberOptions {
         description = "Stop after this many seconds (default: run until stopped).")
     private int seconds;
 
-    /** Whether the time is over that a command was started for. */
+    /** Returns whether the time given by --seconds has elapsed. */
     boolean isOver(final long startedNs) {
         return seconds > 0 && System.nanoTime() - startedNs >= seconds * 1_000_000_000L;
     }
 
-    /** A media driver of the command's own; null for IPC. */
+    /** Launches an embedded media driver, or returns null for IPC. */
     MediaDriver driver() {
         return ipc != null ? null : PrivateDrivers.launchEmbedded(new MediaDriver.Context()
             .dirDeleteOnShutdown(true)

@@ -1,4 +1,4 @@
 /**
- * Commands that run the readers of a journal, and that subscribe to them.
+ * The commands that subscribe to market data and drop copy.
  */
 package io.everbook.cli.feed;

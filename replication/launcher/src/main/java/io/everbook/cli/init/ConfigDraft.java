@@ -17,7 +17,9 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** A site's configuration before it is written. */
+/**
+ * Builds and validates a site's configuration before it is written.
+ */
 final class ConfigDraft {
     static final String MEMBERS = "cluster.members";
     static final String STANDBYS = "cluster.standbys";
@@ -33,22 +35,22 @@ final class ConfigDraft {
         this.site = site;
     }
 
-    /** Takes all but what is the other site's own. */
+    /** Copies another site's settings, except the site-specific ones. */
     void takeFrom(final Path file) {
         SavedText.properties("the configuration", file).forEach((key, value) -> take((String) key, (String) value));
-        // No site copies from itself.
+        // A site cannot replicate from itself.
         set(SOURCES, Stream.of(keys.getOrDefault(SOURCES, "").split("[,;]")).map(String::strip)
             .filter(source -> !source.equals(site)).collect(Collectors.joining(",")));
     }
 
-    /** Null leaves the key as it is; a blank value takes it away. */
+    /** Sets a key. Null leaves it unchanged, and a blank value removes it. */
     void set(final String key, final String value) {
         if (value != null) {
             keys.compute(key, (same, old) -> value.isBlank() ? null : value.strip());
         }
     }
 
-    /** Finds the site among the others, and gives it its directories. */
+    /** Sets the site's id and role from the site lists, and sets its directories. */
     void place(final Path data, final Path driver) {
         final List<SiteMember> standbys = sites(STANDBYS);
         final List<SiteMember> all = Stream.concat(sites(MEMBERS).stream(), standbys.stream()).toList();
@@ -63,22 +65,22 @@ final class ConfigDraft {
         set("site.aeronDir", driver.toString());
     }
 
-    /** The keys of the other site that this one may want to set for itself. */
+    /** Returns the site-specific keys that were not copied. */
     List<String> leftOut() {
         return leftOut.stream().filter(key -> !keys.containsKey(key)).sorted().toList();
     }
 
-    /** Reads it as the site will. */
+    /** Validates the draft by loading it as the site will. */
     SiteConfig check() throws IOException {
-        final Path trial = Files.createTempFile("everbook", ".properties");
+        final Path draft = Files.createTempFile("everbook", ".properties");
         try {
-            final SiteConfig config = SiteConfig.load(Files.writeString(trial, text()));
+            final SiteConfig config = SiteConfig.load(Files.writeString(draft, text()));
             config.engine().requirePolicies();
             return config;
         } catch (final EverbookException ex) {
-            throw new EverbookException(ex.getMessage().replace(trial.toString(), "of " + site), ex);
+            throw new EverbookException(ex.getMessage().replace(draft.toString(), "of " + site), ex);
         } finally {
-            Files.delete(trial);
+            Files.delete(draft);
         }
     }
 
@@ -120,7 +122,7 @@ final class ConfigDraft {
             .collect(Collectors.joining());
     }
 
-    /** Less than {@code Properties.store} does, which would leave no address as it was typed. */
+    /** Escapes less than {@code Properties.store}, so that the colons in addresses stay readable. */
     private static String escape(final String value) {
         return value.replace("\\", "\\\\").replace("\n", "\\n").replace("\r", "\\r");
     }

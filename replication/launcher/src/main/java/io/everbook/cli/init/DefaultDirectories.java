@@ -7,11 +7,11 @@ import java.nio.file.Path;
 import java.util.Map;
 
 /**
- * Where a user's sites keep their files, unless told otherwise.
+ * The default locations of a user's site files.
  *
- * @param configurations the directory of their properties files.
- * @param data           the directory above their own.
- * @param driverPrefix   what the name of a media driver's directory begins with: all users share its place.
+ * @param configurations the directory of the configuration files.
+ * @param data the parent of the data directories.
+ * @param driverPrefix the prefix of media driver directory names, which keeps users apart in a shared parent.
  */
 record DefaultDirectories(Path configurations, Path data, String driverPrefix) {
     static final DefaultDirectories SYSTEM =

@@ -26,7 +26,8 @@ import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 
 /**
- * {@code everbook init}: writes a site's configuration, all of it or nothing, and never over a file that is there.
+ * {@code everbook init} creates a site's configuration and directories. It never overwrites a file, and removes what it
+ * created if a step fails.
  */
 @Command(name = "init",
     description = "Create a site's configuration file and data directory. For the first member this also generates the"
@@ -101,9 +102,9 @@ public final class InitCommand implements Callable<Integer> {
         requireFirstOrAlike(config);
         final UserPrincipal owner = owner();
         write(file, draft, config, key, owner);
-        tellMade(file, config, owner);
-        tellOthers(file, config, draft.leftOut());
-        tellNext(file, owner);
+        printCreated(file, config, owner);
+        printOthers(file, config, draft.leftOut());
+        printNext(file, owner);
         report.end();
     }
 
@@ -128,7 +129,7 @@ public final class InitCommand implements Callable<Integer> {
         return key;
     }
 
-    /** The same line typed on every machine would give each site a secret of its own, and they would never meet. */
+    /** Prevents each host from generating its own cluster secret, with which the sites could not connect. */
     private void requireFirstOrAlike(final SiteConfig config) {
         final String first = config.sites().get(0).name();
         require(like != null || first.equals(site), "only the first site in --members generates the cluster secret;"
@@ -136,7 +137,7 @@ public final class InitCommand implements Callable<Integer> {
             + first + ".properties");
     }
 
-    /** Null for whoever runs this. */
+    /** Returns the owner of the new files, or null for the current user. */
     private UserPrincipal owner() throws IOException {
         try {
             return user == null && !SystemCommand.isRoot() ? null : FileSystems.getDefault()
@@ -147,7 +148,7 @@ public final class InitCommand implements Callable<Integer> {
         }
     }
 
-    /** The operator's key stays with who made it: the site has no use for it. */
+    /** The operator's key remains owned by the current user, because the site does not need it. */
     private static void write(
         final Path file, final ConfigDraft draft, final SiteConfig config, final NewKey key, final UserPrincipal owner)
         throws IOException {
@@ -167,7 +168,7 @@ public final class InitCommand implements Callable<Integer> {
         }
     }
 
-    /** Theirs stands beside the site's, where the site's user may be unable to make it later. */
+    /** Creates the readers' directory now, because the site's user may lack write access to its parent. */
     private static void makeForReaders(final NewFiles files, final SiteConfig config, final UserPrincipal owner)
         throws IOException {
         final Path directory = Path.of(config.directory() + "-readers");
@@ -176,7 +177,7 @@ public final class InitCommand implements Callable<Integer> {
         }
     }
 
-    private void tellMade(final Path file, final SiteConfig config, final UserPrincipal owner) {
+    private void printCreated(final Path file, final SiteConfig config, final UserPrincipal owner) {
         final String role = config.standbys().isStandby() ? "STANDBY" : "MEMBER";
         final String key = like == null ? keyBeside(file).toString() : null;
         report.field("site", site).field("member", config.member()).field("role", role)
@@ -189,7 +190,7 @@ public final class InitCommand implements Callable<Integer> {
         }
     }
 
-    private void tellOthers(final Path file, final SiteConfig config, final List<String> leftOut) {
+    private void printOthers(final Path file, final SiteConfig config, final List<String> leftOut) {
         final List<String> others = like != null ? List.of() : config.sites().stream().map(SiteMember::name)
             .filter(name -> !name.equals(site)).map(name -> "everbook init --site " + word(name) + " --like "
                 + file.getFileName() + (readers == null ? "" : " --readers " + word(readers))).toList();
@@ -206,7 +207,7 @@ public final class InitCommand implements Callable<Integer> {
         }
     }
 
-    private void tellNext(final Path file, final UserPrincipal owner) {
+    private void printNext(final Path file, final UserPrincipal owner) {
         final String as = owner != null && SystemCommand.isRoot() ? "runuser -u " + owner.getName() + " -- " : "";
         final boolean isService = !as.isEmpty() && owner.getName().equals(SERVICE_USER)
             && file.getParent().equals(DefaultDirectories.SYSTEM.configurations()) && data == null;
@@ -226,7 +227,7 @@ public final class InitCommand implements Callable<Integer> {
         return Objects.requireNonNullElse(named, otherwise).toAbsolutePath().normalize();
     }
 
-    /** As a shell takes it. */
+    /** Quotes an argument for the shell. */
     private static String word(final String text) {
         return text.matches("[\\w./,-]+") ? text : "'" + text.replace("'", "'\\''") + "'";
     }
@@ -237,7 +238,7 @@ public final class InitCommand implements Callable<Integer> {
         return file;
     }
 
-    /** A disk that was mounted for the site has its lost+found. */
+    /** Ignores lost+found, which exists if the directory is a mount point. */
     private static void requireEmpty(final Path directory) throws IOException {
         try (Stream<Path> entries = Files.isDirectory(directory) ? Files.list(directory) : Stream.empty()) {
             require(entries.allMatch(entry -> entry.endsWith("lost+found")),

@@ -16,11 +16,14 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Set;
 
-/** Makes files and directories that are open to their owner alone, and takes all away again unless they are kept. */
+/**
+ * Creates files and directories that only their owner can access, and deletes them on close unless {@link #keep} was
+ * called. A null owner means the current user.
+ */
 final class NewFiles implements AutoCloseable {
     private final Deque<Path> made = new ArrayDeque<>();
 
-    /** One that is there stays as it is. The owner may be null, here and below, for whoever runs this. */
+    /** Creates a directory and its parents. An existing directory is left unchanged. */
     void directory(final Path directory, final UserPrincipal owner) throws IOException {
         if (!Files.isDirectory(directory)) {
             directory(directory.getParent(), owner);
@@ -28,7 +31,7 @@ final class NewFiles implements AutoCloseable {
         }
     }
 
-    /** Forced to the disk, since nobody can make the same secret again. */
+    /** Writes and fsyncs a file, because a lost secret cannot be regenerated. */
     void file(final Path file, final String text, final UserPrincipal owner) throws IOException {
         try (FileChannel channel = FileChannel.open(
             file, Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE), mode("rw-------"))) {

@@ -1,4 +1,4 @@
 /**
- * What a site needs on its machine before its first start: a configuration, its secrets, and a directory.
+ * The {@code everbook init} command, which creates a site's configuration, secrets and directories.
  */
 package io.everbook.cli.init;

@@ -7,7 +7,7 @@ import io.everbook.protocol.ExplainDecoder;
 import java.util.Map;
 
 /**
- * The commands of the schema that administer, by name.
+ * Maps the names of the schema's admin commands to their template ids and back.
  */
 public final class AdminCommands {
     private static final Map<Integer, String> NAMES = Schema.load().commands(
@@ -17,11 +17,11 @@ public final class AdminCommands {
     }
 
     /**
-     * Finds one.
+     * Looks up an admin command.
      *
-     * @param name in any case.
-     * @return its template.
-     * @throws EverbookException naming all, if it is none of them.
+     * @param name the command's name, ignoring case.
+     * @return its template id.
+     * @throws EverbookException if the name is unknown; the message lists the valid names.
      */
     public static int template(final String name) {
         return NAMES.keySet().stream().filter(template -> name(template).equalsIgnoreCase(name)).findFirst()
@@ -30,10 +30,10 @@ public final class AdminCommands {
     }
 
     /**
-     * Names one.
+     * Returns the name of an admin command.
      *
-     * @param template of the schema.
-     * @return its name; its number if this build doesn't know it.
+     * @param template the template id.
+     * @return the name, or the id as text if this build does not know it.
      */
     public static String name(final int template) {
         return NAMES.getOrDefault(template, Integer.toString(template));

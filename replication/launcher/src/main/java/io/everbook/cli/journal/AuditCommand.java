@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.concurrent.Callable;
 
 /**
- * {@code everbook audit}: who did what to the exchange, when and why.
+ * {@code everbook audit} lists admin commands with their sender, time, reason and outcome.
  */
 @Command(name = "audit",
     description = "List the admin commands in a journal, each with its sender, reason and outcome.")
@@ -61,7 +61,7 @@ public final class AuditCommand implements Callable<Integer> {
         return ExitCode.DONE;
     }
 
-    /** From the first record, whatever is asked for: a reason may stand long before its command. */
+    /** Always reads from the first record, because a reason can be recorded long before its command. */
     private void read(final JournalReader reader, final Quarantine quarantine) {
         final AuditTrail trail = new AuditTrail();
         final RecordView record = new RecordView();
@@ -72,15 +72,15 @@ public final class AuditCommand implements Callable<Integer> {
             final DecodedRecord decoded = trail.decode(record);
             final AuditEntry entry = decoded == null ? null : trail.entry(decoded);
             if (record.sequence() >= first && entry != null && filter.takes(decoded)) {
-                tell(entry);
+                print(entry);
             }
             if (record.sequence() >= first && quarantine.contains(record.sequence())) {
-                tell(AuditEntry.ofQuarantine(record.sequence(), quarantine.entry(record.sequence())));
+                print(AuditEntry.ofQuarantine(record.sequence(), quarantine.entry(record.sequence())));
             }
         }
     }
 
-    private void tell(final AuditEntry entry) {
+    private void print(final AuditEntry entry) {
         if (by == null || by.equalsIgnoreCase(entry.by()) || by.equalsIgnoreCase(entry.proposer())) {
             report.line("%s", entry.line());
             entries.add(entry);

@@ -7,17 +7,17 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * One thing that an operator did, or tried.
+ * One successful or failed operator action.
  *
- * @param sequence of its record.
- * @param time     when.
- * @param by       the name of the key, or what stood in for one.
- * @param proposer who sent the same before, where it takes two; else empty.
- * @param session  that sent it; 0: none.
- * @param command  its name.
- * @param fields   of the command, as text.
- * @param outcome  DONE, or why not.
- * @param reason   as given; empty: none was.
+ * @param sequence the sequence of its record.
+ * @param time the time of the action.
+ * @param by the name of the key, or a description of the other credentials used.
+ * @param proposer the first sender under dual control, otherwise empty.
+ * @param session the sending session, or 0.
+ * @param command the command's name.
+ * @param fields the command's fields as text.
+ * @param outcome DONE, or the reject reason.
+ * @param reason the operator's reason, or empty.
  */
 record AuditEntry(
     long sequence, String time, String by, String proposer, long session, String command, Map<String, String> fields,
@@ -26,7 +26,7 @@ record AuditEntry(
 
     private static final Pattern QUARANTINED = Pattern.compile("(?s)(\\S+) ?(?:\\[([^]]+)] )?(.*)");
 
-    /** Of a line of a site's list, since a quarantine can't pass through the log. */
+    /** Parses an entry of a site's quarantine list. Quarantines are not recorded in the log. */
     static AuditEntry ofQuarantine(final long sequence, final String entry) {
         final Matcher parts = QUARANTINED.matcher(entry);
         final boolean isWhole = parts.matches();

@@ -18,7 +18,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Finds what operators did in a journal's records, given in their order, and joins each command with its reason.
+ * Extracts operator actions from journal records and joins each with its reason. Records must be passed in sequence
+ * order.
  */
 final class AuditTrail {
     private static final long MOVE_ASKED = 1;
@@ -27,7 +28,7 @@ final class AuditTrail {
     private final Map<List<Object>, String> reasons = new HashMap<>();
     private final Schema schema = Schema.load();
 
-    /** Null for the many that are of no interest, which aren't decoded. */
+    /** Returns null, without decoding, for a record that is irrelevant to the audit. */
     DecodedRecord decode(final JournalRecord record) {
         if (record.commandLength() < MessageHeaderDecoder.ENCODED_LENGTH) {
             return null;
@@ -38,7 +39,7 @@ final class AuditTrail {
             || template == LeaderMoveDecoder.TEMPLATE_ID ? DecodedRecord.of(schema, record) : null;
     }
 
-    /** Null where nothing was decided, as for a repeat, or it is nothing that an audit lists. */
+    /** Returns null if the record is not listed or decided nothing, as with a duplicate command. */
     AuditEntry entry(final DecodedRecord record) {
         final DecodedMessage command = record.command();
         return switch (command.name()) {
@@ -47,7 +48,7 @@ final class AuditTrail {
                 reasons.put(sender(record), (String) command.field("text"));
                 yield null;
             }
-            case "LeaderMove" -> command.field("step").equals(MOVE_ASKED) && told(record, "CommandRefused").isEmpty()
+            case "LeaderMove" -> command.field("step").equals(MOVE_ASKED) && event(record, "CommandRefused").isEmpty()
                 ? entry(record, "the sites' secret", "ASKED") : null;
             case "SiteDecree", "GenerationStarted" -> ofSites(record);
             case "MassCancel" -> command.field("targetSession").equals(0L) ? null : decided(record);
@@ -55,9 +56,9 @@ final class AuditTrail {
         };
     }
 
-    /** Each names its person and reason itself. What a client sends under that name is refused, and not listed. */
+    /** Site commands carry their own person and reason. If a client sends one, it is refused and not listed. */
     private static AuditEntry ofSites(final DecodedRecord record) {
-        if (told(record, "CommandRefused").isPresent() || told(record, "CommandRejected").isPresent()) {
+        if (event(record, "CommandRefused").isPresent() || event(record, "CommandRejected").isPresent()) {
             return null;
         }
         final Map<String, String> fields = fields(record.command());
@@ -83,7 +84,7 @@ final class AuditTrail {
             record.command().name(), fields(record.command()), outcome, reasons.getOrDefault(sender(record), ""));
     }
 
-    /** A slow digest could still be tried against guesses, and an audit is for handing on. */
+    /** Redacts digests of secrets, because audits are shared and even a slow digest allows offline guessing. */
     private static Map<String, String> fields(final DecodedMessage command) {
         final Map<String, String> fields = new LinkedHashMap<>();
         command.forEach((path, value) -> {
@@ -101,10 +102,10 @@ final class AuditTrail {
     }
 
     private static String text(final DecodedRecord record, final String event, final String field, final String none) {
-        return told(record, event).map(found -> String.valueOf(found.field(field))).orElse(none);
+        return event(record, event).map(found -> String.valueOf(found.field(field))).orElse(none);
     }
 
-    private static Optional<DecodedMessage> told(final DecodedRecord record, final String event) {
+    private static Optional<DecodedMessage> event(final DecodedRecord record, final String event) {
         return record.events().stream().filter(each -> each.name().equals(event)).findFirst();
     }
 }

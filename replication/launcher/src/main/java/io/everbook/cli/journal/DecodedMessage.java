@@ -10,44 +10,29 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * A message by the names of its schema.
+ * A message decoded into the field names of the schema.
  *
- * @param name   of the message; {@link #UNKNOWN} where it is none of the schema's.
- * @param fields its fields: Long, String, List of choices, null, or a map of such.
+ * @param name the message's name, or {@link #UNKNOWN}.
+ * @param fields the values, each a Long, a String, a list, null, or a map of such values.
  */
 record DecodedMessage(String name, Map<String, Object> fields) {
-    /** The name of what is no message of the schema. */
+    /** The name given to a message that is not in the schema. */
     static final String UNKNOWN = "unknown";
 
-    private static final Pattern FILLING = Pattern.compile("(.*\\.)?(pad|reserved)\\d*");
+    private static final Pattern PADDING = Pattern.compile("(.*\\.)?(pad|reserved)\\d*");
     private static final Long ZERO = 0L;
 
-    /**
-     * Whether a field only fills a message up.
-     *
-     * @param path of the field.
-     * @return true for a padding.
-     */
-    static boolean isFilling(final String path) {
-        return FILLING.matcher(path).matches();
+    /** Returns whether the field at a path is padding. */
+    static boolean isPadding(final String path) {
+        return PADDING.matcher(path).matches();
     }
 
-    /**
-     * Tells every field with its path, such as {@code header.session}. Of those that only fill the message up, only one
-     * that is not zero, as it should be.
-     *
-     * @param sink of paths and values.
-     */
+    /** Visits each field with its path, such as {@code header.session}. Padding is skipped if it is zero. */
     void forEach(final BiConsumer<String, Object> sink) {
         forEach("", fields, sink);
     }
 
-    /**
-     * The value of a field.
-     *
-     * @param path of the field.
-     * @return null where the field says so, or where there is no such field.
-     */
+    /** Returns the value at a path, or null if the field is null or does not exist. */
     Object field(final String path) {
         final int dot = path.indexOf('.');
         final Object value = fields.get(dot < 0 ? path : path.substring(0, dot));
@@ -59,41 +44,33 @@ record DecodedMessage(String name, Map<String, Object> fields) {
             final String path = prefix + name;
             if (value instanceof Map<?, ?> composite) {
                 forEach(path + '.', composite, sink);
-            } else if (!ZERO.equals(value) || !isFilling(path)) {
+            } else if (!ZERO.equals(value) || !isPadding(path)) {
                 sink.accept(path, value);
             }
         });
     }
 
-    /**
-     * The message as an object for JSON.
-     *
-     * @return its name and fields, composites nested.
-     */
+    /** Returns the name and fields as a map for JSON, with composites nested. */
     Map<String, Object> toJson() {
         final Map<String, Object> object = new LinkedHashMap<>();
         object.put("message", name);
         fields.forEach((field, value) -> {
             if (value instanceof Map<?, ?> composite) {
-                object.put(field, withoutFilling(composite));
-            } else if (!ZERO.equals(value) || !isFilling(field)) {
+                object.put(field, withoutPadding(composite));
+            } else if (!ZERO.equals(value) || !isPadding(field)) {
                 object.put(field, value);
             }
         });
         return object;
     }
 
-    static Map<String, Object> withoutFilling(final Map<?, ?> composite) {
+    static Map<String, Object> withoutPadding(final Map<?, ?> composite) {
         final Map<String, Object> object = new LinkedHashMap<>();
         forEach("", composite, object::put);
         return object;
     }
 
-    /**
-     * The message on a line.
-     *
-     * @return its name, then every field.
-     */
+    /** Formats the name and all fields on one line. */
     @Override
     public String toString() {
         final StringBuilder line = new StringBuilder(name);
@@ -101,12 +78,7 @@ record DecodedMessage(String name, Map<String, Object> fields) {
         return line.toString();
     }
 
-    /**
-     * A value in words.
-     *
-     * @param value of a field.
-     * @return choices joined by {@code +}; {@code -} for none, and for null.
-     */
+    /** Formats a value. Choices are joined with {@code +}, and a null or empty value is {@code -}. */
     static String text(final Object value) {
         final String text = value instanceof List<?> choices
             ? choices.stream().map(String::valueOf).collect(Collectors.joining("+")) : String.valueOf(value);

@@ -18,29 +18,23 @@ import java.util.function.BiConsumer;
 import org.agrona.DirectBuffer;
 
 /**
- * A record of a journal by the names of the schema.
+ * A journal record decoded into the field names of the schema.
  *
- * @param header   the fields of its header.
- * @param command  the command.
- * @param events   what the command caused, in order.
+ * @param header the fields of its header.
+ * @param command the command.
+ * @param events what the command caused, in order.
  * @param checksum of the record.
  */
 record DecodedRecord(Map<?, ?> header, DecodedMessage command, List<DecodedMessage> events, long checksum) {
     private static final int HEADER_LENGTH = MessageHeaderDecoder.ENCODED_LENGTH;
 
-    /**
-     * Decodes a record.
-     *
-     * @param schema to decode it by.
-     * @param record where it lies.
-     * @return all of it, independent of the view.
-     */
+    /** Decodes a record into a copy that does not depend on the record's buffer. */
     static DecodedRecord of(final Schema schema, final JournalRecord record) {
         return new DecodedRecord(schema.recordHeader(record.buffer(), record.offset()), command(schema, record),
             events(schema, record.buffer(), record.eventsOffset(), record.eventsLength()), record.checksum());
     }
 
-    /** A memo is shown as its last field, with bars where FIX has its separator. */
+    /** Shows a memo as the command's last field, with each FIX separator replaced by a vertical bar. */
     private static DecodedMessage command(final Schema schema, final JournalRecord record) {
         final byte[] memo = Memos.of(record);
         final DecodedMessage command = schema.message(record.buffer(), record.commandOffset(), record.commandLength()
@@ -53,13 +47,7 @@ record DecodedRecord(Map<?, ?> header, DecodedMessage command, List<DecodedMessa
         return new DecodedMessage(command.name(), fields);
     }
 
-    /**
-     * The record as an engine computed it anew.
-     *
-     * @param schema to decode its events by.
-     * @param replay that computed it.
-     * @return this record's input with the output computed; the checksum stays.
-     */
+    /** Returns this record's command and checksum with the output that a replay computed. */
     DecodedRecord computed(final Schema schema, final JournalReplay replay) {
         final EventBuffer output = replay.events();
         final Map<Object, Object> fields = new LinkedHashMap<>(header);
@@ -72,15 +60,7 @@ record DecodedRecord(Map<?, ?> header, DecodedMessage command, List<DecodedMessa
             events(schema, output.buffer(), output.eventsOffset(), output.eventsLength()), checksum);
     }
 
-    /**
-     * Decodes messages that lie back to back.
-     *
-     * @param schema to decode them by.
-     * @param buffer holding them.
-     * @param offset of the first.
-     * @param length of all, in bytes.
-     * @return the messages; from one on that does not fit, the rest as raw bytes.
-     */
+    /** Decodes consecutive messages. A truncated message is returned as raw bytes. */
     static List<DecodedMessage> events(
         final Schema schema, final DirectBuffer buffer, final int offset, final int length) {
         final List<DecodedMessage> events = new ArrayList<>();
@@ -95,34 +75,23 @@ record DecodedRecord(Map<?, ?> header, DecodedMessage command, List<DecodedMessa
         return events;
     }
 
-    /**
-     * Tells every field of the record with its path, such as {@code command.header.session}, its messages' names
-     * included.
-     *
-     * @param sink of paths and values.
-     */
+    /** Visits every message name and field with its path, such as {@code command.header.session}. */
     void forEach(final BiConsumer<String, Object> sink) {
         DecodedMessage.forEach("", header, sink);
-        tell("command", command, sink);
+        visit("command", command, sink);
         for (int i = 0; i < events.size(); i++) {
-            tell("event " + (i + 1), events.get(i), sink);
+            visit("event " + (i + 1), events.get(i), sink);
         }
         sink.accept("checksum", checksumText());
     }
 
-    private static void tell(
+    private static void visit(
         final String place, final DecodedMessage message, final BiConsumer<String, Object> sink) {
         sink.accept(place, message.name());
         message.forEach((path, value) -> sink.accept(place + '.' + path, value));
     }
 
-    /**
-     * Whether its command or an event has a field of one of some names, anywhere, that holds a number.
-     *
-     * @param names of fields, without their composite's.
-     * @param value wanted.
-     * @return true if one does.
-     */
+    /** Returns whether the command or an event has the value in a field with one of the unqualified names. */
     boolean holds(final Set<String> names, final long value) {
         final boolean[] found = {holds(command, names, value)};
         events.forEach(event -> found[0] |= holds(event, names, value));
@@ -136,24 +105,16 @@ record DecodedRecord(Map<?, ?> header, DecodedMessage command, List<DecodedMessa
         return found[0];
     }
 
-    /**
-     * The record as an object for JSON.
-     *
-     * @return its header's fields, the command, the events and the checksum.
-     */
+    /** Returns the header fields, command, events and checksum as a map for JSON. */
     Map<String, Object> toJson() {
-        final Map<String, Object> object = DecodedMessage.withoutFilling(header);
+        final Map<String, Object> object = DecodedMessage.withoutPadding(header);
         object.put("command", command.toJson());
         object.put("events", events.stream().map(DecodedMessage::toJson).toList());
         object.put("checksum", checksumText());
         return object;
     }
 
-    /**
-     * The record in words.
-     *
-     * @return its own line, its command's, and one for every event.
-     */
+    /** Formats the record as one line each for the header, the command and every event. */
     List<String> toLines() {
         final List<String> lines = new ArrayList<>();
         final StringBuilder own = new StringBuilder("record");
@@ -168,32 +129,20 @@ record DecodedRecord(Map<?, ?> header, DecodedMessage command, List<DecodedMessa
         return time((Long) header.get("timeNs"));
     }
 
-    /**
-     * A time as an instant.
-     *
-     * @param timeNs nanoseconds since the epoch.
-     * @return the same moment.
-     */
+    /** Converts nanoseconds since the Unix epoch to an instant. */
     static Instant time(final long timeNs) {
         final long second = TimeUnit.SECONDS.toNanos(1);
         return Instant.ofEpochSecond(Math.floorDiv(timeNs, second), Math.floorMod(timeNs, second));
     }
 
-    /**
-     * The checksum in words.
-     *
-     * @return hexadecimal.
-     */
+    /** Formats the checksum in hexadecimal. */
     String checksumText() {
         return "0x" + Long.toHexString(checksum);
     }
 
     /**
-     * The fields in which this record and another differ.
-     *
-     * @param other record.
-     * @return both values of each, this one's first, by the field's path, in the order of the record; the text
-     *     {@code absent} where one record has no such field.
+     * Returns this record's value and the other's for each field that differs, by path and in record order. A missing
+     * field has the value {@code absent}.
      */
     Map<String, List<String>> differences(final DecodedRecord other) {
         final Map<String, String> ours = texts();

@@ -11,10 +11,10 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * How a dump shows records.
+ * The output formats of {@code everbook journal dump}.
  */
 enum DumpFormat {
-    /** Aligned rows with what a person looks for first. */
+    /** Aligned rows with the most important fields. */
     TABLE {
         @Override
         Function<DecodedRecord, List<String>> writer(final Set<String> columns) {
@@ -22,21 +22,21 @@ enum DumpFormat {
         }
     },
 
-    /** Lines for a person: the record's own, its command's, and one for every event. */
+    /** One line each for the header, the command and every event, with all fields. */
     TEXT {
         @Override
         Function<DecodedRecord, List<String>> writer(final Set<String> columns) {
             return DecodedRecord::toLines;
         }
     },
-    /** One JSON object a record and line. */
+    /** One JSON object per record, each on its own line. */
     JSON {
         @Override
         Function<DecodedRecord, List<String>> writer(final Set<String> columns) {
             return record -> List.of(Json.withNulls(record.toJson()));
         }
     },
-    /** A line for each message, the command of a record first, with a column for every field that any message has. */
+    /** One row per message, starting with the command, and a column for every field of any message. */
     CSV {
         @Override
         List<String> header(final Set<String> columns) {
@@ -60,23 +60,12 @@ enum DumpFormat {
     private static final List<String> RECORD_COLUMNS =
         List.of("sequence", "epoch", "timeNs", "logPosition", "connection", "firstExecutionId", "eventCount");
 
-    /**
-     * The lines before the first record.
-     *
-     * @param columns the fields that messages have.
-     * @return none but of a format with columns.
-     */
+    /** Returns the lines that precede the first record. */
     List<String> header(final Set<String> columns) {
         return List.of();
     }
 
-    /**
-     * The lines of a record.
-     *
-     * @param record  to show.
-     * @param columns the fields that messages have.
-     * @return the lines.
-     */
+    /** Returns a function that formats a record as lines, given the fields of all messages. */
     abstract Function<DecodedRecord, List<String>> writer(Set<String> columns);
 
     private static String row(
@@ -93,7 +82,7 @@ enum DumpFormat {
         return "-".equals(text) ? "" : value instanceof String ? quoted(text) : text;
     }
 
-    /** Somebody's text stays one cell, and no spreadsheet takes it for a formula. */
+    /** Quotes untrusted text so that it stays in one cell and is not evaluated as a spreadsheet formula. */
     private static String quoted(final String text) {
         final String plain = "=+-@".indexOf(text.charAt(0)) < 0 ? text : '\'' + text;
         return plain.matches("[^,;\"]*") ? plain : '"' + plain.replace("\"", "\"\"") + '"';

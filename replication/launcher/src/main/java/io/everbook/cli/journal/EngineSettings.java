@@ -14,8 +14,8 @@ import java.util.List;
 import java.util.function.LongPredicate;
 
 /**
- * With which settings a journal's engine ran, and where its snapshots are: a mixin of commands that compute a journal
- * anew. Unless told, they are looked for beside the journal, where an exchange keeps them.
+ * A mixin that locates the engine settings and snapshots needed to replay a journal. By default it looks next to the
+ * journal directory, where an exchange stores them.
  */
 final class EngineSettings {
     private static final String DEFAULTS = "defaults";
@@ -33,12 +33,7 @@ final class EngineSettings {
     private SiteConfig site;
     private String source = DEFAULTS;
 
-    /**
-     * Where an engine can start.
-     *
-     * @param journal directory of the journal.
-     * @return by the settings found.
-     */
+    /** Loads the settings and returns the starting points for a replay of the journal. */
     EngineStart start(final Path journal) {
         return new EngineStart(engine(journal), snapshots(journal));
     }
@@ -91,30 +86,17 @@ final class EngineSettings {
         return site.engine();
     }
 
-    /**
-     * The directory of the engine's snapshots.
-     *
-     * @param journal directory of the journal.
-     * @return the path, whether it is there or not.
-     */
+    /** Returns the snapshot directory, which may not exist. */
     Path snapshots(final Path journal) {
         return snapshots == null ? journal.toAbsolutePath().resolveSibling("snapshots") : snapshots;
     }
 
-    /**
-     * Which commands are quarantined; to be asked for after {@link #start}.
-     *
-     * @return none but those of a site's properties.
-     */
+    /** Returns the quarantined sequences if a site's configuration was given. Call {@link #start} first. */
     LongPredicate skipped() {
         return site == null ? sequence -> false : site.quarantine()::contains;
     }
 
-    /**
-     * Where the engine's settings came from.
-     *
-     * @return a path, or {@code defaults}.
-     */
+    /** Returns the path from which the settings were read, or {@code defaults}. */
     String source() {
         return source;
     }

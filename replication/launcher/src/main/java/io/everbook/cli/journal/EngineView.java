@@ -12,8 +12,8 @@ import java.util.Map;
 import org.agrona.DirectBuffer;
 
 /**
- * What an engine holds, for a person and for a program: books, sessions, participants and connections. Taken from the
- * records of its snapshot, so that every field they have is shown.
+ * Presents an engine's books, sessions, participants and connections as text or JSON. It decodes the engine's snapshot
+ * records, so that every field is shown.
  */
 final class EngineView {
     private static final String INSTRUMENT = "InstrumentRecord";
@@ -29,12 +29,12 @@ final class EngineView {
     private final boolean orders;
 
     /**
-     * Takes the view.
+     * Captures the engine's current state.
      *
-     * @param schema     to decode by.
-     * @param engine     that is shown, in its present state.
-     * @param instrument whose book alone is wanted; null: every one's.
-     * @param orders     whether each order of the books is wanted.
+     * @param schema the schema to decode with.
+     * @param engine the engine.
+     * @param instrument the only instrument to include, or null for all.
+     * @param orders whether to include individual orders.
      */
     EngineView(final Schema schema, final MatchingEngine engine, final Integer instrument, final boolean orders) {
         this.schema = schema;
@@ -99,7 +99,7 @@ final class EngineView {
         }
     }
 
-    @SuppressWarnings("unchecked") // put there by addBook alone
+    @SuppressWarnings("unchecked") // only addBook sets this entry
     private static List<Map<String, Object>> ordersOf(final Map<String, Object> book) {
         return (List<Map<String, Object>>) book.get("orders");
     }
@@ -113,12 +113,7 @@ final class EngineView {
         return tables;
     }
 
-    /**
-     * The tables in words.
-     *
-     * @param depth how many levels of each side.
-     * @return the lines.
-     */
+    /** Formats the tables as lines, with up to {@code depth} price levels per side. */
     List<String> lines(final int depth) {
         final List<String> lines = new ArrayList<>();
         tables.get("instruments").forEach(each -> {

@@ -16,9 +16,9 @@ import java.util.Map;
 import java.util.stream.IntStream;
 
 /**
- * Collects the fields of a message as it is decoded: numbers as Long, text as String, an enum by its value's name, a
- * set as the list of its choices' names, a composite as a map of its own, and null where a field says so. A value that
- * an enum or set does not have stays a number; a field that the message's version does not have yet is left out.
+ * Collects the fields of a message during decoding. Numbers become Long, text and enum values become String, bit sets
+ * become lists of names, composites become maps, and null values become null. An unknown enum or bit set value stays a
+ * number. A field that is newer than the message's version is omitted.
  */
 final class FieldCollector extends AbstractTokenListener {
     private final Deque<Map<String, Object>> open = new ArrayDeque<>();
@@ -31,11 +31,7 @@ final class FieldCollector extends AbstractTokenListener {
         open.push(message);
     }
 
-    /**
-     * The fields of the message decoded last.
-     *
-     * @return by their names, in the order of the schema.
-     */
+    /** Returns the fields of the last decoded message by name, in schema order. */
     Map<String, Object> fields() {
         return message;
     }
@@ -121,7 +117,7 @@ final class FieldCollector extends AbstractTokenListener {
         put(named(field, tokens.get(fromIndex)), rest == 0 ? choices : value);
     }
 
-    /** Within a composite its own token names a member, not the field's. */
+    /** Inside a composite, the name comes from the member's token instead of the field's token. */
     private Token named(final Token field, final Token member) {
         return open.size() > 1 ? member : field;
     }

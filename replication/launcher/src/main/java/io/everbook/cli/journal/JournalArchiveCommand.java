@@ -14,7 +14,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * {@code everbook journal archive}: keeps the full files of a journal elsewhere, once or for as long as it runs.
+ * {@code everbook journal archive} copies completed journal files to an archive, once or continuously.
  */
 @Command(
     name = "archive",

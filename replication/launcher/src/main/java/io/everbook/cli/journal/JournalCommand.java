@@ -6,7 +6,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
 /**
- * {@code everbook journal}: what an operator does with a journal. None of it changes the journal it reads.
+ * {@code everbook journal} groups the journal tools. None of them modifies the records that it reads.
  */
 @Command(
     name = "journal",

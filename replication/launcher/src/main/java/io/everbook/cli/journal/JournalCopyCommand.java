@@ -15,8 +15,8 @@ import java.util.List;
 import java.util.concurrent.Callable;
 
 /**
- * {@code everbook journal copy}: a small copy of a journal, whole at one sequence even while its site runs, and, where
- * the journal is damaged, mended from other sites' journals.
+ * {@code everbook journal copy} makes a compact, consistent copy of a journal, even while its site runs. It repairs
+ * damaged records from other sites' journals.
  */
 @Command(
     name = "copy",

@@ -18,9 +18,8 @@ import java.util.Map;
 import java.util.concurrent.Callable;
 
 /**
- * {@code everbook journal cut}: after a disaster in which the log lost what the journal has, copies the journal up to a
- * sequence into a new directory, and tells who had been told what by the records that are left out. The journal itself
- * stays as it is, as evidence.
+ * {@code everbook journal cut} copies a journal up to a sequence and lists the events of the omitted records. It is
+ * used when the Raft log has lost records that the journal has. The original is kept as evidence.
  */
 @Command(
     name = "cut",
@@ -49,34 +48,35 @@ public final class JournalCutCommand implements Callable<Integer> {
     public Integer call() {
         final long chain = JournalCut.copy(directory, to, out);
         report.line("%s holds sequences 1 to %d, chain 0x%x.", out, to, chain);
-        final List<Map<String, Object>> told = told();
-        report.line("The copy omits %d events to sessions; %s keeps them as evidence.", told.size(), directory);
-        told.forEach(event -> report.line("  session %s, sequence %s: %s",
+        final List<Map<String, Object>> omitted = omitted();
+        report.line("The copy omits %d events to sessions; %s keeps them as evidence.", omitted.size(), directory);
+        omitted.forEach(event -> report.line("  session %s, sequence %s: %s",
             event.get("session"), event.get("sequence"), event.get("event")));
         report.line("To start the site from the copy, move %s away and move %s into its place.", directory, out);
         report.field("out", out.toString()).field("lastSequence", to).field("chain", Long.toHexString(chain))
-            .field("told", told).end();
+            .field("told", omitted).end();
         return ExitCode.DONE;
     }
 
-    private List<Map<String, Object>> told() {
-        final List<Map<String, Object>> told = new ArrayList<>();
+    private List<Map<String, Object>> omitted() {
+        final List<Map<String, Object>> omitted = new ArrayList<>();
         final Schema schema = Schema.load();
         final RecordView record = new RecordView();
         try (JournalReader reader = JournalReader.open(directory)) {
             reader.seek(to + 1);
             while (reader.next(record)) {
-                DecodedRecord.of(schema, record).events().forEach(event -> told.add(told(record.sequence(), event)));
+                DecodedRecord.of(schema, record).events()
+                    .forEach(event -> omitted.add(omitted(record.sequence(), event)));
             }
         }
-        return told;
+        return omitted;
     }
 
-    private static Map<String, Object> told(final long sequence, final DecodedMessage event) {
-        final Map<String, Object> told = new LinkedHashMap<>();
-        told.put("session", event.field("header.session"));
-        told.put("sequence", sequence);
-        told.put("event", event.toString());
-        return told;
+    private static Map<String, Object> omitted(final long sequence, final DecodedMessage event) {
+        final Map<String, Object> omitted = new LinkedHashMap<>();
+        omitted.put("session", event.field("header.session"));
+        omitted.put("sequence", sequence);
+        omitted.put("event", event.toString());
+        return omitted;
     }
 }

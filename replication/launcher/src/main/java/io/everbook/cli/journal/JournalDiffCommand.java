@@ -18,7 +18,7 @@ import java.util.Map;
 import java.util.concurrent.Callable;
 
 /**
- * {@code everbook journal diff}: the first record in which journals differ, field by field.
+ * {@code everbook journal diff} shows the first record in which journals differ, field by field.
  */
 @Command(
     name = "diff",
@@ -68,14 +68,14 @@ public final class JournalDiffCommand implements Callable<Integer> {
             if (record != null) {
                 record.toLines().forEach(line -> report.line("  %s", line));
                 shown.put(directory.toString(), record.toJson());
-                tellFields(directory, first, record);
+                printFields(directory, first, record);
                 first = first == null ? record : first;
             }
         }
         report.field("differing", shown);
     }
 
-    private void tellFields(final Path directory, final DecodedRecord first, final DecodedRecord record) {
+    private void printFields(final Path directory, final DecodedRecord first, final DecodedRecord record) {
         if (first != null) {
             final Map<String, List<String>> fields = first.differences(record);
             report.line("  differs from the first journal in %d fields:", fields.size());

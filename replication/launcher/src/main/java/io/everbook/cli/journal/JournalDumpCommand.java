@@ -20,7 +20,7 @@ import java.util.concurrent.Callable;
 import java.util.function.Function;
 
 /**
- * {@code everbook journal dump}: records with all their fields, up to the one that was newest when it began.
+ * {@code everbook journal dump} prints records, up to the last one that existed when it started.
  */
 @Command(
     name = "dump",
@@ -75,12 +75,12 @@ public final class JournalDumpCommand implements Callable<Integer> {
         final RecordView record = new RecordView();
         final long last = filter.seek(reader);
         final Function<DecodedRecord, List<String>> writer = format.writer(columns);
-        boolean heard = true;
-        while (heard && reader.nextSequence() <= last && reader.next(record) && !filter.isBeyond(record.timeNs())) {
+        boolean isOpen = true;
+        while (isOpen && reader.nextSequence() <= last && reader.next(record) && !filter.isBeyond(record.timeNs())) {
             final DecodedRecord decoded = DecodedRecord.of(schema, record);
             if (filter.takes(decoded)) {
                 print(out, writer.apply(decoded));
-                heard = ++shown % CHECK_EVERY != 0 || !out.checkError();
+                isOpen = ++shown % CHECK_EVERY != 0 || !out.checkError();
             }
         }
     }

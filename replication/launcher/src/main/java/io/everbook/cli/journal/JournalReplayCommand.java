@@ -20,8 +20,8 @@ import java.nio.file.Path;
 import java.util.concurrent.Callable;
 
 /**
- * {@code everbook journal replay}: the state at any moment of a journal, computed from the newest snapshot before it,
- * or from the first record: what the market looked like then.
+ * {@code everbook journal replay} rebuilds the engine's state at any point of a journal, starting from the newest
+ * earlier snapshot or from the first record.
  */
 @Command(
     name = "replay",
@@ -70,7 +70,7 @@ public final class JournalReplayCommand implements Callable<Integer> {
             start.passedOver().forEach(snapshot -> report.line("Skipped snapshot: %s", snapshot));
             report.field("startedFrom", engine.sequence());
             replay(new JournalReplay(engine, reader, settings.skipped()), start, target);
-            tell(engine, reader.chain());
+            print(engine, reader.chain());
         }
         report.end();
         return ExitCode.DONE;
@@ -115,7 +115,7 @@ public final class JournalReplayCommand implements Callable<Integer> {
         }
     }
 
-    private void tell(final MatchingEngine engine, final long chain) {
+    private void print(final MatchingEngine engine, final long chain) {
         final EngineView view = new EngineView(Schema.load(), engine, instrument, orders);
         report.line("State after sequence %d, %s: chain 0x%x, state hash 0x%x", engine.sequence(),
             DecodedRecord.time(engine.timeNs()), chain, engine.fullHash());

@@ -12,7 +12,7 @@ import java.nio.file.Path;
 import java.util.concurrent.Callable;
 
 /**
- * {@code everbook journal restore}: a journal made of an archive, each record held to the checksum of the one before.
+ * {@code everbook journal restore} rebuilds a journal from an archive and verifies its checksum chain.
  */
 @Command(
     name = "restore",

@@ -20,8 +20,8 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 
 /**
- * {@code everbook journal verify}: walks the chain, computes every record anew from its command, and compares the
- * engine's state with the snapshots on the way; beside another site's journal, also the chains of both.
+ * {@code everbook journal verify} checks the checksum chain, replays every command, and compares the engine's state
+ * with each snapshot. It can also compare the chain with another site's journal.
  */
 @Command(
     name = "verify",
@@ -63,7 +63,7 @@ public final class JournalVerifyCommand implements Callable<Integer> {
         if (found == null) {
             report.line("The journal is valid.");
         } else {
-            tell(found);
+            print(found);
         }
         report.end();
         return found == null ? ExitCode.DONE : ExitCode.CHECK_FAILED;
@@ -88,7 +88,7 @@ public final class JournalVerifyCommand implements Callable<Integer> {
             if (verification.isReplayFault()) {
                 settings.requireKnown(fault.sequence());
             }
-            tell(verification, System.nanoTime() - startNs);
+            print(verification, System.nanoTime() - startNs);
             return fault == null ? null : VerificationResult.of(fault, differences(verification));
         }
     }
@@ -114,7 +114,7 @@ public final class JournalVerifyCommand implements Callable<Integer> {
         }
     }
 
-    private void tell(final JournalVerification verification, final long tookNs) {
+    private void print(final JournalVerification verification, final long tookNs) {
         final long perSecond = verification.records() * TimeUnit.SECONDS.toNanos(1) / Math.max(1, tookNs);
         report.field("records", verification.records()).field("firstSequence", verification.firstSequence())
             .field("lastSequence", verification.lastSequence()).field("recordsPerSecond", perSecond)
@@ -127,7 +127,7 @@ public final class JournalVerifyCommand implements Callable<Integer> {
         }
     }
 
-    private void tell(final VerificationResult found) {
+    private void print(final VerificationResult found) {
         final JournalFault fault = found.fault();
         report.field("fault", found.toJson());
         report.line("First invalid record: sequence %d, %s, offset %d", fault.sequence(), fault.file(), fault.offset());

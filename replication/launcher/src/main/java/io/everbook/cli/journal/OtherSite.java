@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A journal held against the one of another site, which is taken to be right.
+ * Compares a journal with another site's journal, which is assumed to be correct.
  */
 final class OtherSite {
     private final Schema schema;
@@ -25,10 +25,10 @@ final class OtherSite {
     }
 
     /**
-     * Compares the chained checksums.
+     * Compares the checksum chains.
      *
-     * @return the first record that the other site holds differently; null if there is none.
-     * @throws JournalException if one of them cannot be read as far as that takes.
+     * @return the first record that differs, or null if there is none.
+     * @throws JournalException if either journal cannot be read far enough.
      */
     VerificationResult difference() {
         try (JournalReader ours = JournalReader.open(journal); JournalReader theirs = JournalReader.open(other)) {
@@ -45,18 +45,13 @@ final class OtherSite {
             differences(sequence));
     }
 
-    /**
-     * Names the fields of a record at fault by what the other site holds, where both can be read.
-     *
-     * @param found the fault.
-     * @return the same fault.
-     */
+    /** Adds the fields that differ from the other site's record to a fault, if both records are readable. */
     VerificationResult name(final VerificationResult found) {
         final Map<String, List<String>> differences = differences(found.fault().sequence());
         return differences.isEmpty() ? found : VerificationResult.of(found.fault(), differences);
     }
 
-    /** Their value of each field, and ours. */
+    /** Returns the other site's value and the local value of each field that differs. */
     private Map<String, List<String>> differences(final long sequence) {
         final DecodedRecord ours = read(journal, sequence);
         final DecodedRecord theirs = read(other, sequence);

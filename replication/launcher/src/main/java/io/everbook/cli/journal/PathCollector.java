@@ -6,8 +6,7 @@ import uk.co.real_logic.sbe.ir.Signal;
 import uk.co.real_logic.sbe.ir.Token;
 
 /**
- * Collects the paths of messages' fields from their layout alone, as {@link DecodedMessage#forEach} gives them, but for
- * those that only fill a message up.
+ * Collects field paths from message layouts, in the format of {@link DecodedMessage#forEach} and without padding.
  */
 final class PathCollector {
     private final Set<String> paths;
@@ -38,7 +37,7 @@ final class PathCollector {
     }
 
     private void add(final String path) {
-        if (!DecodedMessage.isFilling(path)) {
+        if (!DecodedMessage.isPadding(path)) {
             paths.add(path);
         }
     }

@@ -8,8 +8,8 @@ import java.nio.file.Path;
 import org.agrona.IoUtil;
 
 /**
- * A journal to be read, whether a directory holds it or an archive of it: that is unpacked among the temporary files,
- * and gone when this is closed.
+ * Gives uniform access to a journal directory or an archive. An archive is unpacked into a temporary directory, which
+ * is deleted on close.
  */
 final class ReadableJournal implements AutoCloseable {
     private final Path unpacked;

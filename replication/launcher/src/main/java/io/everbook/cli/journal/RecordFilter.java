@@ -6,8 +6,8 @@ import picocli.CommandLine.Option;
 import java.util.Set;
 
 /**
- * Which records of a journal are meant: a mixin of commands that show records. A record is meant if it fulfils all that
- * is asked, each in its command or in one of its events.
+ * A mixin that selects journal records. A record is selected if each condition is met by its command or by one of its
+ * events.
  */
 final class RecordFilter {
     private static final Set<String> SESSION = Set.of("session", "newSession", "targetSession");
@@ -40,10 +40,8 @@ final class RecordFilter {
     private String order;
 
     /**
-     * Moves a reader to the first record of the ranges asked for.
-     *
-     * @param reader to move.
-     * @return the last sequence of the ranges; below the reader's next if they are empty.
+     * Moves the reader to the start of the selected range and returns the range's last sequence, which is below the
+     * reader's next sequence if the range is empty.
      */
     long seek(final JournalReader reader) {
         final long first = Math.max(1, reader.firstSequence());

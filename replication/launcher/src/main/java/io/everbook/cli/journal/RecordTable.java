@@ -9,7 +9,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** Records as a table: a row for the command, and one for each event, without headers and fields that have no value. */
+/**
+ * Formats records as a table with one row per command or event. Most header fields and all empty fields are omitted.
+ */
 final class RecordTable {
     private static final DateTimeFormatter TIME =
         DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss.SSSSSS").withZone(ZoneOffset.UTC);

@@ -33,8 +33,8 @@ import java.util.function.IntPredicate;
 import java.util.stream.Stream;
 
 /**
- * The one schema, as it lies in the jar beside the codecs made from it: decodes any of its messages into fields by
- * their names, so that nothing here has to be taught a message. One thread.
+ * Decodes any message by the SBE schema that is packaged with the codecs, so that new messages need no code here. Not
+ * thread-safe.
  */
 final class Schema {
     private static final String RESOURCE = "everbook.xml";
@@ -68,14 +68,7 @@ final class Schema {
         }
     }
 
-    /**
-     * Decodes a message.
-     *
-     * @param buffer holding it.
-     * @param offset of its message header.
-     * @param length of message header and block together, in bytes.
-     * @return the message; what is none of the schema's, as raw bytes.
-     */
+    /** Decodes a message, whose offset and length include its header. An unknown message becomes raw bytes. */
     DecodedMessage message(final DirectBuffer buffer, final int offset, final int length) {
         final List<Token> tokens = tokensOf(buffer, offset, length);
         if (tokens == null) {
@@ -85,23 +78,15 @@ final class Schema {
             fields(tokens, buffer, offset + HEADER_LENGTH, header.version(), header.blockLength()));
     }
 
-    /**
-     * Decodes the header of a journal's record.
-     *
-     * @param buffer holding it.
-     * @param offset of its first byte.
-     * @return its fields.
-     */
+    /** Decodes the header of the journal record that starts at the offset. */
     Map<?, ?> recordHeader(final DirectBuffer buffer, final int offset) {
         final List<Token> tokens = ir.getMessage(JournalRecordDecoder.TEMPLATE_ID);
         return (Map<?, ?>) fields(tokens, buffer, offset, ir.version(), JournalRecordDecoder.BLOCK_LENGTH).get(HEADER);
     }
 
     /**
-     * The names of the fields that commands and events have, in the order of the schema, each once. What later releases
-     * brought comes last, so that who counts columns finds each where it was.
-     *
-     * @return as paths, without what only fills a message up.
+     * Returns the distinct field paths of all commands and events, without padding. Fields of later releases come last,
+     * so that existing CSV columns keep their positions.
      */
     Set<String> messageFields() {
         final Set<String> paths = new LinkedHashSet<>();
@@ -111,7 +96,7 @@ final class Schema {
         return paths;
     }
 
-    /** Later messages add their columns behind the others, which keep their places. */
+    /** Ranks messages so that newer ones add their columns after the existing ones. */
     private static int logicVersionOf(final int template) {
         final boolean isEvent = template >= FIRST_EVENT;
         if (template >= (isEvent ? MatchingPausedDecoder.TEMPLATE_ID : DefineAssetDecoder.TEMPLATE_ID)) {
@@ -123,7 +108,7 @@ final class Schema {
         return template >= (isEvent ? PolicyFailedDecoder.TEMPLATE_ID : ChangePolicyDecoder.TEMPLATE_ID) ? 2 : 1;
     }
 
-    /** The names of some commands, by template. */
+    /** Returns the names of the selected commands by template id. */
     Map<Integer, String> commands(final IntPredicate wanted) {
         final Map<Integer, String> names = new TreeMap<>();
         recordable().map(tokens -> tokens.get(0)).filter(token -> wanted.test(token.id()))
@@ -131,12 +116,7 @@ final class Schema {
         return names;
     }
 
-    /**
-     * The names of the schema's commands, or events.
-     *
-     * @param events whether events are meant.
-     * @return the names.
-     */
+    /** Returns the names of either all events or all commands. */
     Set<String> messageNames(final boolean events) {
         final Set<String> names = new LinkedHashSet<>();
         recordable().map(tokens -> tokens.get(0)).filter(token -> events == token.id() >= FIRST_EVENT)

@@ -8,31 +8,20 @@ import java.time.format.DateTimeParseException;
 import java.util.concurrent.TimeUnit;
 
 /**
- * An engine time as typed: an instant such as {@code 2026-03-01T09:30:00.5Z}, or nanoseconds since the epoch as records
- * hold them, such as {@code 1772357400500000000ns}.
+ * An engine time on the command line: an instant such as {@code 2026-03-01T09:30:00.5Z}, or nanoseconds since the Unix
+ * epoch, such as {@code 1772357400500000000ns}.
  *
  * @param timeNs nanoseconds since the epoch.
  */
 public record TimeArgument(long timeNs) {
     private static final String UNIT = "ns";
 
-    /**
-     * Whether a text looks like a moment, right or wrong, and not like a plain number.
-     *
-     * @param text as typed.
-     * @return false for digits alone.
-     */
+    /** Returns whether an argument should be parsed as a time, which is so unless it has only digits. */
     static boolean isMeant(final String text) {
         return !text.chars().allMatch(Character::isDigit);
     }
 
-    /**
-     * Reads a moment.
-     *
-     * @param text as typed.
-     * @return the moment.
-     * @throws TypeConversionException if it is none.
-     */
+    /** Parses a time, and throws {@link TypeConversionException} if it is invalid. */
     static TimeArgument parse(final String text) {
         try {
             if (text.endsWith(UNIT)) {
@@ -50,9 +39,7 @@ public record TimeArgument(long timeNs) {
 
     /** Reads the value of an option. */
     public static final class Converter implements ITypeConverter<TimeArgument> {
-        /**
-         * Creates it.
-         */
+        /** Creates the converter. */
         public Converter() {
         }
 

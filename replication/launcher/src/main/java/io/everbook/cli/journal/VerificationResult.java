@@ -7,10 +7,10 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The first thing that is wrong with a journal, and the fields in which it shows.
+ * The first fault in a journal.
  *
- * @param fault       the fault.
- * @param differences what each such field should say, and says, by its path; empty where no field can be told.
+ * @param fault the fault.
+ * @param differences the expected and actual value of each affected field by path, or empty if they are unknown.
  */
 record VerificationResult(JournalFault fault, Map<String, List<String>> differences) {
     static VerificationResult of(final JournalFault fault, final Map<String, List<String>> differences) {
@@ -22,13 +22,7 @@ record VerificationResult(JournalFault fault, Map<String, List<String>> differen
             first.getKey() + ' ' + first.getValue().get(1)), differences);
     }
 
-    /**
-     * Whichever of two comes first in the journal, the former where both are of one record.
-     *
-     * @param one   or null.
-     * @param other or null.
-     * @return null if both are.
-     */
+    /** Returns the fault with the lower sequence, or the first argument on a tie. Either may be null. */
     static VerificationResult first(final VerificationResult one, final VerificationResult other) {
         if (one == null || other == null) {
             return one == null ? other : one;

@@ -1,5 +1,5 @@
 /**
- * The commands on journals: none of them changes, locks or adds anything in the journal it reads, so that each may run
- * beside the site that writes it.
+ * The journal tools. They neither modify records nor take the writer's lock, so they can run while a site writes the
+ * journal.
  */
 package io.everbook.cli.journal;

@@ -19,7 +19,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
 /**
- * {@code everbook participants key}: gives a participant a key.
+ * {@code everbook participants key} registers a key for a participant.
  */
 @Command(
     name = "key",
@@ -53,7 +53,7 @@ final class DefineKeyCommand implements Callable<Integer> {
     private TimeArgument expires;
 
     @Mixin
-    private AdminCommandRunner errand;
+    private AdminCommandRunner runner;
 
     @Override
     public Integer call() {
@@ -68,7 +68,7 @@ final class DefineKeyCommand implements Callable<Integer> {
         require(IntStream.of(sessions).allMatch(session -> session > 0), "--sessions: ids must be 1 or greater");
         require(expires == null || expires.timeNs() > TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis()),
             "--expires must be in the future");
-        return errand.step("key " + name, new DefineKey().participant(participant).name(name).proof(known)
+        return runner.step("key " + name, new DefineKey().participant(participant).name(name).proof(known)
             .rights(rights).sessions(sessions).networks(String.join(",", networks))
             .expireTimeNs(expires == null ? 0 : expires.timeNs())).run();
     }

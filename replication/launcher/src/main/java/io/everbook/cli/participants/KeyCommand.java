@@ -20,7 +20,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.concurrent.Callable;
 
 /**
- * {@code everbook key}: makes what a participant logs on with, and what the sites know it by.
+ * {@code everbook key} generates a participant's credentials and the value with which the sites verify them.
  */
 @Command(
     name = "key",
@@ -57,11 +57,11 @@ public final class KeyCommand implements Callable<Integer> {
             throw new ParameterException(spec.commandLine(), "PARTICIPANT must be 1 or greater, not " + participant);
         }
         final NewKey key = secret ? NewKey.secret() : NewKey.pair();
-        tell(key.own(), key.known());
+        print(key.own(), key.known());
         return ExitCode.DONE;
     }
 
-    private void tell(final String own, final String known) {
+    private void print(final String own, final String known) {
         if (file == null) {
             report.line("private credentials (for EVERBOOK_CREDENTIALS; the part after the id is the client's"
                 + " secret):");

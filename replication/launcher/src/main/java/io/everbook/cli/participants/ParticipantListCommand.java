@@ -29,7 +29,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * {@code everbook participants list}: who may come in, as a site has written it down.
+ * {@code everbook participants list} prints the participants, sessions and keys in a site's key file.
  */
 @Command(name = "list",
     description = "List the participants with their sessions, keys and quotas. Run this on a site's host.")
@@ -52,7 +52,7 @@ final class ParticipantListCommand implements Callable<Integer> {
             throw new EverbookException(site.directory() + " has no list of keys; a running site writes one from logic"
                 + " version 3 onwards, so run 'everbook upgrade commit'");
         }
-        report.field("participants", view.firms().stream().map(this::tell).toList());
+        report.field("participants", view.firms().stream().map(this::add).toList());
         table.print(report);
         final List<String> approvals = view.approvals().stream().map(AdminCommands::name).toList();
         if (!approvals.isEmpty()) {
@@ -62,7 +62,7 @@ final class ParticipantListCommand implements Callable<Integer> {
         return ExitCode.DONE;
     }
 
-    private Map<String, Object> tell(final AccessView.Firm firm) {
+    private Map<String, Object> add(final AccessView.Firm firm) {
         final int id = firm.participant();
         final Quota quota = firm.quota();
         table.row(Tone.STRONG, id, "", "", limits(limit(quota.connections(), "connections"),
@@ -70,18 +70,19 @@ final class ParticipantListCommand implements Callable<Integer> {
         final boolean isConfigured = !firm.isConfiguredRevoked() && site.participants().ids().contains(id);
         final Map<String, Object> fields = new LinkedHashMap<>(Map.of("participant", id));
         fields.put("quota", quota);
-        fields.put("sessions", view.seats().stream().filter(seat -> seat.participant() == id).map(this::tell).toList());
+        fields.put("sessions",
+            view.seats().stream().filter(entry -> entry.participant() == id).map(this::add).toList());
         fields.put("keys", Stream.concat(Stream.ofNullable(isConfigured ? ParticipantKey.configured(id) : null),
-            view.keys().stream().filter(key -> key.participant() == id)).map(this::tell).toList());
+            view.keys().stream().filter(key -> key.participant() == id)).map(this::add).toList());
         return fields;
     }
 
-    private Map<String, Object> tell(final AccessView.Seat seat) {
-        table.row(Tone.PLAIN, "", "session " + seat.session(), words(rights(seat.roles())), "");
-        return new TreeMap<>(Map.of("session", seat.session(), "roles", rights(seat.roles())));
+    private Map<String, Object> add(final AccessView.Seat entry) {
+        table.row(Tone.PLAIN, "", "session " + entry.session(), words(rights(entry.roles())), "");
+        return new TreeMap<>(Map.of("session", entry.session(), "roles", rights(entry.roles())));
     }
 
-    private Map<String, Object> tell(final ParticipantKey key) {
+    private Map<String, Object> add(final ParticipantKey key) {
         final boolean isExpired = key.isExpired(TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis()));
         final String expires = key.expireTimeNs() == 0 ? null : Instant.ofEpochSecond(0, key.expireTimeNs()).toString();
         table.row(isExpired ? Tone.BAD : Tone.PLAIN, "", "key " + key.name(), words(rights(key.rights())), limits(

@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * {@code everbook participants}: who comes in, changed while the sites run.
+ * {@code everbook participants} manages authentication, authorisation and quotas on a running cluster.
  */
 @Command(
     name = "participants",
@@ -31,14 +31,14 @@ public final class ParticipantsCommand {
     public ParticipantsCommand() {
     }
 
-    /** What a session may be. */
+    /** The roles that a session can have. */
     enum SessionRole { TRADER, RISK, MARKET_OPS, SYSTEM }
 
     @Command(description = "Add a participant.")
     int add(
         @Parameters(paramLabel = "PARTICIPANT", description = "Participant id.") final int participant,
-        @Mixin final AdminCommandRunner errand) {
-        return errand.step("participant " + participant, new DefineParticipant().participant(participant)).run();
+        @Mixin final AdminCommandRunner runner) {
+        return runner.step("participant " + participant, new DefineParticipant().participant(participant)).run();
     }
 
     @Command(description = "Create sessions for a participant.")
@@ -51,12 +51,12 @@ public final class ParticipantsCommand {
         @Option(names = "--window", paramLabel = "N", defaultValue = "64",
             description = "Maximum number of commands in flight, a power of two (default:"
                 + " ${DEFAULT-VALUE}).") final int window,
-        @Mixin final AdminCommandRunner errand) {
-        sessions.forEach(session -> errand.step("session " + session, new DefineSession()
+        @Mixin final AdminCommandRunner runner) {
+        sessions.forEach(session -> runner.step("session " + session, new DefineSession()
             .newSession(session).participant(participant).window(window)
             .trader(roles.contains(SessionRole.TRADER)).risk(roles.contains(SessionRole.RISK))
             .marketOps(roles.contains(SessionRole.MARKET_OPS)).system(roles.contains(SessionRole.SYSTEM))));
-        return errand.run();
+        return runner.run();
     }
 
     @Command(description = "Revoke a key and close its connections.")
@@ -65,15 +65,15 @@ public final class ParticipantsCommand {
         @Parameters(index = "1", paramLabel = "NAME",
             description = "Name of the key. Use 'auth' for the key in the sites' configuration files.")
         final String name,
-        @Mixin final AdminCommandRunner errand) {
-        return errand.step("revoke " + name, new RevokeKey().participant(participant).name(name)).run();
+        @Mixin final AdminCommandRunner runner) {
+        return runner.step("revoke " + name, new RevokeKey().participant(participant).name(name)).run();
     }
 
     @Command(description = "Close a participant's connections. It can log on again unless its keys are revoked.")
     int logout(
         @Parameters(paramLabel = "PARTICIPANT", description = "Participant id.") final int participant,
-        @Mixin final AdminCommandRunner errand) {
-        return errand.step("log out " + participant, new LogOutParticipant().participant(participant)).run();
+        @Mixin final AdminCommandRunner runner) {
+        return runner.step("log out " + participant, new LogOutParticipant().participant(participant)).run();
     }
 
     @Command(description = "Set a participant's connection and rate limits. An omitted limit becomes unlimited.")
@@ -85,8 +85,8 @@ public final class ParticipantsCommand {
             + " second.") final int messages,
         @Option(names = "--questions", paramLabel = "N", description = "Maximum queries per second.")
         final int questions,
-        @Mixin final AdminCommandRunner errand) {
-        return errand.step("quota of " + participant, new SetQuota()
+        @Mixin final AdminCommandRunner runner) {
+        return runner.step("quota of " + participant, new SetQuota()
             .participant(participant).connections(connections).messages(messages).questions(questions)).run();
     }
 
@@ -96,8 +96,8 @@ public final class ParticipantsCommand {
         @Parameters(paramLabel = "COMMAND",
             description = "Name of the admin command, such as AdjustBalance or MoveLeader.") final String name,
         @Option(names = "--off", description = "Remove the requirement.") final boolean off,
-        @Mixin final AdminCommandRunner errand) {
+        @Mixin final AdminCommandRunner runner) {
         final RequireApproval command = new RequireApproval().commandTemplate(AdminCommands.template(name));
-        return errand.step("approval of " + name, command.required(!off)).run();
+        return runner.step("approval of " + name, command.required(!off)).run();
     }
 }

@@ -21,8 +21,8 @@ import java.util.Properties;
 import java.util.UUID;
 
 /**
- * Loads what sites and their operators' commands do: an exchange of one member warms up, leads and is asked for its
- * status, on loopback and in a directory that is thrown away.
+ * Loads the classes that sites and operator commands use, for the CDS archive. It runs a one-member cluster on loopback
+ * in a temporary directory and sends it requests.
  */
 final class ClassPreloader {
     private ClassPreloader() {

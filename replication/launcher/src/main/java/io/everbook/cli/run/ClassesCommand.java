@@ -20,9 +20,8 @@ import java.util.List;
 import java.util.concurrent.Callable;
 
 /**
- * {@code everbook classes}: writes the JVM's shared class data beside the jar, where the launchers look for it. One
- * process makes the {@link ClassPreloader} and lists what it loads, another writes those classes out, parsed and
- * verified.
+ * {@code everbook classes} writes a class data sharing (CDS) archive next to the jar, where the start scripts look for
+ * it. One child process runs {@link ClassPreloader} and lists the loaded classes, and a second one dumps them.
  */
 @Command(name = "classes",
     description = "Create a class data sharing (CDS) archive, so that sites and commands start faster. Run this again"
@@ -62,7 +61,7 @@ public final class ClassesCommand implements Callable<Integer> {
         }
     }
 
-    /** Sites that run have the old file mapped: it is replaced, never written to. */
+    /** Replaces the archive by renaming, because running sites have the old file mapped. */
     private void write(final Path archive) throws IOException {
         final Path work = Files.createTempDirectory(jar.getParent(), "classes-");
         try {
@@ -79,7 +78,7 @@ public final class ClassesCommand implements Callable<Integer> {
         }
     }
 
-    /** With this process's flags, since the data fits only a JVM with the same layout of objects. */
+    /** Runs a JVM with this process's flags, because the archive is valid only for the same object layout. */
     private void java(final List<String> more) {
         final List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());

@@ -15,7 +15,7 @@ import java.nio.file.Path;
 import java.util.concurrent.Callable;
 
 /**
- * {@code everbook gateway}: doors for FIX and JSON in front of the sites.
+ * {@code everbook gateway} runs a FIX and JSON gateway until the process is stopped.
  */
 @Command(name = "gateway", description = "Run a FIX and JSON gateway that connects to the cluster.")
 public final class GatewayCommand implements Callable<Integer> {
@@ -30,9 +30,7 @@ public final class GatewayCommand implements Callable<Integer> {
     @Mixin
     private Report report;
 
-    /**
-     * For picocli.
-     */
+    /** Creates the command. */
     public GatewayCommand() {
     }
 

@@ -10,7 +10,9 @@ import java.net.InetSocketAddress;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 
-/** The metrics and the health of a gateway's process. */
+/**
+ * Exposes a gateway's status as Prometheus metrics and health checks.
+ */
 final class GatewayMetrics {
     private final PrometheusRegistry registry = new PrometheusRegistry();
     private final Supplier<GatewayStatus> status;

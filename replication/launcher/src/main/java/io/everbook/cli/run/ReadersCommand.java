@@ -18,7 +18,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 
 /**
- * {@code everbook readers}: runs the readers of a site's journal in a process beside the site.
+ * {@code everbook readers} runs a site's journal readers in a separate process.
  */
 @Command(
     name = "readers",
@@ -60,7 +60,7 @@ public final class ReadersCommand implements Callable<Integer> {
     }
 
     private static void leaveOutOutcomes(final boolean areAlone) {
-        final String why = JavaRuntime.NO_COMPILER + "; " + JavaRuntime.CURE;
+        final String why = JavaRuntime.NO_COMPILER + "; " + JavaRuntime.FIX;
         if (areAlone) {
             throw new EverbookException(why);
         }
@@ -68,10 +68,10 @@ public final class ReadersCommand implements Callable<Integer> {
     }
 
     /**
-     * Starts readers that say on standard error why one can't go on.
+     * Starts readers that report their failures on standard error.
      *
-     * @param site  whose they are.
-     * @param kinds which.
+     * @param site the site whose journal they read.
+     * @param kinds the readers to start.
      * @return the running readers.
      */
     public static Readers launch(final SiteConfig site, final Set<ReaderKind> kinds) {

@@ -14,7 +14,7 @@ import java.nio.file.Path;
 import java.util.concurrent.Callable;
 
 /**
- * {@code everbook site}: runs one site until it is told to end. Prints a line at every change of its state.
+ * {@code everbook site} runs one site until the process is stopped, and prints a line at each state change.
  */
 @Command(
     name = "site",

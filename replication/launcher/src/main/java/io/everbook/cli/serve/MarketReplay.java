@@ -16,8 +16,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Enters, cancels and trades recorded orders at a steady rate, and begins again at their end. A recorded price is so
- * many cents, a recorded share one lot.
+ * Submits recorded orders in a loop at a steady rate, on its own thread. Recorded prices are used as cents, and each
+ * recorded share as one lot.
  */
 final class MarketReplay {
     private static final int INSTRUMENT = 1;

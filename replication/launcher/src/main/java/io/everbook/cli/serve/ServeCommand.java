@@ -27,7 +27,7 @@ import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 
 /**
- * {@code everbook serve}: a whole exchange in one process, to try the doors.
+ * {@code everbook serve} runs a sandbox exchange and a gateway in one process, for trying out FIX and JSON clients.
  */
 @Command(
     name = "serve",
@@ -69,9 +69,7 @@ public final class ServeCommand implements Callable<Integer> {
             + " the settings recorded in --dir).")
     private Map<String, String> settings = new TreeMap<>();
 
-    /**
-     * For picocli.
-     */
+    /** Creates the command. */
     public ServeCommand() {
     }
 

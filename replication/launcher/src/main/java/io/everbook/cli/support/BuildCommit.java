@@ -3,16 +3,16 @@ package io.everbook.cli.support;
 import java.nio.file.Path;
 
 /**
- * Tells of which commit the running program was built, for reports that are to be repeated. Stateless.
+ * Finds the git commit of the running program, so that a report can be reproduced. Stateless.
  */
 public final class BuildCommit {
     private BuildCommit() {
     }
 
     /**
-     * Asks git about the directory that the program lies in.
+     * Queries git in the program's directory.
      *
-     * @return the short hash; {@code unknown} where there is no repository.
+     * @return the short hash, or {@code unknown} outside a repository.
      */
     public static String read() {
         final Path home = Path.of(System.getProperty("java.class.path").split(java.io.File.pathSeparator)[0])

@@ -1,14 +1,14 @@
 package io.everbook.cli.support;
 
 /**
- * What a command's exit code means.
+ * The exit codes of all commands.
  */
 public final class ExitCode {
-    /** Done; what was checked holds. */
+    /** The command succeeded and all checks passed. */
     public static final int DONE = 0;
-    /** The check was made and failed. */
+    /** A check failed or a request was rejected. */
     public static final int CHECK_FAILED = 1;
-    /** Wrong use, or the check could not be made. */
+    /** A usage error occurred, or the command could not run. */
     public static final int NOT_ABLE = 2;
 
     private ExitCode() {

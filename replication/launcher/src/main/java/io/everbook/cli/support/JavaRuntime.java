@@ -1,18 +1,18 @@
 package io.everbook.cli.support;
 
 /**
- * What the Java that runs this process lacks. Thread safe.
+ * Detects optional modules of the Java runtime. Thread-safe.
  */
 public final class JavaRuntime {
-    /** What is said where {@link #hasCompiler()} is false. */
+    /** The message to print if {@link #hasCompiler()} is false. */
     public static final String NO_COMPILER = "outcomes need a JDK, and this Java has no compiler (jdk.compiler)";
-    /** What mends that. */
-    public static final String CURE = "install a JDK and set JAVA_HOME to it";
+    /** The fix for a missing compiler. */
+    public static final String FIX = "install a JDK and set JAVA_HOME to it";
 
     private JavaRuntime() {
     }
 
-    /** {@return whether it has the compiler, with which the store of outcomes makes classes when it opens} */
+    /** {@return whether the runtime has the compiler, which the outcome store needs to generate classes} */
     public static boolean hasCompiler() {
         return ModuleLayer.boot().findModule("jdk.compiler").isPresent();
     }

@@ -7,8 +7,8 @@ import com.google.gson.JsonSerializer;
 import io.everbook.site.validation.PlainText;
 
 /**
- * Writes JSON that every reader takes for what was meant: most read numbers as doubles, so a whole number that 53 bits
- * don't hold is a string; and no text in it acts on a terminal.
+ * Encodes JSON output. Integers that need more than 53 bits become strings, because most parsers read numbers as
+ * doubles. Terminal control characters are escaped.
  */
 public final class Json {
     private static final long EXACT_MAX = (1L << 53) - 1;
@@ -26,10 +26,10 @@ public final class Json {
     }
 
     /**
-     * Encodes a value with all its fields, also those that are null.
+     * Encodes a value, including its null fields.
      *
-     * @param value of maps, lists, records, texts and numbers.
-     * @return one line.
+     * @param value a map, list, record, string or number.
+     * @return one line of JSON.
      */
     public static String withNulls(final Object value) {
         return PlainText.of(WITH_NULLS.toJson(value));

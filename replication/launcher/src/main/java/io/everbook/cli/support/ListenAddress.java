@@ -6,7 +6,9 @@ import picocli.CommandLine.TypeConversionException;
 
 import java.net.InetSocketAddress;
 
-/** Reads where a command is to listen: a port, which is then loopback's, or an address and a port. */
+/**
+ * Parses a listen address of the form {@code [IP:]PORT}. The default IP address is loopback.
+ */
 public final class ListenAddress implements ITypeConverter<InetSocketAddress> {
     /** Creates an instance for the command-line parser. */
     public ListenAddress() {

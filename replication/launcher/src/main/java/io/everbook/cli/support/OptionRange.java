@@ -4,19 +4,18 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 
 /**
- * Holds the numbers that options were given against what their command can work with. Anything else is wrong use, and
- * said to be so before the command begins.
+ * Validates numeric options, so that a value out of range is reported as a usage error before the command starts.
  */
 public final class OptionRange {
     private OptionRange() {
     }
 
     /**
-     * Requires options to be above 0.
+     * Requires options to be greater than 0.
      *
-     * @param command whose options they are, those of its mixins included.
-     * @param options their names; each takes a number.
-     * @throws ParameterException that names the first that is not.
+     * @param command the command, including its mixins.
+     * @param options the names of numeric options.
+     * @throws ParameterException for the first option that is out of range.
      */
     public static void positive(final CommandSpec command, final String... options) {
         for (final String option : options) {
@@ -26,13 +25,13 @@ public final class OptionRange {
     }
 
     /**
-     * Requires options to lie within a range.
+     * Requires options to be within a range.
      *
-     * @param command whose options they are, those of its mixins included.
-     * @param min     the least that they can be.
-     * @param max     the most that they can be.
-     * @param options their names; each takes a number.
-     * @throws ParameterException that names the first that does not.
+     * @param command the command, including its mixins.
+     * @param min the inclusive minimum.
+     * @param max the inclusive maximum.
+     * @param options the names of numeric options.
+     * @throws ParameterException for the first option that is out of range.
      */
     public static void within(final CommandSpec command, final long min, final long max, final String... options) {
         for (final String option : options) {

@@ -9,7 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 
 /**
- * A mixin of commands that show credentials: from a file or the environment, where other users don't see them.
+ * A mixin that reads credentials from a file or the environment, which keeps them out of the process list.
  */
 public final class OwnCredentials {
     @Option(names = "--credentials-file", paramLabel = "FILE",
@@ -23,16 +23,16 @@ public final class OwnCredentials {
     public OwnCredentials() {
     }
 
-    /** {@return whether there are any} */
+    /** {@return whether credentials were provided} */
     public boolean areGiven() {
         return file != null || !ofEnvironment().isEmpty();
     }
 
     /**
-     * Reads them.
+     * Reads the credentials.
      *
-     * @return a participant's number, a colon, and its secret or private key.
-     * @throws EverbookException if there are none, or they look otherwise.
+     * @return the participant id, a colon, and the secret or private key.
+     * @throws EverbookException if the credentials are missing or malformed.
      */
     public String text() {
         if (!areGiven()) {
@@ -46,7 +46,7 @@ public final class OwnCredentials {
         return text;
     }
 
-    /** {@return the same, ready to sign} */
+    /** {@return the parsed credentials, ready for signing} */
     public Credentials read() {
         return Credentials.of(text().getBytes(StandardCharsets.US_ASCII));
     }

@@ -6,9 +6,10 @@ import me.tongfei.progressbar.ProgressBarBuilder;
 import me.tongfei.progressbar.ProgressBarStyle;
 
 /**
- * Progress of long work, on stderr: a bar where a terminal is looking on, else nothing.
+ * Shows a progress bar on standard error if that is a terminal.
  *
- * <p>The launcher says whether stderr is a terminal, by the system property {@code everbook.terminal}.
+ *
+ * <p>The start script reports a terminal through the system property {@code everbook.terminal}.
  */
 public final class Progress implements AutoCloseable {
     private static final int INTERVAL_MS = 250;
@@ -21,11 +22,11 @@ public final class Progress implements AutoCloseable {
     }
 
     /**
-     * Starts showing the progress of one piece of work.
+     * Starts showing the progress of a task.
      *
-     * @param task  what is done, in a word or two.
-     * @param total how many steps it has.
-     * @return the progress; the caller closes it.
+     * @param task a short label.
+     * @param total the number of steps.
+     * @return the progress, which the caller must close.
      */
     public static Progress of(final String task, final long total) {
         return new Progress(Boolean.getBoolean("everbook.terminal") ? bar(task, total) : null);
@@ -41,9 +42,9 @@ public final class Progress implements AutoCloseable {
     }
 
     /**
-     * Moves to a step.
+     * Updates the progress.
      *
-     * @param step reached, from 0 to the total.
+     * @param step the current step, from 0 to the total.
      */
     public void at(final long step) {
         if (bar != null) {

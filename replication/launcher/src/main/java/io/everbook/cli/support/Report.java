@@ -11,8 +11,8 @@ import java.util.Map;
 import static picocli.CommandLine.Spec.Target.MIXEE;
 
 /**
- * What a command prints: lines for a person, and with {@code --json} one JSON object on the last line instead. A mixin
- * of every command. Not thread safe.
+ * A mixin for a command's output: lines of text or, with {@code --json}, one JSON object on the last line. Not
+ * thread-safe.
  */
 public final class Report {
     private final Map<String, Object> fields = new LinkedHashMap<>();
@@ -30,10 +30,10 @@ public final class Report {
     }
 
     /**
-     * Prints a line for a person; nothing with {@code --json}.
+     * Prints a line of text, unless {@code --json} is set.
      *
-     * @param format as of {@link String#format(String, Object...)}.
-     * @param values of the format.
+     * @param format a {@link String#format(String, Object...)} pattern.
+     * @param values the pattern's arguments.
      */
     public void line(final String format, final Object... values) {
         if (!json) {
@@ -43,11 +43,11 @@ public final class Report {
     }
 
     /**
-     * Shows the progress of long work, unless the report is for a program.
+     * Shows the progress of a task, unless {@code --json} is set.
      *
-     * @param task  what is done, in a word or two.
-     * @param total how many steps it has.
-     * @return the progress; the caller closes it.
+     * @param task a short label.
+     * @param total the number of steps.
+     * @return the progress, which the caller must close.
      */
     public Progress progress(final String task, final long total) {
         return json ? Progress.none() : Progress.of(task, total);
@@ -65,9 +65,7 @@ public final class Report {
         return this;
     }
 
-    /**
-     * Prints the JSON object, if it was asked for. The last call of a command.
-     */
+    /** Prints the JSON object if {@code --json} is set. A command calls this last. */
     public void end() {
         if (json) {
             out().println(toJson(fields));

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Commands of the operating system, run to their end. Thread safe.
+ * Runs external programs and waits for them to exit. Thread-safe.
  */
 public final class SystemCommand {
     private SystemCommand() {
@@ -20,21 +20,21 @@ public final class SystemCommand {
     /**
      * Runs a command that must succeed.
      *
-     * @param command and its arguments.
-     * @return what it printed, on either stream.
-     * @throws EverbookException with the command and what it printed, if it ends with anything but 0.
+     * @param command the program and its arguments.
+     * @return its standard output and standard error.
+     * @throws EverbookException if the exit code is not 0; the message includes the output.
      */
     public static String run(final String... command) {
         return feed("", command);
     }
 
     /**
-     * Runs a command that must succeed, with a text on its standard input.
+     * Runs a command that must succeed, with text on its standard input.
      *
-     * @param input   of the command; short, since it is written before anything is read.
-     * @param command and its arguments.
-     * @return what it printed, on either stream.
-     * @throws EverbookException with the command and what it printed, if it ends with anything but 0.
+     * @param input the text, which must be short because it is written before any output is read.
+     * @param command the program and its arguments.
+     * @return its standard output and standard error.
+     * @throws EverbookException if the exit code is not 0; the message includes the output.
      */
     public static String feed(final String input, final String... command) {
         final Ended ended = end(input, command);
@@ -48,8 +48,8 @@ public final class SystemCommand {
     /**
      * Runs a command that may fail.
      *
-     * @param command and its arguments.
-     * @return whether it ended with 0.
+     * @param command the program and its arguments.
+     * @return whether the exit code was 0.
      */
     public static boolean succeeds(final String... command) {
         return end("", command).code == 0;
@@ -67,11 +67,7 @@ public final class SystemCommand {
             .anyMatch(Files::isExecutable);
     }
 
-    /**
-     * Whether this process is the superuser's.
-     *
-     * @return true for user id 0.
-     */
+    /** {@return whether this process runs as root} */
     public static boolean isRoot() {
         try {
             return Integer.valueOf(0).equals(Files.getAttribute(Path.of("/proc/self"), "unix:uid"));

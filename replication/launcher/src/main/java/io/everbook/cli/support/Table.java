@@ -9,24 +9,26 @@ import java.util.StringJoiner;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Aligned columns for people, in colour on a terminal. */
+/**
+ * Formats rows as aligned columns, in colour on a terminal. Not thread-safe.
+ */
 public final class Table {
     private final List<List<String>> rows = new ArrayList<>();
     private final List<Tone> tones = new ArrayList<>();
     private final List<Boolean> isRight = new ArrayList<>();
     private final int[] widths;
 
-    /** What a row's colour says. */
+    /** The highlighting of a row. */
     public enum Tone {
-        /** Nothing. */
+        /** No highlighting. */
         PLAIN(""),
         /** A heading. */
         STRONG("1"),
-        /** All is well. */
+        /** A healthy state, in green. */
         GOOD("32"),
-        /** Worth a look. */
+        /** A warning, in yellow. */
         DOUBTFUL("33"),
-        /** Needs a hand. */
+        /** An error, in red. */
         BAD("31");
 
         private final String code;
@@ -37,9 +39,9 @@ public final class Table {
     }
 
     /**
-     * Begins with its headings.
+     * Creates a table.
      *
-     * @param headings one that begins with {@code >} has its column aligned to the right.
+     * @param headings the column headings; the prefix {@code >} aligns a column to the right.
      */
     public Table(final String... headings) {
         widths = new int[headings.length];
@@ -53,10 +55,10 @@ public final class Table {
     }
 
     /**
-     * Adds a row. Control characters in it are shown as U+FFFD, so that nobody's text steers a terminal.
+     * Adds a row. Control characters are replaced by U+FFFD, so that untrusted text cannot control the terminal.
      *
-     * @param tone its colour.
-     * @param cells one for each column; null is a dash.
+     * @param tone the highlighting.
+     * @param cells one value per column; null is shown as a dash.
      */
     public void row(final Tone tone, final Object... cells) {
         final List<String> row = Stream.of(cells)
@@ -69,9 +71,10 @@ public final class Table {
     }
 
     /**
-     * {@return the rows added since the last call; columns only ever widen}
+     * Formats and removes the pending rows. Columns never become narrower between calls.
      *
-     * @param isColoured whether with the codes of a terminal.
+     * @param isColoured whether to add ANSI colour codes.
+     * @return the lines.
      */
     public List<String> take(final boolean isColoured) {
         final List<String> lines =
@@ -83,9 +86,9 @@ public final class Table {
     }
 
     /**
-     * Prints the same.
+     * Prints and removes the pending rows.
      *
-     * @param report where to.
+     * @param report the output.
      */
     public void print(final Report report) {
         take(isTerminal()).forEach(line -> report.line("%s", line));

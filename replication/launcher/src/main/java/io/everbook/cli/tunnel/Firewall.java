@@ -7,11 +7,11 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * The ruleset of nftables for a site. It is a table of its own that judges UDP to the site's address in the tunnel and
- * nothing else, so that it locks no operator out and stands beside the rules that the machine has.
+ * A site's nftables ruleset. It is a separate table that filters only UDP to the site's tunnel address, so that it
+ * cannot lock an operator out and coexists with the host's other rules.
  *
- * @param clientPorts what clients reach.
- * @param networks    where clients are that don't come through the tunnel.
+ * @param clientPorts the ports that clients may reach.
+ * @param networks the client networks outside the tunnel.
  */
 record Firewall(Set<Integer> clientPorts, List<String> networks) {
     private static final String RULES = """
@@ -30,13 +30,7 @@ record Firewall(Set<Integer> clientPorts, List<String> networks) {
         }
         """;
 
-    /**
-     * Renders the ruleset.
-     *
-     * @param site  whose it is.
-     * @param hosts all in the tunnel.
-     * @return the text.
-     */
+    /** Renders the ruleset of a site, given all hosts in the tunnel. */
     String render(final TunnelHost site, final List<TunnelHost> hosts) {
         final String family = site.address().contains(":") ? "ip6" : "ip";
         final List<String> members = hosts.stream()
@@ -44,7 +38,7 @@ record Firewall(Set<Integer> clientPorts, List<String> networks) {
         final String ports = "udp dport " + set(new TreeSet<>(clientPorts)) + " accept";
         final String tunnel = "iifname \"" + TunnelFiles.INTERFACE + "\" ";
         final StringBuilder rules = new StringBuilder();
-        // Sites also answer each other at ports that the machine chose, so that no list of ports would do.
+        // Sites also respond to each other on ephemeral ports, so all ports are open between them.
         rule(rules, members, tunnel + family + " saddr " + set(members) + " accept");
         rule(rules, clientPorts, tunnel + ports);
         rule(rules, networks, family + " saddr " + set(networks) + " " + ports);

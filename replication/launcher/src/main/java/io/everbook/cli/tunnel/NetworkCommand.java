@@ -16,8 +16,8 @@ import java.util.Set;
 import java.util.concurrent.Callable;
 
 /**
- * {@code everbook network}: writes what WireGuard and nftables need on every machine, so that the sites talk through
- * tunnels and nobody else reaches what is theirs.
+ * {@code everbook network} generates each host's WireGuard and nftables files, which encrypt the traffic between sites
+ * and restrict access to their ports.
  */
 @Command(
     name = "network",

@@ -15,8 +15,7 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The files of the machines in the tunnel, each machine's in a directory of its name, for their owner alone.
- *
+ * Writes the tunnel's files, in one directory per host and accessible only to their owner.
  * <pre>
  * DIR/site0/everbook.conf   for wg-quick
  * DIR/site0/everbook.nft    for nft
@@ -24,7 +23,7 @@ import java.util.Set;
  * </pre>
  */
 final class TunnelFiles {
-    /** Of WireGuard's interface, which wg-quick names after the file, and of the table of nftables. */
+    /** The name of the nftables table and of the WireGuard interface, which wg-quick takes from the file name. */
     static final String INTERFACE = "everbook";
 
     private static final FileAttribute<Set<PosixFilePermission>> OWNERS =
@@ -35,11 +34,7 @@ final class TunnelFiles {
     private final Map<String, String> made = new LinkedHashMap<>();
     private final Path root;
 
-    /**
-     * Plans files; nothing is written yet.
-     *
-     * @param root of them; null if none are to be written.
-     */
+    /** Creates an instance without writing anything. The root is null if the files are only printed. */
     TunnelFiles(final Path root) {
         this.root = root;
     }
@@ -49,12 +44,12 @@ final class TunnelFiles {
     }
 
     /**
-     * The public key of a machine: given, or that of the private key which an earlier run made, or of a new one.
+     * Returns a host's public key, which is given, derived from a stored private key, or newly generated.
      *
-     * @param host   the machine's name.
-     * @param given  its public key, if it has made its own; else null.
-     * @param wanted whether its files are.
-     * @return the key.
+     * @param host the host's name.
+     * @param given the key from the command line, or null.
+     * @param wanted whether this host's files are being generated.
+     * @return the public key.
      */
     String publicKey(final String host, final String given, final boolean wanted) {
         final String stored = root == null || !Files.exists(path(host, "key")) ? null : read(path(host, "key"));
@@ -78,11 +73,7 @@ final class TunnelFiles {
         return TunnelKey.publicOf(made.get(host));
     }
 
-    /**
-     * Writes files and the keys that were made.
-     *
-     * @param texts by path.
-     */
+    /** Writes the generated keys, and each text to its path. */
     void write(final Map<Path, String> texts) {
         texts.keySet().forEach(TunnelFiles::requireNoKeyIn);
         try {
@@ -100,7 +91,7 @@ final class TunnelFiles {
         }
     }
 
-    /** A configuration that somebody else made may be the only place of a key. */
+    /** Protects a manually written configuration, which may hold the only copy of a private key. */
     private static void requireNoKeyIn(final Path file) {
         if (Files.exists(file) && read(file).lines().anyMatch(line -> line.strip().startsWith("PrivateKey"))) {
             throw new EverbookException(file + " holds a private key and was not overwritten; move it away first");

@@ -1,19 +1,19 @@
 package io.everbook.cli.tunnel;
 
 /**
- * A machine in the tunnel.
+ * A host in the tunnel.
  *
- * @param name      of the site or the client.
- * @param address   its own inside the tunnel.
- * @param endpoint  address:port where it is reached from outside; null for a client, which calls and isn't called.
- * @param publicKey its own.
+ * @param name the name of the site or client.
+ * @param address its address inside the tunnel.
+ * @param endpoint its public address and port, or null for a client, which only connects outwards.
+ * @param publicKey its WireGuard public key.
  */
 record TunnelHost(String name, String address, String endpoint, String publicKey) {
     boolean isSite() {
         return endpoint != null;
     }
 
-    /** The address alone, as a network. */
+    /** Returns the address as a single-host network in CIDR notation. */
     String network() {
         return address + (address.contains(":") ? "/128" : "/32");
     }

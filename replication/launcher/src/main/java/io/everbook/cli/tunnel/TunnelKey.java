@@ -13,7 +13,8 @@ import java.util.Base64;
 import javax.crypto.KeyAgreement;
 
 /**
- * Keys as {@code wg genkey} and {@code wg pubkey} print them: 32 bytes of X25519 (RFC 7748) in base64.
+ * Generates and validates keys in the format of {@code wg genkey} and {@code wg pubkey}: 32 bytes of X25519 (RFC 7748)
+ * in base64.
  */
 final class TunnelKey {
     private static final int LENGTH = 32;
@@ -45,13 +46,7 @@ final class TunnelKey {
         }
     }
 
-    /**
-     * Requires that a text is a key.
-     *
-     * @param whose named where it isn't; the text itself isn't shown, for it may be a private key.
-     * @param key   the text.
-     * @return the key.
-     */
+    /** Validates and returns a key. An error names the key's source but not its value, which may be private. */
     static String checked(final String whose, final String key) {
         try {
             if (Base64.getDecoder().decode(key).length == LENGTH) {

@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Who is in the tunnel at which address, checked before anything is written.
+ * The hosts of the tunnel and their addresses, validated before any file is written.
  */
 final class TunnelPlan {
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]*");
@@ -29,12 +29,12 @@ final class TunnelPlan {
     private final Map<String, String> endpoints;
 
     /**
-     * Checks addresses and endpoints.
+     * Validates addresses and endpoints.
      *
-     * @param config    of any of the sites.
-     * @param endpoints of all sites, address:port by name, as they are reached from outside.
-     * @param clients   in the tunnel: their addresses there by name.
-     * @throws EverbookException naming what is missing or can't be.
+     * @param config the configuration of any site.
+     * @param endpoints the public endpoint of every site, by name.
+     * @param clients the tunnel address of every client, by name.
+     * @throws EverbookException if a value is missing or invalid.
      */
     TunnelPlan(final SiteConfig config, final Map<String, String> endpoints, final Map<String, String> clients) {
         this.config = config;
@@ -57,12 +57,7 @@ final class TunnelPlan {
         }
     }
 
-    /**
-     * The machines with their keys.
-     *
-     * @param publicKeys by name.
-     * @return sites before clients.
-     */
+    /** Returns the sites and then the clients, with their public keys looked up by name. */
     List<TunnelHost> hosts(final UnaryOperator<String> publicKeys) {
         final List<TunnelHost> hosts = new ArrayList<>();
         final Map<String, String> owners = new HashMap<>();
@@ -76,10 +71,10 @@ final class TunnelPlan {
     }
 
     /**
-     * The firewall of every site.
+     * Builds the firewall that all sites use.
      *
-     * @param networks where clients are that don't come through the tunnel.
-     * @return its rules, with the readers' ports where the configuration has them inside the tunnel.
+     * @param networks the client networks outside the tunnel.
+     * @return the rules, which include the readers' ports if those are inside the tunnel.
      */
     Firewall firewall(final List<String> networks) {
         networks.forEach(this::checkNetwork);

@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * A machine's file for {@code wg-quick}. It holds no secret: the private key stays in a file of its own, so that it
- * need never leave the machine.
+ * Renders a host's {@code wg-quick} file. The private key is kept in a separate file, so that it never has to leave the
+ * host.
  */
 final class WireGuardFile {
     private static final String HEAD = """
@@ -23,13 +23,7 @@ final class WireGuardFile {
     private WireGuardFile() {
     }
 
-    /**
-     * Renders the file.
-     *
-     * @param host  whose it is.
-     * @param hosts all in the tunnel; clients talk with sites alone.
-     * @return the text.
-     */
+    /** Renders the file of one host, given all hosts in the tunnel. Clients peer only with sites. */
     static String render(final TunnelHost host, final List<TunnelHost> hosts) {
         return HEAD.formatted(host.name(), TunnelFiles.INTERFACE, host.network())
             + (host.isSite() ? LISTENS.formatted(host.port()) : "")

@@ -1,4 +1,4 @@
 /**
- * What operators need to put their sites into one encrypted network: files for WireGuard and nftables.
+ * The {@code everbook network} command, which generates WireGuard and nftables files.
  */
 package io.everbook.cli.tunnel;
