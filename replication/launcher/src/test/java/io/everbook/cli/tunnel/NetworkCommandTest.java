@@ -53,8 +53,8 @@ class NetworkCommandTest {
             "--allow", "10.20.0.0/16", "--to", to.toString()))).as(said).isZero();
 
         assertThat(to.resolve("b/everbook.conf")).hasContent("""
-            # b in the tunnel of the exchange. Its private key is in /etc/wireguard/everbook.key.
-            # After a change restart wg-quick@everbook: a reload would take the key away.
+            # WireGuard configuration of b. The private key is in /etc/wireguard/everbook.key.
+            # After a change, restart wg-quick@everbook. A reload would remove the key from the interface.
             [Interface]
             Address = 10.9.0.2/32
             ListenPort = 443
@@ -79,7 +79,7 @@ class NetworkCommandTest {
             AllowedIPs = 10.9.0.9/32
             """.formatted(KEYS[0], KEYS[2], KEYS[3]));
         assertThat(to.resolve("b/everbook.nft")).hasContent("""
-            # UDP to b; loading it again replaces it.
+            # Filters UDP traffic to b. Loading this file again replaces the table.
             table inet everbook
             delete table inet everbook
             table inet everbook {
