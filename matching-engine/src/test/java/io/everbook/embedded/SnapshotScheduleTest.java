@@ -66,7 +66,7 @@ class SnapshotScheduleTest {
     @Test
     void shouldRefuseToCountBackwards() {
         assertThatThrownBy(() -> config().snapshotEvery(-1, 0).conclude()).isInstanceOf(EverbookException.class)
-            .hasMessageContaining("a snapshot every -1 commands");
+            .hasMessageContaining("snapshotEvery(-1, 0)");
     }
 
     private List<Path> snapshots() {

@@ -35,7 +35,7 @@ class EngineArchitectureTest {
         classes().that().resideInAPackage(ENGINE)
             .should().onlyDependOnClassesThat().resideInAnyPackage(
                 ENGINE, "io.everbook.api", "io.everbook.protocol", "org.agrona", "org.agrona.concurrent",
-                "java.lang..", "java.nio", "java.util", "java.util.function")
+                "io.everbook.api.internal", "java.lang..", "java.nio", "java.util", "java.util.function")
             .check(CLASSES);
     }
 

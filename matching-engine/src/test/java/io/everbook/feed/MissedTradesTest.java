@@ -172,7 +172,7 @@ class MissedTradesTest {
 
         assertThat(tape.missed).hasSizeGreaterThan(100).isEqualTo(whole.live);
         assertThatThrownBy(() -> tape.receiver.fetchTrades(1, market.sequence() + 1))
-            .isInstanceOf(IllegalArgumentException.class).hasMessageContaining("from 1 to " + market.sequence());
+            .isInstanceOf(IllegalArgumentException.class).hasMessageContaining("sequences 1 to " + market.sequence());
     }
 
     private static String line(final long sequence, final String what) {

@@ -91,7 +91,7 @@ class CoveredFilesTest {
         Files.delete(QueueFiles.cycleFiles(directory).get(0));
 
         assertThatThrownBy(() -> JournalReader.open(directory)).isInstanceOf(JournalException.class)
-            .hasMessageContaining("sequence 1: the record is not there, and was not deleted");
+            .hasMessageContaining("sequence 1: the record is missing, and was not deleted");
         try (JournalReader damaged = JournalReader.openDamaged(directory)) {
             assertThatThrownBy(damaged::requireBeginning).isInstanceOf(JournalException.class);
         }

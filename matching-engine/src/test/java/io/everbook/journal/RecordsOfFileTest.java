@@ -20,7 +20,7 @@ class RecordsOfFileTest {
         for (int i = 8; i <= 10; i++) {
             records.next();
         }
-        assertThat(warnings).singleElement().asString().contains("8 of the 10");
+        assertThat(warnings).singleElement().asString().contains("8 of at most 10");
         assertThatThrownBy(records::next).hasMessageContaining("full").hasMessageContaining("HOURLY");
 
         records.begin(0);

@@ -10,7 +10,6 @@ import io.everbook.protocol.PolicyKind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
-import java.util.stream.Stream;
 
 /**
  * The immutable set of registered policies of one kind: the initial policy, and those that a command can activate.
@@ -54,9 +53,15 @@ public record RegisteredPolicies<T>(String name, T first, List<String> names, Li
     /** Returns these policies with the other's code wherever it has the name, and with its later policies added. */
     public RegisteredPolicies<T> withCodeOf(final RegisteredPolicies<T> other) {
         final Function<String, T> code = wanted -> (other.has(wanted) ? other : this).find(wanted);
-        final List<String> all =
-            first == null ? names : Stream.concat(names.stream(), other.names.stream()).distinct().toList();
-        return new RegisteredPolicies<>(name, code.apply(name), all, all.stream().map(code).toList());
+        final List<String> all = new ArrayList<>(names);
+        for (final String added : other.names) {
+            if (first != null && !all.contains(added)) {
+                all.add(added);
+            }
+        }
+        final List<T> policies = new ArrayList<>();
+        all.forEach(wanted -> policies.add(code.apply(wanted)));
+        return new RegisteredPolicies<>(name, code.apply(name), all, policies);
     }
 
     private static <E> List<E> with(final List<E> some, final E another) {

@@ -182,7 +182,7 @@ class JournalVerifyTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"50, 1, a checksum up to this sequence was another", "60, 0, another hash of the engine's state"})
+    @CsvSource({"50, 1, its chain differs", "60, 0, state hash differs"})
     void shouldFindASnapshotOfOtherRecordsOrOfAnotherState(final long quantity, final long off, final String what)
         throws IOException {
         final long chain = buy("same", 50).chain();
