@@ -1,4 +1,4 @@
-// The console's page through a failover. ConsoleTest runs the sites, and kills or starts the leader at a word from here.
+// The console's page through a failover. ConsoleTest runs the sites, and kills or starts the leader on request.
 import assert from 'node:assert/strict';
 import {execFileSync} from 'node:child_process';
 import {writeFileSync} from 'node:fs';
@@ -25,7 +25,7 @@ async function book() {
   await shows('#latencyUs-now', /\d/);
 }
 
-// Told, and not judged but for a standstill: the browser shares its processors with three sites.
+// The times are only reported, and only a stall fails: the browser shares its CPUs with three sites.
 async function smoothness() {
   const seen = await page.evaluate(() => new Promise(done => {
     const frames = [];
@@ -39,7 +39,7 @@ async function smoothness() {
     });
   }));
   writeFileSync(`${shots}/smoothness.json`, JSON.stringify(seen));
-  assert.ok(seen.redraws > 1, 'the book stands still');
+  assert.ok(seen.redraws > 1, 'the book is not updated');
 }
 
 async function failover() {

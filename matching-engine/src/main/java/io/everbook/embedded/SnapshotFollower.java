@@ -38,7 +38,7 @@ public final class SnapshotFollower implements AutoCloseable {
 
     private final Queue<Request> requests = new ConcurrentLinkedQueue<>();
     private final FollowerSettings settings;
-    private final Forced forced;
+    private final SyncListener forced;
     private volatile Finished newest = Finished.NONE;
     private volatile Throwable failure;
     private volatile boolean closed;
@@ -69,7 +69,7 @@ public final class SnapshotFollower implements AutoCloseable {
         this(settings, (sequence, chain) -> { });
     }
 
-    SnapshotFollower(final FollowerSettings settings, final Forced forced) {
+    SnapshotFollower(final FollowerSettings settings, final SyncListener forced) {
         this.settings = settings;
         this.forced = forced;
     }
@@ -236,7 +236,7 @@ public final class SnapshotFollower implements AutoCloseable {
 
     /** Is notified of how far the journal is synced, before the snapshot that relies on it is written. */
     @FunctionalInterface
-    interface Forced {
+    interface SyncListener {
         void upTo(long sequence, long chain);
     }
 }

@@ -41,9 +41,9 @@ final class ReferenceAuction {
     }
 
     /** Stops that the price fires join until it fires none; gives what the call then does. */
-    ReferenceCall prepare(final ReferenceInstrument instrument) {
+    ReferenceUncross prepare(final ReferenceInstrument instrument) {
         while (true) {
-            final ReferenceCall call = ReferenceCall.of(instrument, ordersOf(instrument), state.logicVersion);
+            final ReferenceUncross call = ReferenceUncross.of(instrument, ordersOf(instrument), state.logicVersion);
             final List<ReferenceOrder> fired = call.price() == NULL ? List.of() : instrument.parked.stream()
                 .filter(order -> !order.pending && !Kinds.TRAILING.contains(order.type))
                 .filter(order -> Trigger.fires(order, call.price()))
@@ -56,7 +56,7 @@ final class ReferenceAuction {
     }
 
     /** Trades at the price, but for what the end of the call expires. */
-    List<ReferenceTrade> uncross(final ReferenceInstrument instrument, final ReferenceCall call) {
+    List<ReferenceTrade> uncross(final ReferenceInstrument instrument, final ReferenceUncross call) {
         final long price = call.price();
         instrument.window.clear();
         events.call("Uncrossed", instrument, call);

@@ -122,7 +122,7 @@ final class ReferenceEvents {
     }
 
     /** Tells the operator of a call's price, final or indicative. */
-    void call(final String name, final ReferenceInstrument instrument, final ReferenceCall call) {
+    void call(final String name, final ReferenceInstrument instrument, final ReferenceUncross call) {
         state.event(name, state.operator()).with("price", call.price()).with("quantity", call.quantity())
             .with("imbalance", call.imbalance()).with("instrument", instrument.id);
     }

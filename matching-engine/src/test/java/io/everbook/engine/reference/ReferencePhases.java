@@ -62,7 +62,7 @@ final class ReferencePhases {
         if (!MOVES.get(instrument.state).contains(target)) {
             return Outcome.rejected(Reason.ILLEGAL_TRANSITION);
         }
-        final ReferenceCall plan = planOf(instrument, target);
+        final ReferenceUncross plan = planOf(instrument, target);
         if (isRefused(instrument, plan)) {
             parts.events.stateAnswered(instrument, StateReason.BAND);
             schedule(instrument,
@@ -75,12 +75,12 @@ final class ReferencePhases {
         return Outcome.accepted(0);
     }
 
-    private static boolean isRefused(final ReferenceInstrument instrument, final ReferenceCall call) {
+    private static boolean isRefused(final ReferenceInstrument instrument, final ReferenceUncross call) {
         return call != null && call.price() != CommandBytes.NULL
             && ReferenceBands.refuses(instrument, call.price());
     }
 
-    private ReferenceCall planOf(final ReferenceInstrument instrument, final InstrumentState target) {
+    private ReferenceUncross planOf(final ReferenceInstrument instrument, final InstrumentState target) {
         return uncrosses(instrument.state, target) ? parts.auction.prepare(instrument) : null;
     }
 
@@ -96,7 +96,7 @@ final class ReferencePhases {
             ? Sums.plus(state.timeNs, interval) : NEVER;
     }
 
-    private void arrive(final ReferenceInstrument instrument, final ReferenceCall plan) {
+    private void arrive(final ReferenceInstrument instrument, final ReferenceUncross plan) {
         final List<ReferenceTrade> trades = plan == null ? List.of() : parts.auction.uncross(instrument, plan);
         if (instrument.state == CLOSED) {
             parts.auction.expireRest(instrument, Kinds.OF_AUCTIONS);
@@ -141,7 +141,7 @@ final class ReferencePhases {
         if (!MOVES.get(instrument.state).contains(target)) {
             return;
         }
-        final ReferenceCall plan = planOf(instrument, target);
+        final ReferenceUncross plan = planOf(instrument, target);
         if (isRefused(instrument, plan)) {
             parts.events.stateChanged(instrument, StateReason.BAND);
             schedule(instrument,
@@ -173,7 +173,7 @@ final class ReferencePhases {
     void tellIndicativePrice(final ReferenceInstrument instrument) {
         parts.events.call(
             "IndicativePrice", instrument,
-            ReferenceCall.of(instrument, ReferenceAuction.ordersOf(instrument), state.logicVersion));
+            ReferenceUncross.of(instrument, ReferenceAuction.ordersOf(instrument), state.logicVersion));
         restartIndicative(instrument);
     }
 }

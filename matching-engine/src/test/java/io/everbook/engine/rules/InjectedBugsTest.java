@@ -37,7 +37,7 @@ class InjectedBugsTest {
         bug.compileInto(directory);
         final String suite = InjectedBugsTest.class.getPackageName() + ".FastEngine" + bug.suite() + "RulesTest";
         final LauncherDiscoveryRequest request = LauncherDiscoveryRequestBuilder.request()
-            .selectors(selectClass(new PlantedClasses(directory).loadClass(suite))).build();
+            .selectors(selectClass(new PatchedClasses(directory).loadClass(suite))).build();
         final SummaryGeneratingListener listener = new SummaryGeneratingListener();
         LauncherFactory.create().execute(request, listener);
         final TestExecutionSummary summary = listener.getSummary();
@@ -49,12 +49,12 @@ class InjectedBugsTest {
     /**
      * The engine and its tests loaded anew, the planted classes in place of the real ones.
      */
-    private static final class PlantedClasses extends ClassLoader {
+    private static final class PatchedClasses extends ClassLoader {
         private static final String ANEW = "io.everbook.engine.";
 
         private final Path directory;
 
-        PlantedClasses(final Path directory) {
+        PatchedClasses(final Path directory) {
             super(InjectedBugsTest.class.getClassLoader());
             this.directory = directory;
         }

@@ -55,7 +55,7 @@ final class MarketDataPart implements ReaderPart {
             live = open(new LivePublications(aeron, config.liveChannels()));
             publisher = begin(config.partition());
             requests = open(new RequestEndpoint(aeron, config.requestChannels(), Streams.MARKET_DATA_REQUESTS,
-                ReaderAuthenticator.open(), messages, (answers, requester) -> new Answers(answers)));
+                ReaderAuthenticator.open(), messages, (answers, requester) -> new Responses(answers)));
         } catch (final Throwable t) {
             CloseHelper.quietCloseAll(opened);
             throw t;
@@ -157,10 +157,10 @@ final class MarketDataPart implements ReaderPart {
         CloseHelper.quietCloseAll(opened);
     }
 
-    private final class Answers implements RequesterSession {
+    private final class Responses implements RequesterSession {
         private final ResponsePublication to;
 
-        private Answers(final ResponsePublication to) {
+        private Responses(final ResponsePublication to) {
             this.to = to;
         }
 

@@ -25,7 +25,7 @@ public final class SiteSurvey implements AutoCloseable {
     private static final long ROUND_NS = TimeUnit.MILLISECONDS.toNanos(500);
     private static final long STALE_NS = TimeUnit.SECONDS.toNanos(2);
 
-    private final Map<Integer, Answer> answers = new TreeMap<>();
+    private final Map<Integer, Response> answers = new TreeMap<>();
     private SiteList list;
     private List<SiteMember> more = List.of();
     private MediaDriver driver;
@@ -33,7 +33,7 @@ public final class SiteSurvey implements AutoCloseable {
     private StatusInquiry inquiry;
     private long nextNs = System.nanoTime();
 
-    private record Answer(PeerStatus status, long atNs) {
+    private record Response(PeerStatus status, long atNs) {
     }
 
     /**
@@ -64,7 +64,7 @@ public final class SiteSurvey implements AutoCloseable {
     }
 
     private void onAnswer(final PeerStatus status) {
-        answers.put(status.member(), new Answer(status, System.nanoTime()));
+        answers.put(status.member(), new Response(status, System.nanoTime()));
         list = SiteList.newest(list, List.of(status));
     }
 
@@ -108,7 +108,7 @@ public final class SiteSurvey implements AutoCloseable {
     public Map<Integer, PeerStatus> statuses() {
         final long nowNs = System.nanoTime();
         answers.values().removeIf(answer -> nowNs - answer.atNs() > STALE_NS);
-        return answers.values().stream().map(Answer::status)
+        return answers.values().stream().map(Response::status)
             .collect(Collectors.toUnmodifiableMap(PeerStatus::member, Function.identity()));
     }
 

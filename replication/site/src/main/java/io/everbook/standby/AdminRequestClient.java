@@ -64,7 +64,7 @@ final class AdminRequestClient implements AutoCloseable {
     private final SiteConfig config;
     private final String host;
     private final Credentials person;
-    private AdminRequest.Answer answer;
+    private AdminRequest.Response answer;
     private long correlationId;
 
     /** The person is null if the request is not attributed to a person. */
@@ -75,19 +75,19 @@ final class AdminRequestClient implements AutoCloseable {
     }
 
     /** Waits for the result. Without a response, the result states whether the site may have acted. */
-    AdminRequest.Answer ask(final SiteMember site, final AdminRequest order) {
+    AdminRequest.Response ask(final SiteMember site, final AdminRequest order) {
         return ask(site, order, to -> true);
     }
 
     /** Sends a site a list, and then the request to put that list in force. */
-    AdminRequest.Answer changeList(final SiteMember site, final SiteList list, final Attribution mandate) {
+    AdminRequest.Response changeList(final SiteMember site, final SiteList list, final Attribution mandate) {
         final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer();
         final int length = stamp().put(buffer, list.encode(buffer));
         return ask(site, new AdminRequest(StandbyAction.CHANGE_LIST, KnownSites.hash(list), false, false, mandate),
             to -> to.offer(buffer, 0, length) > 0);
     }
 
-    private AdminRequest.Answer ask(
+    private AdminRequest.Response ask(
         final SiteMember site, final AdminRequest order, final Predicate<ExclusivePublication> preamble) {
         answer = null;
         correlationId = new SecureRandom().nextLong();
@@ -95,11 +95,11 @@ final class AdminRequestClient implements AutoCloseable {
             ExclusivePublication to = toward(site)) {
             if (!holds(() -> preamble.test(to), REACH_NS)
                 || !holds(() -> send(to, answers.tryResolveChannelEndpointPort(), site, order), REACH_NS)) {
-                return new AdminRequest.Answer(false, site.name() + " cannot be reached; nothing was done");
+                return new AdminRequest.Response(false, site.name() + " cannot be reached; nothing was done");
             }
             final boolean isAnswered = holds(answers::isConnected, 2 * REACH_NS)
                 && holds(() -> answers.poll(assembler, Byte.MAX_VALUE) > 0 && answer != null, ANSWER_NS);
-            return isAnswered ? answer : new AdminRequest.Answer(false, site.name() + " does not respond: it has a"
+            return isAnswered ? answer : new AdminRequest.Response(false, site.name() + " does not respond: it has a"
                 + " different cluster secret, cannot reach " + host + ", or has stopped. It may have carried out the"
                 + " request: see 'everbook status'");
         }
@@ -154,7 +154,7 @@ final class AdminRequestClient implements AutoCloseable {
             .correlationId() == correlationId) {
             final byte[] text = new byte[message.textLength()];
             message.getText(text, 0, text.length);
-            answer = new AdminRequest.Answer(message.done() == 1, new String(text, UTF_8));
+            answer = new AdminRequest.Response(message.done() == 1, new String(text, UTF_8));
         }
     }
 

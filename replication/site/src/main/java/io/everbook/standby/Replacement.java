@@ -188,8 +188,8 @@ public final class Replacement {
     }
 
     /** Keeps polling the sites while a request runs. */
-    private String await(final Supplier<AdminRequest.Answer> request) {
-        final CompletableFuture<AdminRequest.Answer> answer = CompletableFuture.supplyAsync(request);
+    private String await(final Supplier<AdminRequest.Response> request) {
+        final CompletableFuture<AdminRequest.Response> answer = CompletableFuture.supplyAsync(request);
         sites.sees(answer::isDone, Duration.ofDays(1));
         require(answer.join().isDone(), PlainText.of(answer.join().text()));
         return answer.join().text();

@@ -139,7 +139,7 @@ public final class Standby {
 
     private String ask(final SiteMember whom, final AdminRequest order) {
         try (AdminRequestClient orders = new AdminRequestClient(config, host, person)) {
-            final AdminRequest.Answer answer = orders.ask(whom, order);
+            final AdminRequest.Response answer = orders.ask(whom, order);
             if (!answer.isDone()) {
                 throw new EverbookException(PlainText.of(answer.text()));
             }

@@ -132,13 +132,13 @@ public final class LoneLeader implements AutoCloseable {
         });
     }
 
-    private static <T> T stub(final Class<T> type, final Answer answer) {
+    private static <T> T stub(final Class<T> type, final Response answer) {
         return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type},
             (proxy, method, args) -> answer.to(method.getName(), args)));
     }
 
     @FunctionalInterface
-    private interface Answer {
+    private interface Response {
         Object to(String method, Object... args);
     }
 }

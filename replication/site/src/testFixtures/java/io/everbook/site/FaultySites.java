@@ -53,7 +53,7 @@ public final class FaultySites {
             case "FORGETS_WHEN_TOLD" ->
                 real.withServices(service -> new Forgetting(service, config.directory().resolve("forget").toFile()));
             case "OFFER_FROM_LEADER" -> real.withServices(Offering::new);
-            case "STANDSTILL" -> real.withServices(StandingStill::new);
+            case "STANDSTILL" -> real.withServices(Stalling::new);
             case "ACK_BEFORE_COMMIT" -> early(config, real, true);
             case "STALE_LEADER" -> early(config, real, false);
             case "NO_GENERATION_CHECK" -> real.without(Safeguard.GENERATION_FENCE);
@@ -111,10 +111,10 @@ public final class FaultySites {
     }
 
     /** A callback that takes its time, on every site at once. */
-    private static final class StandingStill extends ServiceProxy {
+    private static final class Stalling extends ServiceProxy {
         private static final long LASTS_NS = TimeUnit.SECONDS.toNanos(2);
 
-        StandingStill(final ClusteredService service) {
+        Stalling(final ClusteredService service) {
             super(service);
         }
 

@@ -42,13 +42,13 @@ class MalformedMessagesTest {
             trader.logon(TestFlow.TRADER);
             trader.awaitSignals(1);
             tradeFor(MEASURED_NS);
-            final Figures before = measure(sites, tradeFor(MEASURED_NS));
+            final Measurement before = measure(sites, tradeFor(MEASURED_NS));
             longestNs = 0;
             final Timing timing = Timing.start();
             final CompletableFuture<Long> sent = CompletableFuture.supplyAsync(() -> flood(sites));
             final double during = trade(() -> !sent.isDone());
             final long silenceNs = longestNs;
-            final Figures after = measure(sites, tradeFor(MEASURED_NS));
+            final Measurement after = measure(sites, tradeFor(MEASURED_NS));
             System.err.printf("%,d malformed ones: before %s; during %.0f commands/s, longest wait %d ms; after %s%n",
                 sent.join(), before, during, TimeUnit.NANOSECONDS.toMillis(silenceNs), after);
             trader.close();
@@ -92,8 +92,8 @@ class MalformedMessagesTest {
         return (number - first) * 1e9 / (System.nanoTime() - startNs);
     }
 
-    private static Figures measure(final TestCluster sites, final double rate) {
-        return new Figures(rate,
+    private static Measurement measure(final TestCluster sites, final double rate) {
+        return new Measurement(rate,
             TestFlow.ALL.stream().mapToLong(site -> sites.process(site).privateBytes()).sum(),
             TestCluster.NAMES.stream().mapToLong(name -> used(sites.aeronDirectory(name))).sum());
     }
@@ -108,7 +108,7 @@ class MalformedMessagesTest {
         }
     }
 
-    private record Figures(double rate, long privateBytes, long sharedBytes) {
+    private record Measurement(double rate, long privateBytes, long sharedBytes) {
         @Override
         public String toString() {
             return String.format("%.0f commands/s, %d MB private, %d MB in /dev/shm",

@@ -125,7 +125,7 @@ final class Params {
     String name(final String name, final Supplier<String> otherwise) {
         final String id = text(name, null);
         if (id != null && !ClientIds.isName(id)) {
-            throw malformed(name, "isn't " + ClientIds.FORM);
+            throw malformed(name, "is not " + ClientIds.FORM);
         }
         return id == null ? otherwise.get() : id;
     }

@@ -44,7 +44,8 @@ public final class ParticipantsCommand {
     @Command(description = "Create sessions for a participant.")
     int session(
         @Parameters(index = "0", paramLabel = "PARTICIPANT", description = "Participant id.") final int participant,
-        @Parameters(index = "1", paramLabel = "SESSION", split = ",", description = "Ids of the new sessions.")
+        @Parameters(index = "1", paramLabel = "SESSION", split = ",", arity = "1",
+            description = "Ids of the new sessions.")
         final List<Integer> sessions,
         @Option(names = "--roles", paramLabel = "ROLE", split = ",", defaultValue = "TRADER",
             description = "Roles: ${COMPLETION-CANDIDATES} (default: ${DEFAULT-VALUE}).") final Set<SessionRole> roles,

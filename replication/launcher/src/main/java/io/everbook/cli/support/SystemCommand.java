@@ -37,7 +37,7 @@ public final class SystemCommand {
      * @throws EverbookException if the exit code is not 0; the message includes the output.
      */
     public static String feed(final String input, final String... command) {
-        final Ended ended = end(input, command);
+        final Exit ended = end(input, command);
         if (ended.code != 0) {
             throw new EverbookException(
                 String.join(" ", command) + " exited with " + ended.code + ": " + ended.output.strip());
@@ -76,14 +76,14 @@ public final class SystemCommand {
         }
     }
 
-    private static Ended end(final String input, final String... command) {
+    private static Exit end(final String input, final String... command) {
         try {
             final Process process = new ProcessBuilder(List.of(command)).redirectErrorStream(true).start();
             try (OutputStream out = process.getOutputStream()) {
                 out.write(input.getBytes(StandardCharsets.UTF_8));
             }
             final String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-            return new Ended(process.waitFor(), output);
+            return new Exit(process.waitFor(), output);
         } catch (final IOException e) {
             throw new EverbookException("cannot run " + String.join(" ", command), e);
         } catch (final InterruptedException e) {
@@ -92,6 +92,6 @@ public final class SystemCommand {
         }
     }
 
-    private record Ended(int code, String output) {
+    private record Exit(int code, String output) {
     }
 }

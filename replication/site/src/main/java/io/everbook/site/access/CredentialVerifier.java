@@ -29,7 +29,7 @@ public final class CredentialVerifier {
 
     private final LogonThrottle secrets = new LogonThrottle(10, 1);
     private final LogonThrottle signatures = new LogonThrottle(100, 20);
-    private final Int2ObjectHashMap<Questions> questions = new Int2ObjectHashMap<>();
+    private final Int2ObjectHashMap<QueryQuota> questions = new Int2ObjectHashMap<>();
     private final ToIntFunction<Claim> configured;
     private final Supplier<Keyring> keyring;
     private final Executor checks;
@@ -46,7 +46,7 @@ public final class CredentialVerifier {
         private static final Verdict WRONG = new Verdict(null, "wrong credentials");
     }
 
-    private record Questions(int perSecond, TokenBucket left) {
+    private record QueryQuota(int perSecond, TokenBucket left) {
     }
 
     /** Creates a verifier. {@code configured} maps a claim to a configured participant, or to 0. */
@@ -100,7 +100,7 @@ public final class CredentialVerifier {
             return true;
         }
         if (!questions.containsKey(participant) || questions.get(participant).perSecond() != perSecond) {
-            questions.put(participant, new Questions(perSecond, new TokenBucket(perSecond, perSecond)));
+            questions.put(participant, new QueryQuota(perSecond, new TokenBucket(perSecond, perSecond)));
         }
         return questions.get(participant).left().take(nowNs);
     }

@@ -12,11 +12,11 @@ import java.util.concurrent.CompletableFuture;
 public record AdminRequest(
     StandbyAction action, int sites, boolean isForced, boolean keepsTrading, Attribution mandate) {
     /** The result: a report of {@code name=value} lines, or the reason for a refusal. */
-    public record Answer(boolean isDone, String text) {
+    public record Response(boolean isDone, String text) {
     }
 
     /** A request that awaits its result, with its arrival time by {@link System#nanoTime()}. */
-    public record Taken(AdminRequest order, long sinceNs, boolean needsTwoPersons, CompletableFuture<Answer> answer) {
+    public record Taken(AdminRequest order, long sinceNs, boolean needsTwoPersons, CompletableFuture<Response> answer) {
     }
 
     /** {@return a copy attributed to an authenticated person} */

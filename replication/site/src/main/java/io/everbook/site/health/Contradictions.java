@@ -13,7 +13,7 @@ import java.util.TreeMap;
  * it agrees at a later sequence, for example after it has been reseeded. Not thread safe.
  */
 final class Contradictions {
-    private final Map<Integer, Word> words = new TreeMap<>();
+    private final Map<Integer, LatestReport> words = new TreeMap<>();
     private final String what;
     private final ChainHistory own;
     private final Roster roster;
@@ -30,7 +30,7 @@ final class Contradictions {
         this.what = what;
         this.roster = roster;
         own = new ChainHistory(size);
-        roster.peers().forEach(member -> words.put(member.id(), new Word()));
+        roster.peers().forEach(member -> words.put(member.id(), new LatestReport()));
     }
 
     /** Keeps this site's own value at a sequence. */
@@ -55,7 +55,7 @@ final class Contradictions {
 
     /** Records another site's value. It has no effect until this site has its own value for that sequence. */
     void onReport(final int member, final long sequence, final long value, final long timeNs) {
-        final Word word = words.get(member);
+        final LatestReport word = words.get(member);
         if (!own.holds(sequence)) {
             word.early(sequence, value);
             return;
@@ -70,7 +70,7 @@ final class Contradictions {
 
     /** How many sites contradict this one. */
     long count() {
-        return words.values().stream().filter(Word::differs).count();
+        return words.values().stream().filter(LatestReport::differs).count();
     }
 
     /** The number of sites that agree with this site at the disputed sequence, including itself. */
@@ -86,7 +86,8 @@ final class Contradictions {
 
     /** The log time of the oldest unresolved mismatch, in nanoseconds. */
     long contradictedNs() {
-        return words.values().stream().filter(Word::differs).mapToLong(word -> word.sinceNs).min().orElseThrow();
+        return words.values().stream().filter(LatestReport::differs).mapToLong(word -> word.sinceNs)
+            .min().orElseThrow();
     }
 
     /** The last sequence that another site agreed on; 0: none. */
@@ -117,11 +118,11 @@ final class Contradictions {
     }
 
     private long firstContradicted() {
-        return words.values().stream().filter(Word::differs).mapToLong(word -> word.differsAt).min().orElse(0);
+        return words.values().stream().filter(LatestReport::differs).mapToLong(word -> word.differsAt).min().orElse(0);
     }
 
     /** The latest report of one site. */
-    private static final class Word {
+    private static final class LatestReport {
         private long earlySequence;
         private long earlyValue;
         private long agreedSequence;

@@ -42,15 +42,15 @@ final class AdminRequestAdapter {
     private final SiteState state;
     private final SiteClock clock;
     private final InquiryAuthenticator authenticator;
-    private CompletableFuture<AdminRequest.Answer> last = CompletableFuture.completedFuture(null);
+    private CompletableFuture<AdminRequest.Response> last = CompletableFuture.completedFuture(null);
 
     /** Sends the answer when there is one. */
     private static final class Job extends InquiryJob {
         private final long correlationId;
-        private final CompletableFuture<AdminRequest.Answer> answer;
+        private final CompletableFuture<AdminRequest.Response> answer;
 
         Job(final Aeron aeron, final String channel, final StandbyOrderDecoder order,
-            final CompletableFuture<AdminRequest.Answer> answer) {
+            final CompletableFuture<AdminRequest.Response> answer) {
             super(aeron, channel, order.responseStream(), System.nanoTime());
             correlationId = order.correlationId();
             this.answer = answer;
@@ -92,13 +92,13 @@ final class AdminRequestAdapter {
                 + " or is a duplicate");
         }
         final String channel = new String(bytes(order::wrapResponseChannel), US_ASCII);
-        final CompletableFuture<AdminRequest.Answer> answer = new CompletableFuture<>();
+        final CompletableFuture<AdminRequest.Response> answer = new CompletableFuture<>();
         final String refusal = refusal(order);
         if (refusal == null) {
             admit(order, authenticator.person(source, channel, bytes(order::wrapCredentials)), answer);
             last = answer;
         } else {
-            answer.complete(new AdminRequest.Answer(false, refusal));
+            answer.complete(new AdminRequest.Response(false, refusal));
         }
         return new Job(aeron, channel, order, answer);
     }
@@ -114,7 +114,7 @@ final class AdminRequestAdapter {
     private void admit(
         final StandbyOrderDecoder message,
         final CompletableFuture<String> person,
-        final CompletableFuture<AdminRequest.Answer> answer) {
+        final CompletableFuture<AdminRequest.Response> answer) {
         final long sinceNs = System.nanoTime();
         final AdminRequest order = new AdminRequest(message.action(), message.sites(), message.force() == 1,
             message.keepTrading() == 1, new Attribution("", new String(bytes(message::wrapReason), UTF_8)));
@@ -123,7 +123,7 @@ final class AdminRequestAdapter {
                 state.standing().requests().add(new AdminRequest.Taken(order.by(name), sinceNs,
                     state.keyring().view().approvals().contains(MoveLeaderDecoder.TEMPLATE_ID), answer));
             } else {
-                answer.complete(new AdminRequest.Answer(false, failure.getCause().getMessage()));
+                answer.complete(new AdminRequest.Response(false, failure.getCause().getMessage()));
             }
         });
     }

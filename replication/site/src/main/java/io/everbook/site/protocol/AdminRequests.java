@@ -64,7 +64,7 @@ final class AdminRequests {
     private void finish(final boolean isDone, final String text) {
         running = idle;
         if (taken != null) {
-            taken.answer().complete(new AdminRequest.Answer(isDone, text));
+            taken.answer().complete(new AdminRequest.Response(isDone, text));
             taken = null;
         } else if (!isDone) {
             view.ports.observer().onEvent("recovery postponed: " + text);
@@ -97,7 +97,7 @@ final class AdminRequests {
     private Procedure passRight(final AdminRequest request, final int to) {
         requireLog();
         requireApproval(request);
-        final GenerationState.Heir heir = view.shared.heir();
+        final GenerationState.RightHolder heir = view.shared.heir();
         require(!view.isMember(to) && (to == view.self || view.shows(to, peer -> true)),
             view.name(to) + " is not a standby or does not respond");
         require(request.isForced() || heir.site() < 0 || heir.site() == view.self, "only " + view.name(heir.site())

@@ -77,7 +77,7 @@ final class DiskTrust {
         return new Beacon.Recovery(trust, isNew, view.settings.acceptsLostTail(), spent, proposal, promise);
     }
 
-    private boolean hasHistory(final Peers.Heard heard) {
+    private boolean hasHistory(final Peers.Received heard) {
         final Beacon peer = heard.beacon();
         final boolean isMember = view.isMember(peer.site());
         return peer.history().number() > 0 || peer.recovery().trust() == Trust.LOST

@@ -67,7 +67,7 @@ final class FeedControl {
     }
 
     private boolean hasEnded() {
-        final Peers.Heard source = view.peers.of(want.source());
+        final Peers.Received source = view.peers.of(want.source());
         progressNs = source.beacon().sequence() > sequence ? progressNs : view.nowNs;
         switch (journal.refusal()) {
             case NONE -> {

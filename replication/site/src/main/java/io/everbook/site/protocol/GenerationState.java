@@ -28,14 +28,14 @@ public final class GenerationState {
     private volatile History history = History.FIRST;
     private volatile DirectBuffer announcement = LineageCodec.announcement(Lineage.FIRST);
     private volatile SiteProtocol.State state = SiteProtocol.State.STARTING;
-    private volatile Heir heir = new Heir(false, Beacon.NONE, 0);
+    private volatile RightHolder heir = new RightHolder(false, Beacon.NONE, 0);
     private volatile Generation handOver;
     private volatile boolean isLeavingLog;
     private volatile long firstChecksum;
     private volatile boolean isAbandoned;
 
     /** The site with the promotion right, since which sequence, and whether the logic version has such a right. */
-    record Heir(boolean isInForce, int site, long namedAt) {
+    record RightHolder(boolean isInForce, int site, long namedAt) {
     }
 
     /** The site's generation with its ancestry. */
@@ -115,7 +115,7 @@ public final class GenerationState {
     /** Called when an engine has been restored, with the checksum of its last record. */
     public void onEngine(final MatchingEngine engine, final long checksum) {
         final OutageView view = engine.outage();
-        heir = new Heir(view.isInForce(), view.heir(), view.heirNamedAt());
+        heir = new RightHolder(view.isInForce(), view.heir(), view.heirNamedAt());
         handOver = view.nextGeneration() == 0 || Epoch.generation(engine.epoch()) != history.number() ? null
             : Generation.planned(view.nextGeneration(), view.nextMembers(), engine.sequence(), checksum);
     }
@@ -145,7 +145,7 @@ public final class GenerationState {
         return firstChecksum;
     }
 
-    Heir heir() {
+    RightHolder heir() {
         return heir;
     }
 

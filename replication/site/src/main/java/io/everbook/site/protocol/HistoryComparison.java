@@ -24,9 +24,9 @@ final class HistoryComparison {
         rivals.clear();
         successor = null;
         mustYield = false;
-        for (final Peers.Heard each : view.heard) {
+        for (final Peers.Received each : view.heard) {
             final boolean isRecent = each.isRecent(view.nowNs);
-            final Peers.Heard listed = view.peers.of(each.beacon().site());
+            final Peers.Received listed = view.peers.of(each.beacon().site());
             if (isRecent || each.isListed() || listed == null || listed.atNs() - each.atNs() < 0) {
                 compare(each.beacon(), isRecent, isServing);
             }

@@ -14,7 +14,7 @@ public final class Peers {
     private static final long FAR_NS = TimeUnit.SECONDS.toNanos(1);
 
     private final Map<Integer, Long> commands = new ConcurrentHashMap<>();
-    private volatile Heard[] heard = {};
+    private volatile Received[] heard = {};
 
     /**
      * A beacon with the time of sending by the sender's clock, and the time of arrival by this site's.
@@ -22,7 +22,7 @@ public final class Peers {
      * @param isListed whether both sites had the same list of sites. Otherwise the id may mean another site, so the
      *                 beacon is evidence of a history but counts towards no majority.
      */
-    public record Heard(Beacon beacon, boolean isListed, long sentNs, long atNs, long roundTripNs) {
+    public record Received(Beacon beacon, boolean isListed, long sentNs, long atNs, long roundTripNs) {
         /** Whether the site has not fallen silent since. */
         public boolean isRecent(final long nowNs) {
             return nowNs - atNs < SILENT_NS;
@@ -32,23 +32,24 @@ public final class Peers {
     /** Takes a beacon. The echo is a time of this site's clock that gives the round trip, or 0. */
     public synchronized void put(
         final Beacon beacon, final boolean isListed, final long sentNs, final long echoNs, final long nowNs) {
-        final Heard before = of(beacon.site());
+        final Received before = of(beacon.site());
         final long knownNs = before == null ? FAR_NS : before.roundTripNs;
         final long sampleNs = echoNs != 0 && nowNs - echoNs >= 0 ? Math.min(nowNs - echoNs, 2 * FAR_NS) : knownNs;
-        final Heard[] all = heard;
+        final Received[] all = heard;
         int place = 0;
         while (place < all.length && (all[place].beacon.site() != beacon.site() || all[place].isListed != isListed)) {
             place++;
         }
-        final Heard[] next = Arrays.copyOf(all, Math.max(all.length, place + 1));
+        final Received[] next = Arrays.copyOf(all, Math.max(all.length, place + 1));
         next[place] =
-            new Heard(beacon, isListed, sentNs, nowNs, Math.min(sampleNs, knownNs + (sampleNs - knownNs) / SMOOTHING));
+            new Received(beacon, isListed, sentNs, nowNs,
+                Math.min(sampleNs, knownNs + (sampleNs - knownNs) / SMOOTHING));
         heard = next;
     }
 
     /** The latest beacon that a site sent under the same list of sites, or null. */
-    public Heard of(final int site) {
-        for (final Heard each : heard) {
+    public Received of(final int site) {
+        for (final Received each : heard) {
             if (each.isListed && each.beacon.site() == site) {
                 return each;
             }
@@ -62,7 +63,7 @@ public final class Peers {
     }
 
     /** A snapshot, which the caller must not change. */
-    Heard[] all() {
+    Received[] all() {
         return heard;
     }
 }

@@ -49,7 +49,7 @@ final class PromotionRight {
 
     /** A leader gives the promotion right to the first standby that responds, unless a listed site holds it. */
     void nameHeir() {
-        final GenerationState.Heir heir = view.shared.heir();
+        final GenerationState.RightHolder heir = view.shared.heir();
         if (view.ownLeader == view.self && heir.isInForce() && !view.shared.isEnding()
             && view.shared.decrees().isEmpty() && !view.ports.lists().current().ids().contains(heir.site())) {
             view.standbys().stream().filter(id -> id < Epoch.SITES && view.shows(id, peer -> true)).findFirst()

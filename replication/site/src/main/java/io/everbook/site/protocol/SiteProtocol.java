@@ -272,7 +272,7 @@ public final class SiteProtocol {
     /** Only a site of the newest generation can vouch for a list. An empty site waits until a list includes it. */
     private void adoptList(final History newest) {
         final Ports.Lists lists = ports.lists();
-        for (final Peers.Heard each : view.heard) {
+        for (final Peers.Received each : view.heard) {
             final Beacon peer = each.beacon();
             if (!peer.list().matches(lists.current().version()) && each.isRecent(view.nowNs)
                 && peer.lineage().relationTo(newest.lineage()) == Lineage.Relation.SAME) {

@@ -21,7 +21,7 @@ final class SiteView {
     /** The sites that are not silent, have the same list and the same generation, and are not superseded. */
     final List<Beacon> current = new ArrayList<>();
     /** The latest beacons of all sites, however old. */
-    Peers.Heard[] heard = {};
+    Peers.Received[] heard = {};
     List<Integer> members = List.of();
     JournalEnd end = JournalEnd.EMPTY;
     long nowNs;
@@ -53,7 +53,7 @@ final class SiteView {
         heardLeader = ownLeader;
         anyLeader = Beacon.NONE;
         current.clear();
-        for (final Peers.Heard each : heard) {
+        for (final Peers.Received each : heard) {
             final Beacon peer = each.beacon();
             if (each.isListed() && each.isRecent(nowNs) && peer.isOf(history())) {
                 current.add(peer);
@@ -111,7 +111,7 @@ final class SiteView {
     /** The site of this generation that announced the most records, however long ago; or null. */
     Beacon furthest() {
         Beacon furthest = null;
-        for (final Peers.Heard each : heard) {
+        for (final Peers.Received each : heard) {
             final Beacon peer = each.beacon();
             if (peer.isOf(history()) && (furthest == null || peer.sequence() > furthest.sequence())) {
                 furthest = peer;
@@ -120,7 +120,7 @@ final class SiteView {
         return furthest;
     }
 
-    Stream<Peers.Heard> recent() {
+    Stream<Peers.Received> recent() {
         return Stream.of(heard).filter(each -> each.isRecent(nowNs));
     }
 

@@ -68,7 +68,7 @@ final class StandbyFence {
 
     private List<Integer> silent() {
         final List<Integer> silent = view.standbys();
-        for (final Peers.Heard each : view.heard) {
+        for (final Peers.Received each : view.heard) {
             if (each.isListed() && view.nowNs - each.atNs() < FRESH_NS) {
                 silent.remove(Integer.valueOf(each.beacon().site()));
             }

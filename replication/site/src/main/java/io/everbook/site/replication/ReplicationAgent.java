@@ -173,7 +173,7 @@ public final class ReplicationAgent implements Agent {
     }
 
     private void tell(final Link link, final long nowNs) {
-        final Peers.Heard heard = peers.of(link.site);
+        final Peers.Received heard = peers.of(link.site);
         if (now.list().number() > 0 && (heard == null || nowNs - heard.atNs() > 2 * INTERVAL_NS)) {
             send(link, listing.encode(buffer));
         }
@@ -191,7 +191,7 @@ public final class ReplicationAgent implements Agent {
     }
 
     private int feed(final Link link, final long nowNs) {
-        final Peers.Heard heard = peers.of(link.site);
+        final Peers.Received heard = peers.of(link.site);
         final boolean isWanted = heard != null && nowNs - heard.atNs() < GONE_NS && now.feeds(heard.beacon());
         if (link.feed != null && (!isWanted || link.feed.id() != heard.beacon().want().id())) {
             link.feed.close();

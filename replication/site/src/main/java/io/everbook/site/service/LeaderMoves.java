@@ -81,7 +81,7 @@ public final class LeaderMoves {
         }
         move.wrapAndApplyHeader(buffer, offset, messageHeader);
         if (isInTime(timestamp) && takesTwo && move.step() == ASKED) {
-            LOGGER.warn("the switchover was refused: it requires dual control (the keys of two persons)");
+            LOGGER.warn("the switchover was refused: it requires dual control (approval by a second person)");
         } else if (isInTime(timestamp)) {
             if (move.step() == BEGUN && cluster.role() == Cluster.Role.LEADER) {
                 cluster.forEachClientSession(session -> tellToHold(egress, session.id()));

@@ -91,7 +91,7 @@ class SourcesTest {
     }
 
     private List<Beacon> answering() {
-        return Stream.of(peers.all()).filter(each -> each.isRecent(nowNs)).map(Peers.Heard::beacon).toList();
+        return Stream.of(peers.all()).filter(each -> each.isRecent(nowNs)).map(Peers.Received::beacon).toList();
     }
 
     private int choose(final int present) {

@@ -39,7 +39,8 @@ import java.util.stream.Stream;
 @Command(
     name = "verify",
     description = "Run three members and a standby in network namespaces, inject random faults, migrations and"
-        + " promotions, and check client histories and journals. Requires root. Exits with 0 for VALID, 1 for INVALID,"
+        + " promotions, and check client histories and journals. This requires root. The options --scenario,"
+        + " --engine, --journal and --simulate select other tests. Exits with 0 for VALID, 1 for INVALID,"
         + " and 2 for UNKNOWN or if the checks cannot run.")
 public final class VerifyCommand implements Callable<Integer> {
     @Spec

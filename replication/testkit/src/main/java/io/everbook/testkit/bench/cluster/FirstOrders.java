@@ -24,7 +24,7 @@ public final class FirstOrders {
     private final LoadDriver driver;
     private final Report report;
 
-    private record Figures(double perSecond, double p99Us) {
+    private record Measurement(double perSecond, double p99Us) {
     }
 
     private FirstOrders(final LoadDriver driver, final Report report) {
@@ -41,7 +41,7 @@ public final class FirstOrders {
     public static void measure(final Report report, final int warmUpMs) {
         try (LoadDriver driver = new LoadDriver()) {
             final FirstOrders trial = new FirstOrders(driver, report);
-            final Figures later = trial.later();
+            final Measurement later = trial.later();
             report.field("later", Map.of("perSecond", Math.round(later.perSecond), "p99Us", Math.round(later.p99Us)));
             report.line("steady state: %.0f commands/s; p99 %.0f µs at %d/s", later.perSecond, later.p99Us, RATE);
             trial.tell("cold", trial.first(0), later);
@@ -49,20 +49,20 @@ public final class FirstOrders {
         }
     }
 
-    private Figures later() {
+    private Measurement later() {
         final MeasuredCluster sites = sites(0);
         return load(sites, client -> {
             sites.warmUp(client, 1);
-            return new Figures(client.windowed(LATER_SECONDS, WINDOW), p99Us(client.paced(LATER_SECONDS, RATE)));
+            return new Measurement(client.windowed(LATER_SECONDS, WINDOW), p99Us(client.paced(LATER_SECONDS, RATE)));
         });
     }
 
-    private Figures first(final int warmUpMs) {
-        return new Figures(load(sites(warmUpMs), client -> client.windowed(1, WINDOW)),
+    private Measurement first(final int warmUpMs) {
+        return new Measurement(load(sites(warmUpMs), client -> client.windowed(1, WINDOW)),
             load(sites(warmUpMs), client -> p99Us(client.paced(1, RATE))));
     }
 
-    private void tell(final String key, final Figures first, final Figures later) {
+    private void tell(final String key, final Measurement first, final Measurement later) {
         final Map<String, Object> told = new LinkedHashMap<>();
         told.put("firstSecond", Math.round(first.perSecond));
         told.put("firstSecondRatio", Timed.rounded(first.perSecond / later.perSecond));

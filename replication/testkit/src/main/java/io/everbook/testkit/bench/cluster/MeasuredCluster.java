@@ -249,7 +249,7 @@ abstract class MeasuredCluster {
 
         @Override
         double withReaders(final LoadClient client, final SiteGroup sites, final Workspace workspace) {
-            try (JournalFollowers followers = new JournalFollowers(sites.sites(), workspace)) {
+            try (JournalReaderProcesses followers = new JournalReaderProcesses(sites.sites(), workspace)) {
                 warmUp(client, ANEW);
                 final double throughput = throughput(client);
                 client.drain();

@@ -10,6 +10,9 @@ import java.util.Map;
  */
 final class BarChart {
     private static final String[] COLOURS = {"#1b6ca8", "#4fb0e5", "#b3541e", "#e39a6d", "#8a8a8a"};
+    /** Legend texts for the series whose names, which are also JSON keys, do not explain themselves. */
+    private static final Map<String, String> LABELS =
+        Map.of("front-door", "full command path", "exchange-core-door", "exchange-core, full path");
     private static final int BAR = 34;
     private static final int GAP = 26;
     private static final int TOP = 64;
@@ -57,7 +60,7 @@ final class BarChart {
         text(LEFT, 20, "start", title);
         for (int i = 0; i < series.size(); i++) {
             rectangle(LEFT + i * LEGEND, 32, 10, 10, i);
-            text(LEFT + i * LEGEND + 14, 41, "start", series.get(i));
+            text(LEFT + i * LEGEND + 14, 41, "start", LABELS.getOrDefault(series.get(i), series.get(i)));
         }
         int left = LEFT;
         for (final String group : new ArrayList<>(groups.keySet())) {

@@ -24,7 +24,7 @@ import java.util.concurrent.Callable;
     description =
         "Compare FIX and WebSocket round-trip times with those of the Java client on three sites. Then measure one"
         + " gateway on an embedded exchange: its throughput, and its memory with 1,000 connections and during a long"
-        + " resend. With --only start, measure its start time with a short and a long journal. With --only logons,"
+        + " resend. With '--only start', measure its start time with a short and a long journal. With '--only logons',"
         + " measure 1,000 simultaneous FIX logons.")
 public final class GatewayBenchCommand implements Callable<Integer> {
     private enum Part { SITES, EMBEDDED, START, LOGONS }
@@ -48,7 +48,7 @@ public final class GatewayBenchCommand implements Callable<Integer> {
     private int orders;
 
     @Option(names = "--records", paramLabel = "N", defaultValue = "1000000",
-        description = "With --only start: records in the short journal; the long journal has ten times as many"
+        description = "With '--only start': records in the short journal; the long journal has ten times as many"
             + " (default: ${DEFAULT-VALUE}).")
     private int records;
 

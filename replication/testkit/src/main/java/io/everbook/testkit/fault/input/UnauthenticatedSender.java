@@ -125,7 +125,7 @@ public final class UnauthenticatedSender {
     }
 
     private CredentialsSupplier overhear(final String credentials) {
-        final HeardLogon heard = new HeardLogon(credentials(credentials));
+        final CapturedLogon heard = new CapturedLogon(credentials(credentials));
         logOn("good", heard);
         counts.put("secrets heard", heard.holds(credentials.substring(credentials.lastIndexOf(':') + 1)) ? 1L : 0L);
         return heard;
@@ -151,11 +151,11 @@ public final class UnauthenticatedSender {
     }
 
     /** Captures the first logon and replays it on every later attempt. */
-    private static final class HeardLogon implements CredentialsSupplier {
+    private static final class CapturedLogon implements CredentialsSupplier {
         private final Credentials owner;
         private byte[] answer = {};
 
-        HeardLogon(final Credentials owner) {
+        CapturedLogon(final Credentials owner) {
             this.owner = owner;
         }
 

@@ -59,7 +59,7 @@ final class EventCheck {
         }
     }
 
-    private void checkEvent(final ParsedRecord record, final ParsedRecord.Told told) {
+    private void checkEvent(final ParsedRecord record, final ParsedRecord.SessionEvent told) {
         final SessionModel model = decisions.model(told.session());
         final SessionFacts facts = history.session(told.session());
         if (model == null || facts == null) {

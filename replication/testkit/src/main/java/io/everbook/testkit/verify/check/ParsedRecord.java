@@ -32,7 +32,7 @@ final class ParsedRecord extends EventTap {
     private final EventDispatcher dispatcher = new EventDispatcher();
     private final MessageHeaderDecoder message = new MessageHeaderDecoder();
     private final CommandHeaderDecoder header = new CommandHeaderDecoder();
-    private final List<Told> events = new ArrayList<>();
+    private final List<SessionEvent> events = new ArrayList<>();
     private final List<Signal> signals = new ArrayList<>();
     private final Map<Integer, InstrumentState> changed = new HashMap<>();
     private RecordView record;
@@ -46,7 +46,7 @@ final class ParsedRecord extends EventTap {
     private int acceptedInstrument;
 
     /** A numbered event and its session. */
-    record Told(int session, SeenEvent event) {
+    record SessionEvent(int session, SeenEvent event) {
     }
 
     /** A signal with its template, its hash, the command number that it refers to, and that command's result. */
@@ -89,7 +89,7 @@ final class ParsedRecord extends EventTap {
         return digest;
     }
 
-    List<Told> events() {
+    List<SessionEvent> events() {
         return events;
     }
 
@@ -123,11 +123,11 @@ final class ParsedRecord extends EventTap {
 
     /** The terminal response to the record's own command, null if there is none. */
     SeenEvent terminal() {
-        return events.stream().map(Told::event).filter(SeenEvent::terminal).findFirst().orElse(null);
+        return events.stream().map(SessionEvent::event).filter(SeenEvent::terminal).findFirst().orElse(null);
     }
 
     long terminals() {
-        return events.stream().map(Told::event).filter(SeenEvent::terminal).count();
+        return events.stream().map(SessionEvent::event).filter(SeenEvent::terminal).count();
     }
 
     private void readCommand() {
@@ -148,7 +148,7 @@ final class ParsedRecord extends EventTap {
 
     @Override
     protected void onSeen(final int whose, final SeenEvent event) {
-        events.add(new Told(whose, event));
+        events.add(new SessionEvent(whose, event));
     }
 
     @Override

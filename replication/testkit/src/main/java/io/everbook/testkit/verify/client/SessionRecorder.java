@@ -21,7 +21,7 @@ import java.util.concurrent.CompletableFuture;
 final class SessionRecorder {
     private final int session;
     private final HistoryWriter history;
-    private final AnswerListener onAnswer;
+    private final ResponseListener onAnswer;
     private final Map<Integer, TreeMap<Long, Long>> openOfClient = new HashMap<>();
     private final List<Loss> losses = new ArrayList<>();
     private int clients;
@@ -40,7 +40,7 @@ final class SessionRecorder {
     private long watched;
     private CompletableFuture<Reason> outcome;
 
-    SessionRecorder(final int session, final HistoryWriter history, final AnswerListener onAnswer) {
+    SessionRecorder(final int session, final HistoryWriter history, final ResponseListener onAnswer) {
         this.session = session;
         this.history = history;
         this.onAnswer = onAnswer;
@@ -230,7 +230,7 @@ final class SessionRecorder {
 
     /** Receives the response to each command. */
     @FunctionalInterface
-    interface AnswerListener {
+    interface ResponseListener {
         /** Times of {@link System#nanoTime()}. */
         void onAnswer(long sentNs, long answeredNs);
     }

@@ -17,7 +17,7 @@ import java.util.function.ToLongFunction;
  */
 final class OutageCheck {
     private static final long SHORTEST_LIMIT_MS = 1_500;
-    private static final Silence NONE = new Silence(0, SHORTEST_LIMIT_MS);
+    private static final Outage NONE = new Outage(0, SHORTEST_LIMIT_MS);
     private final Map<String, Long> longestMs = new TreeMap<>();
     private final List<TimeSpan> silences;
     private final Majority majority;
@@ -51,9 +51,9 @@ final class OutageCheck {
      */
     void check(final List<FaultRecord> faults, final Tally tally) {
         faults.stream().filter(fault -> majority.during(fault.time()).findAny().isPresent()).forEach(fault -> {
-            final List<Silence> during = silences.stream()
+            final List<Outage> during = silences.stream()
                 .filter(silence -> silence.sharedNs(fault.time()) > 0).map(this::measure).toList();
-            longestMs.merge(fault.kind().label(), during.stream().mapToLong(Silence::ms).max().orElse(0), Math::max);
+            longestMs.merge(fault.kind().label(), during.stream().mapToLong(Outage::ms).max().orElse(0), Math::max);
             check(during, fault.kind().label() + " on " + fault.target(), tally);
         });
         check(silences.stream().filter(silence ->
@@ -68,22 +68,22 @@ final class OutageCheck {
 
     /** Returns the longest counted outage, with or without a fault, in milliseconds. */
     long longestMs() {
-        return silences.stream().map(this::measure).mapToLong(Silence::ms).max().orElse(0);
+        return silences.stream().map(this::measure).mapToLong(Outage::ms).max().orElse(0);
     }
 
-    private void check(final List<Silence> these, final String when, final Tally tally) {
-        final Silence worst = these.stream().max(Comparator.comparingLong(Silence::excessMs)).orElse(NONE);
+    private void check(final List<Outage> these, final String when, final Tally tally) {
+        final Outage worst = these.stream().max(Comparator.comparingLong(Outage::excessMs)).orElse(NONE);
         tally.checkTiming(Invariant.I28, worst.excessMs() <= 0, () -> "outage of " + worst.ms() + " ms with " + when
             + ", although a majority of sites was healthy; the limit is " + worst.limitMs() + " ms");
     }
 
-    private Silence measure(final TimeSpan silence) {
+    private Outage measure(final TimeSpan silence) {
         final long countsNs = majority.during(silence).mapToLong(runningNs).max().orElse(0);
-        return new Silence(TimeUnit.NANOSECONDS.toMillis(countsNs),
+        return new Outage(TimeUnit.NANOSECONDS.toMillis(countsNs),
             Math.max(SHORTEST_LIMIT_MS, promised.longestMs(silence) * 3 / 2));
     }
 
-    private record Silence(long ms, long limitMs) {
+    private record Outage(long ms, long limitMs) {
         long excessMs() {
             return ms - limitMs;
         }

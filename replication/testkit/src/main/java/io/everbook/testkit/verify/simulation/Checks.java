@@ -161,7 +161,7 @@ final class Checks {
         world.coverage.onOutcome(
             site.shared.generation().mandate().equals(Operator.MANDATE) ? "promotion" : "recovery");
         for (int id = 0; id < World.SITES; id++) {
-            final Peers.Heard peer = site.peers.of(id);
+            final Peers.Received peer = site.peers.of(id);
             require(Violation.Check.NO_AVOIDABLE_LOSS, isForced || peer == null || !peer.isRecent(world.nowNs())
                 || !peer.beacon().isOf(before) || peer.beacon().sequence() <= site.disk.journal.length,
                 () -> site + " was promoted with fewer records than site" + peer.beacon().site() + " offered");

@@ -20,7 +20,7 @@ final class Operator {
     static final Attribution MANDATE = new Attribution("", "simulated");
 
     private final World world;
-    private final Map<SimulatedProcess, CompletableFuture<AdminRequest.Answer>> open = new HashMap<>();
+    private final Map<SimulatedProcess, CompletableFuture<AdminRequest.Response>> open = new HashMap<>();
     private BooleanSupplier last = () -> false;
     private int leaving = Beacon.NONE;
     private int coming;
@@ -76,12 +76,12 @@ final class Operator {
         if (site == null || open.containsKey(site) && !open.get(site).isDone()) {
             return false;
         }
-        final CompletableFuture<AdminRequest.Answer> answer = new CompletableFuture<>();
+        final CompletableFuture<AdminRequest.Response> answer = new CompletableFuture<>();
         open.put(site, answer);
         world.trace(() -> site + " is asked: " + action + " " + SiteIds.of(sites) + (isForced ? " --force" : ""));
         answer.thenAccept(result -> {
             world.coverage.onOutcome(action + (result.isDone() ? " done" : " refused"));
-            world.trace(() -> site + " answers " + action + ": " + (result.isDone() ? "done" : result.text()));
+            world.trace(() -> site + " responds to " + action + ": " + (result.isDone() ? "done" : result.text()));
         });
         return site.shared.requests().add(new AdminRequest.Taken(
             new AdminRequest(action, sites, isForced, world.tick % 4 != 0, MANDATE), world.nowNs(), false, answer));

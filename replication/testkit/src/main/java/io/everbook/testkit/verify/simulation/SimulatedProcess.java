@@ -68,7 +68,7 @@ final class SimulatedProcess implements Ports.Observer {
             if (lists.reaches(other)
                 && protocol.contacts(other, lists.current().ids().contains(other), world.nowNs())) {
                 send(other, to -> to.onBeacon(beacon));
-                final Peers.Heard heard = peers.of(other);
+                final Peers.Received heard = peers.of(other);
                 if (heard != null && heard.isRecent(world.nowNs()) && beacon.feeds(heard.beacon())) {
                     journal.feed(heard.beacon());
                 }

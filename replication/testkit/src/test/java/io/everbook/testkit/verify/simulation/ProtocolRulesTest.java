@@ -86,8 +86,8 @@ class ProtocolRulesTest {
         return world.machines.get(id).process;
     }
 
-    private AdminRequest.Answer ask(final String person, final StandbyAction action, final int sites) {
-        final CompletableFuture<AdminRequest.Answer> answer = new CompletableFuture<>();
+    private AdminRequest.Response ask(final String person, final StandbyAction action, final int sites) {
+        final CompletableFuture<AdminRequest.Response> answer = new CompletableFuture<>();
         site(0).shared.requests().add(new AdminRequest.Taken(
             new AdminRequest(action, sites, false, false, new Attribution(person, "test")), world.nowNs(), true,
             answer));

@@ -16,7 +16,7 @@ import java.util.concurrent.ConcurrentHashMap;
 /**
  * Runs one journal reader process for each site.
  */
-final class JournalFollowers implements AutoCloseable {
+final class JournalReaderProcesses implements AutoCloseable {
     private static final long START_MS = 30_000;
     private static final long CATCH_UP_MS = 30_000;
     private final Map<String, Long> read = new ConcurrentHashMap<>();
@@ -29,7 +29,7 @@ final class JournalFollowers implements AutoCloseable {
      * @param sites the sites whose journals to read.
      * @param workspace the directories of the sites.
      */
-    JournalFollowers(final List<SiteProcess> sites, final Workspace workspace) {
+    JournalReaderProcesses(final List<SiteProcess> sites, final Workspace workspace) {
         this.sites = sites;
         for (final SiteProcess site : sites) {
             final String name = site.name() + "-reader";

@@ -15,22 +15,23 @@ import static io.everbook.engine.reference.CommandBytes.NULL;
  * What a call's orders would do (AUC-1), found by trying every limit price: the price, how much trades at it, and what
  * is bought less what is sold there. Nothing trades: a null price, and 0.
  */
-record ReferenceCall(long price, long quantity, long imbalance) {
-    private static final ReferenceCall NOTHING = new ReferenceCall(NULL, 0, 0);
+record ReferenceUncross(long price, long quantity, long imbalance) {
+    private static final ReferenceUncross NOTHING = new ReferenceUncross(NULL, 0, 0);
 
-    static ReferenceCall of(
+    static ReferenceUncross of(
         final ReferenceInstrument instrument, final Collection<ReferenceOrder> orders, final int logicVersion) {
-        final List<ReferenceCall> tried = prices(instrument, orders).stream().map(price -> at(price, orders)).toList();
+        final List<ReferenceUncross> tried =
+            prices(instrument, orders).stream().map(price -> at(price, orders)).toList();
         if (tried.isEmpty()) {
-            final ReferenceCall call = at(instrument.reference(), orders);
+            final ReferenceUncross call = at(instrument.reference(), orders);
             return call.quantity == 0 || call.price == NULL ? NOTHING : call;
         }
-        final ReferenceCall best = tried.stream().max(Comparator.comparingLong(ReferenceCall::quantity)
+        final ReferenceUncross best = tried.stream().max(Comparator.comparingLong(ReferenceUncross::quantity)
             .thenComparing(call -> Math.abs(call.imbalance), Comparator.reverseOrder())).orElseThrow();
         if (best.quantity == 0) {
             return NOTHING;
         }
-        final List<ReferenceCall> tied = tried.stream().filter(call -> call.quantity == best.quantity
+        final List<ReferenceUncross> tied = tried.stream().filter(call -> call.quantity == best.quantity
             && Math.abs(call.imbalance) == Math.abs(best.imbalance)).toList();
         final long price = chosen(instrument, tied);
         return at(logicVersion >= 3 ? whereMostTrades(price, tied, orders) : price, orders);
@@ -55,8 +56,8 @@ record ReferenceCall(long price, long quantity, long imbalance) {
     }
 
     private static long whereMostTrades(
-        final long price, final List<ReferenceCall> tied, final Collection<ReferenceOrder> orders) {
-        final List<Long> most = tied.stream().map(ReferenceCall::price).collect(Collectors.groupingBy(
+        final long price, final List<ReferenceUncross> tied, final Collection<ReferenceOrder> orders) {
+        final List<Long> most = tied.stream().map(ReferenceUncross::price).collect(Collectors.groupingBy(
             limit -> exactly(true, limit, orders).min(exactly(false, limit, orders)), TreeMap::new,
             Collectors.toList())).lastEntry().getValue();
         return Math.max(most.get(0), Math.min(price, most.get(most.size() - 1)));
@@ -68,15 +69,15 @@ record ReferenceCall(long price, long quantity, long imbalance) {
             .map(order -> BigInteger.valueOf(order.leaves())).reduce(BigInteger.ZERO, BigInteger::add);
     }
 
-    private static ReferenceCall at(final long price, final Collection<ReferenceOrder> orders) {
+    private static ReferenceUncross at(final long price, final Collection<ReferenceOrder> orders) {
         final long bought = Sums.of(orders.stream().filter(order -> order.isBuy()
             && (order.isMarket() || order.price >= price)).toList(), ReferenceOrder::leaves);
         final long sold = Sums.of(orders.stream().filter(order -> !order.isBuy()
             && (order.isMarket() || order.price <= price)).toList(), ReferenceOrder::leaves);
-        return new ReferenceCall(price, Math.min(bought, sold), bought - sold);
+        return new ReferenceUncross(price, Math.min(bought, sold), bought - sold);
     }
 
-    private static long chosen(final ReferenceInstrument instrument, final List<ReferenceCall> tied) {
+    private static long chosen(final ReferenceInstrument instrument, final List<ReferenceUncross> tied) {
         final long lowest = tied.get(0).price;
         final long highest = tied.get(tied.size() - 1).price;
         if (tied.stream().allMatch(call -> call.imbalance > 0)) {
