@@ -17,7 +17,7 @@ import org.agrona.concurrent.ringbuffer.RingBufferDescriptor;
  * replaying thread through a ring buffer that fits the CPU cache, so reading and replay run in parallel.
  */
 final class ChainWalk implements Runnable, AutoCloseable {
-    /** Message: a record, as it lies in the journal. */
+    /** The message type of a record in its journal encoding. */
     static final int RECORD = 1;
     /** Message: a record too long for the ring, to be read from the journal. */
     static final int LONG_RECORD = 2;
@@ -37,10 +37,11 @@ final class ChainWalk implements Runnable, AutoCloseable {
     private volatile JournalException damage;
 
     /**
-     * Creates it.
+     * Creates the walk.
      *
-     * @param reader where to begin; used by the walk's thread alone from {@link #start} to {@link #close}.
-     * @param last   sequence to verify; a journal that cannot tell its end is read until it fails.
+     * @param reader a reader at the start position, which only the walk's thread may use between {@link #start} and
+     *     {@link #close}.
+     * @param last the last sequence to verify. A journal whose end is unknown is read until it fails.
      */
     ChainWalk(final JournalReader reader, final long last) {
         this.reader = reader;
@@ -80,17 +81,17 @@ final class ChainWalk implements Runnable, AutoCloseable {
     }
 
     /**
-     * Takes verified records, in their order.
+     * Consumes verified records in order.
      *
-     * @param handler of each, told {@link #RECORD} or {@link #LONG_RECORD}.
-     * @return how many; 0 if there is none now.
+     * @param handler is called with the type {@link #RECORD} or {@link #LONG_RECORD}.
+     * @return the number of records, or 0 if none is available.
      */
     int read(final ControlledMessageHandler handler) {
         return records.controlledRead(handler, BATCH);
     }
 
     /**
-     * Returns whether no record is verified any more; those handed on before may still wait to be taken.
+     * Returns whether the walk has ended. Verified records may still be waiting to be read.
      *
      * @return whether it is over.
      */
@@ -99,9 +100,9 @@ final class ChainWalk implements Runnable, AutoCloseable {
     }
 
     /**
-     * What is wrong with the record where the walk ended.
+     * Returns the damage at which the walk ended.
      *
-     * @return null if the walk found nothing, or could not tell.
+     * @return null if the walk found none or could not identify it.
      */
     JournalException damage() {
         return damage;

@@ -35,7 +35,7 @@ final class EncodedCommand {
     }
 
     /**
-     * Writes the command, with its number; a new order without a client order id gets one made of that.
+     * Encodes the command with its number. A new order without a client order id gets one derived from that number.
      *
      * @return the length in bytes.
      */

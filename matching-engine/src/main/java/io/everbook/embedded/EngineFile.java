@@ -40,11 +40,11 @@ public final class EngineFile {
     }
 
     /**
-     * Compares the settings with those kept, or keeps them.
+     * Compares the settings with the stored ones, or stores them if there are none.
      *
-     * @param config       of the exchange.
-     * @param lastSequence of its journal.
-     * @return the settings, with the rules that the exchange began with.
+     * @param config the exchange's configuration.
+     * @param lastSequence the journal's last sequence.
+     * @return the settings, with the logic version at which the exchange began.
      */
     static EngineConfig keep(final EmbeddedConfig config, final long lastSequence) {
         config.engine().requirePolicies();
@@ -63,10 +63,10 @@ public final class EngineFile {
     }
 
     /**
-     * The settings with which an exchange's journal can be computed again.
+     * Returns the settings with which a journal can be replayed.
      *
-     * @param given by whoever does it.
-     * @param snapshots its directory; beside it the exchange keeps its settings, and a site does not.
+     * @param given the caller's settings.
+     * @param snapshots the snapshot directory, next to which an embedded exchange stores its settings.
      */
     static EngineConfig begun(final EngineConfig given, final Path snapshots) {
         final Path file = snapshots.toAbsolutePath().resolveSibling(NAME);
@@ -77,7 +77,7 @@ public final class EngineFile {
         }
     }
 
-    /** One with the rules of sites begins as they do, so that they can continue from its journal. */
+    /** An exchange that uses the rules of sites starts as they do, so that they can continue its journal. */
     private static String text(final EngineConfig engine) {
         return engine.canonical() + (engine.isAmongSites() ? "amongSites=1\n" : "");
     }

@@ -30,7 +30,7 @@ final class EntryGuard {
         }
     }
 
-    /** For whoever only reads: what another thread changes meanwhile would come out torn. */
+    /** Guards read-only calls, which would see inconsistent state while another thread changes it. */
     void requireNotElsewhere() {
         final Thread thread = owner;
         if (isOther(thread)) {
@@ -62,14 +62,14 @@ final class EntryGuard {
                 + " time: use EmbeddedExchange.submitter to submit from several threads");
     }
 
-    /** Gives the exchange to a thread. */
+    /** Makes a thread the owner of the exchange. */
     void own(final Thread thread) {
         enter();
         owner = thread;
         leave();
     }
 
-    /** Gives the exchange to the caller's thread, when the thread that is inside has left. */
+    /** Makes the calling thread the owner, once any call in progress has returned. */
     void ownWhenLeft() {
         final Thread me = Thread.currentThread();
         while (!inside.compareAndSet(null, me)) {
@@ -80,7 +80,7 @@ final class EntryGuard {
         leave();
     }
 
-    /** Takes the exchange from the thread that owns it, so that any may use it. */
+    /** Clears the owner, so that any thread may use the exchange. */
     void disown() {
         owner = null;
     }

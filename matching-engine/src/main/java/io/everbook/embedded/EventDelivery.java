@@ -52,9 +52,9 @@ final class EventDelivery {
     }
 
     /**
-     * Tells everybody concerned; call {@link #throwIfAnyThrew()} then.
+     * Delivers events to their sessions. Call {@link #throwIfAnyThrew()} afterwards.
      *
-     * @param sender whose command it was, and so to be told of signals; null if nobody's.
+     * @param sender the session that sent the command and receives its signals, or null.
      */
     void deliver(final DirectBuffer events, final int offset, final int length, final EmbeddedSession sender) {
         cursor.wrap(events, offset, length);
@@ -80,9 +80,7 @@ final class EventDelivery {
         }
     }
 
-    /**
-     * Tells one listener of one event; call {@link #throwIfAnyThrew()} when all are told.
-     */
+    /** Delivers one event to one listener. Call {@link #throwIfAnyThrew()} after the last. */
     void tell(final DirectBuffer buffer, final int offset, final EventListener listener) {
         try {
             dispatcher.dispatch(buffer, offset, listener);

@@ -37,7 +37,7 @@ final class ExchangeAgent implements Agent {
         requests = new ManyToOneConcurrentArrayQueue<>(capacity);
     }
 
-    /** Any thread. */
+    /** May be called from any thread. */
     void take(final Request request) {
         if (closing && ended == null) {
             request.refuse(refusal("is closed, or its agent has stopped"));
@@ -51,7 +51,7 @@ final class ExchangeAgent implements Agent {
         return new NotTakenException(TradingSession.CLOSED, "not accepted: the exchange " + reason);
     }
 
-    /** Any thread. */
+    /** May be called from any thread. */
     <T> CompletableFuture<T> ask(final Function<? super EmbeddedExchange, T> question) {
         final ExchangeCall<T> asked = new ExchangeCall<>(exchange, this, question);
         take(asked);
@@ -62,7 +62,7 @@ final class ExchangeAgent implements Agent {
         return ended != null;
     }
 
-    /** Any thread. */
+    /** May be called from any thread. */
     boolean offer(final Request request) {
         final boolean taken = requests.offer(request);
         if (ended != null) {
@@ -130,8 +130,8 @@ final class ExchangeAgent implements Agent {
     }
 
     /**
-     * Has something done on the exchange's thread and waits for it, behind all that was asked for before; does it
-     * itself where the caller's thread may use the exchange.
+     * Runs a function on the exchange's thread after all earlier requests, and waits for the result. If the calling
+     * thread may use the exchange, it runs the function directly.
      */
     <T> T await(final Function<? super EmbeddedExchange, T> question) {
         final ExchangeCall<T> asked = new ExchangeCall<>(exchange, this, question);
@@ -166,9 +166,7 @@ final class ExchangeAgent implements Agent {
         }
     }
 
-    /**
-     * Decides what was taken, answers all that is outstanding, and gives the exchange free for any thread.
-     */
+    /** Decides the accepted requests, completes all outstanding ones, and releases the exchange for any thread. */
     @Override
     public void onClose() {
         closing = true;
@@ -186,7 +184,7 @@ final class ExchangeAgent implements Agent {
         }
     }
 
-    /** Answers what was decided, and refuses all else, from now on. */
+    /** Completes the decided requests, and refuses all others from now on. */
     void end(final Throwable cause) {
         if (ended == null) {
             ended = refusal(exchange.isAlive() || cause == null ? "is closed, or its agent has"

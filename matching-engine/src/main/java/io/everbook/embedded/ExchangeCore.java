@@ -33,7 +33,7 @@ final class ExchangeCore implements AutoCloseable {
     private final PolicyComplaints complaints;
     private final SnapshotSchedule schedule;
     private final UnsafeBuffer buffer = new UnsafeBuffer(ByteBuffer.allocateDirect(Command.MAX_ENCODED_LENGTH));
-    /** Apart from the buffer, which holds the command that waits. */
+    /** Is separate from the main buffer, which holds the waiting command. */
     private final UnsafeBuffer timeAdvanced = new UnsafeBuffer(ByteBuffer.allocateDirect(Command.MAX_ENCODED_LENGTH));
     private final int timeAdvancedLength;
     private final CommandHeaderDecoder commandHeader = new CommandHeaderDecoder();
@@ -57,7 +57,7 @@ final class ExchangeCore implements AutoCloseable {
         timeAdvancedLength = new LogCommands(timeAdvanced, config.engine().partition()).timeAdvanced();
     }
 
-    /** Computes again what the journal holds above the snapshot, and closes every connection that was left open. */
+    /** Replays the journal after the snapshot, and closes every connection that was left open. */
     void recover() {
         pipeline.replay();
         EngineFile.record(config.directory(), config.engine());
@@ -94,7 +94,9 @@ final class ExchangeCore implements AutoCloseable {
         return decide(session, number, timeNs, command.encode(buffer, number, timeNs));
     }
 
-    /** The rules change once all sites have told that they know the next ones: here this is the only site. */
+    /**
+     * The logic version changes only after all sites have reported support for it. Here this exchange is the only site.
+     */
     private void prepare(final int template) {
         if (template == ChangeLogicVersionDecoder.TEMPLATE_ID && engine.logicVersion() < engine.maxLogicVersion()) {
             final long connection = engine.sequence() + 1;
@@ -121,11 +123,11 @@ final class ExchangeCore implements AutoCloseable {
     }
 
     /**
-     * Opens a connection, logs a session on over it at the same moment, and makes both as durable as is asked for. Time
-     * passes with them as with any command: what falls due then concerns others.
+     * Opens a connection and logs a session on at the same engine time, with the configured durability. As with any
+     * command, due work runs first and may affect other sessions.
      *
-     * @param connection a new one's number.
-     * @return the events of the logon, of which nobody was told yet.
+     * @param connection the id of a new connection.
+     * @return the events of the logon, which have not been delivered yet.
      */
     EventBuffer logon(final int session, final int participant, final long connection) {
         commits.commit();
@@ -149,7 +151,7 @@ final class ExchangeCore implements AutoCloseable {
         complete();
     }
 
-    /** Decides a command of the log itself, which may have consequences for anybody. */
+    /** Decides a command that the log generates, which may affect any session. */
     private long decide(final int length) {
         return decide(0, length);
     }
@@ -168,23 +170,19 @@ final class ExchangeCore implements AutoCloseable {
         }
     }
 
-    /** Everything decided is durable, and told but for the events of a logon. */
+    /** Makes all decided commands durable and delivers their events, except those of a logon. */
     private void complete() {
         if (commits.commit() == 0) {
             commits.force();
         }
     }
 
-    /**
-     * Whether the engine has something to do by itself, and no command came that had it done.
-     */
+    /** Whether the engine has due work that no command has run yet. */
     boolean isWorkDue() {
         return engine.nextDueNs() <= Math.max(engine.timeNs(), config.clock().getAsLong());
     }
 
-    /**
-     * Has the engine do what is due by now, as a record of its own.
-     */
+    /** Runs the due work in a record of its own. */
     void doWhatIsDue() {
         decide(logCommands.timeAdvanced());
     }
@@ -203,7 +201,7 @@ final class ExchangeCore implements AutoCloseable {
         });
     }
 
-    /** Has a snapshot written if it is time for one. */
+    /** Starts a snapshot if one is due. */
     void snapshotIfDue() {
         if (schedule.isDue(engine.sequence(), engine.timeNs())) {
             schedule.taken(snapshot(), engine.sequence(), engine.timeNs());

@@ -28,12 +28,12 @@ final class ExchangeThread implements AutoCloseable {
         this.messages = messages;
     }
 
-    /** Answers and refuses what is left, when the exchange is closed. */
+    /** Completes or refuses the remaining requests when the exchange is closed. */
     void end() {
         agent.end(null);
     }
 
-    /** The agent, which runs by now if it is not the caller's to run. */
+    /** Returns the agent, which is running unless the caller is responsible for running it. */
     synchronized ExchangeAgent agent() {
         if (runner == null && !isCallers && !agent.isEnded()) {
             start();
@@ -70,7 +70,7 @@ final class ExchangeThread implements AutoCloseable {
     }
 
     /**
-     * Ends the thread, once it has answered everything.
+     * Stops the thread after it has completed all requests.
      *
      * @throws EverbookException if the agent runs on a thread of the caller's.
      */

@@ -50,7 +50,7 @@ final class FollowedEngine implements AutoCloseable {
     }
 
     /**
-     * Continues with an engine restored from the snapshot just written, where that tries a policy of the integrator.
+     * Continues with an engine restored from the new snapshot, if that tests a custom policy.
      *
      * @return whether it does.
      */

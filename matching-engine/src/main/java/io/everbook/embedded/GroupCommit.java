@@ -38,9 +38,9 @@ final class GroupCommit {
     }
 
     /**
-     * Takes the events of a command that was appended.
+     * Buffers the events of an appended command.
      *
-     * @param sender whose command it was; null if nobody's.
+     * @param sender the session that sent the command, or null.
      */
     void add(final long nowNs, final EventBuffer events, final EmbeddedSession sender) {
         if (forced) {
@@ -90,7 +90,7 @@ final class GroupCommit {
     }
 
     /**
-     * Syncs what is held and has listeners told of it.
+     * Syncs the buffered commands and delivers their events.
      *
      * @return how many commands were held.
      */
@@ -110,7 +110,7 @@ final class GroupCommit {
         return commands;
     }
 
-    /** Syncs what was appended beside the sessions' commands, as the durability says. */
+    /** Syncs the records that are not sessions' commands, if the durability setting requires it. */
     void force() {
         if (forced) {
             forceJournal();

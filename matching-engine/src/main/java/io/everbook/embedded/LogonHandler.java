@@ -48,7 +48,7 @@ final class LogonHandler {
         return logged;
     }
 
-    /** What fell due at the moment of the logon comes before it; -1 if the logon was refused. */
+    /** Finds LogonAccepted, which events of due work may precede. Returns -1 if the logon was refused. */
     private int findAccepted(final EventBuffer events) {
         cursor.wrap(events.buffer(), events.eventsOffset(), events.eventsLength());
         while (cursor.next()) {

@@ -19,10 +19,10 @@ final class PolicyMemory {
     }
 
     /**
-     * Looks at the policy's class.
+     * Inspects a policy's class for state that a snapshot would lose.
      *
-     * @param policy of the integrator; null: there is none.
-     * @return whether it has fields that change, and does not write any.
+     * @param policy a custom policy, or null.
+     * @return true if it has mutable fields and writes no state.
      */
     static boolean isLost(final RiskPolicy policy) {
         return policy != null && !writes(policy.getClass()) && remembers(policy.getClass(), new HashSet<>());

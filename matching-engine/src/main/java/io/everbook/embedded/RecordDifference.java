@@ -27,7 +27,7 @@ final class RecordDifference {
         return recorded.equals(computed);
     }
 
-    /** Whether the commands themselves differ, and not what came of one and the same. */
+    /** Whether the commands differ, as opposed to the results of the same command. */
     boolean isOfInput(final RecordView view) {
         final int length = view.eventsOffset() - view.commandOffset();
         return isOther(RecordHeaderDecoder.connectionEncodingOffset())

@@ -55,7 +55,7 @@ final class Recovery {
         }
     }
 
-    /** Where the journal goes back to the beginning, all that a policy kept in mind comes back by it. */
+    /** If the journal starts at the first record, a replay rebuilds any state that a policy does not save. */
     private boolean isForgotten() {
         if (!PolicyMemory.isLost(engine.riskPolicy())) {
             return false;

@@ -4,12 +4,12 @@ package io.everbook.embedded;
  * A request that another thread queues for the exchange's thread.
  */
 interface Request {
-    /** Does it, on the exchange's thread, and keeps the answer for {@link #answer}. */
+    /** Runs the request on the exchange's thread, and keeps the result for {@link #answer}. */
     void run();
 
-    /** Gives the answer, when nobody is inside the exchange any more. */
+    /** Delivers the result, after the call into the exchange has returned. */
     void answer();
 
-    /** Gives the reason in place of an answer. */
+    /** Fails the request with the given reason. */
     void refuse(RuntimeException reason);
 }

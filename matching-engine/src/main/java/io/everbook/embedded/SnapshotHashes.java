@@ -18,11 +18,11 @@ final class SnapshotHashes {
     private long compared;
 
     /**
-     * Creates it.
+     * Creates the comparison.
      *
-     * @param snapshots  directory of the snapshots.
-     * @param behind     sequence; only later ones are compared.
-     * @param passedOver takes, in words, every one that cannot be read.
+     * @param snapshots the snapshot directory.
+     * @param behind only snapshots after this sequence are compared.
+     * @param passedOver receives a description of each unreadable snapshot.
      */
     SnapshotHashes(final Path snapshots, final long behind, final List<String> passedOver) {
         this.passedOver = passedOver;
@@ -48,11 +48,11 @@ final class SnapshotHashes {
     }
 
     /**
-     * Compares the next snapshot.
+     * Compares the next snapshot with the engine.
      *
-     * @param engine at its sequence.
-     * @param chain  checksum of the record at that sequence.
-     * @return what is wrong; null if nothing is.
+     * @param engine an engine at the snapshot's sequence.
+     * @param chain the checksum of the record at that sequence.
+     * @return the difference, or null if there is none.
      */
     JournalFault compare(final MatchingEngine engine, final long chain) {
         final Path file = due.pop();

@@ -16,10 +16,10 @@ final class SnapshotRetention {
     }
 
     /**
-     * Deletes all but the newest finished ones.
+     * Deletes all complete snapshots except the newest.
      *
-     * @param directory of the snapshots.
-     * @param count     how many stay; 0: all.
+     * @param directory the snapshot directory.
+     * @param count the number to keep, or 0 for all.
      */
     static void keep(final Path directory, final int count) {
         final List<Path> files = SnapshotFile.list(directory);
@@ -28,7 +28,7 @@ final class SnapshotRetention {
         }
     }
 
-    /** Deletes what a kill left half written. */
+    /** Deletes the partial files that a killed process has left. */
     static void removeUnfinished(final Path directory) {
         if (Files.isDirectory(directory)) {
             try (DirectoryStream<Path> files =

@@ -73,23 +73,19 @@ final class SpaceGuard implements Agent, AutoCloseable {
         return free >= floor;
     }
 
-    /**
-     * Whether there is room beyond what is kept for cancels.
-     */
+    /** Whether there is free space beyond the reserve for cancels. */
     boolean isAmple() {
         return free >= orderFloor;
     }
 
-    /**
-     * Whether a command may be taken: anything while space is ample, else only what ends orders or halts trading.
-     */
+    /** Whether a command is accepted. If space is low, only commands that cancel orders or halt trading are. */
     boolean takes(final int templateId) {
         return isAmple() || templateId == CancelOrderEncoder.TEMPLATE_ID || templateId == MassCancelEncoder.TEMPLATE_ID
             || templateId == ChangeInstrumentStateEncoder.TEMPLATE_ID || templateId == RemarkEncoder.TEMPLATE_ID;
     }
 
     /**
-     * What an operator should know now and did not before.
+     * Returns a new message for the operator.
      *
      * @return null if nothing.
      */

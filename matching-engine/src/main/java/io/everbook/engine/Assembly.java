@@ -49,7 +49,7 @@ final class Assembly extends TradingAssembly {
     Assembly(final EngineState state, final CommandGate.Factory gates) {
         super(state);
 
-        // gate: who may send what, and from where.
+        // gate: authentication and authorisation.
         gate = gates.create(state, orderEvents);
         authority = new Authority(state, massCancelling);
         busy = new BusyCheck(state);
@@ -58,7 +58,7 @@ final class Assembly extends TradingAssembly {
         oversight = new DualControlCheck(state, accessEvents);
         keys = new KeyCommands(state, absentSessions, accessEvents);
 
-        // phase: what the trading day and the clock bring.
+        // phase: trading states, auctions and timers.
         final Auctions auctions =
             new Auctions(state, scheduler, desk, ending, activations, withdrawals, clearing, marketEvents);
         phases = new Phases(state, calls, auctions, scheduler, withdrawals, marketEvents, accessEvents);

@@ -40,7 +40,7 @@ final class BookDepth implements BookView {
         return side == Side.BUY ? bids : asks;
     }
 
-    /** Remembers where it was, so that going through a side takes one step a level. */
+    /** Remembers its position, so that iterating over a side costs one step per level. */
     private static final class Cursor {
         private final BookSide side;
         private int changes;

@@ -132,14 +132,14 @@ final class CommandRouter {
         limits = parts.limits;
     }
 
-    /** Answers the command if it is accepted; otherwise gives the reason, and nothing has changed. */
+    /** Carries out the command and publishes its response, or returns the reject reason and changes nothing. */
     Reason decide() {
         final Reason fault = admissionFault();
         final Reason reason = isOverseen() ? oversight.judge(command, fault) : fault;
         return reason == Reason.NONE ? carryOut() : reason;
     }
 
-    /** Of a plain order, cancel or amend that has passed the gate at once. */
+    /** Decides a plain order, cancel or amend that has passed the gate's fast path. */
     Reason decidePlain() {
         if (isStale()) {
             return Reason.STALE;
@@ -151,7 +151,7 @@ final class CommandRouter {
         };
     }
 
-    /** What a trader cannot send; and a mass cancel, which may be of others' orders, from who is more than that. */
+    /** Whether the command is administrative, or is a mass cancel from a session that is more than a trader. */
     private boolean isOverseen() {
         final int template = command.templateId();
         return command.session().roles() != Role.TRADER && !state.awaitsItsRules(template)
@@ -177,7 +177,7 @@ final class CommandRouter {
         return validUntilNs != 0 && state.timeNs() > validUntilNs;
     }
 
-    /** Too long for the compiler to take into its caller, which leaves room for what it calls. */
+    /** This method is too long to be inlined, which leaves the JIT compiler's inlining budget to its callees. */
     private Reason carryOut() {
         return switch (command.templateId()) {
             case NewOrderDecoder.TEMPLATE_ID -> orderEntry.enter(command);

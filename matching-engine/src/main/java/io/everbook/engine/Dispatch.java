@@ -50,7 +50,7 @@ final class Dispatch {
         decisions = new CommandRouter(state, parts);
     }
 
-    /** Gives the command's template; 0 if its form or its origin is wrong. */
+    /** Processes the command and returns its template id, or 0 if its form or origin is invalid. */
     int take() {
         if (gate.passesAtOnce(command)) {
             conclude(command.digest(), decisions.decidePlain());

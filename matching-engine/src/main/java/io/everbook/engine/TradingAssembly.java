@@ -69,10 +69,10 @@ abstract class TradingAssembly {
     final Activations activations;
 
     TradingAssembly(final EngineState state) {
-        // command: what is read.
+        // command: decoding of the input.
         command = new IncomingCommand();
 
-        // event: what is told.
+        // event: encoding of the output.
         frame = new EventFrame(state);
         orderEvents = new EventPublisher(state, frame);
         final SpecialPublisher specialEvents = new SpecialPublisher(state, frame, orderEvents);
@@ -83,7 +83,7 @@ abstract class TradingAssembly {
         definitionEvents = new DefinitionPublisher(frame);
         accessEvents = new AccessPublisher(frame);
 
-        // trade: how orders run against the book, what their trades bring about, and how they end.
+        // trade: matching, the consequences of trades, and the closing of orders.
         reserves = new Reserves(state);
         clientIds = new ClientIds(state, specialEvents, accessEvents);
         ending = new OrderCloser(state, command, orderEvents, reserves, clientIds);

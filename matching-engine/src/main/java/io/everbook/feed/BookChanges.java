@@ -91,9 +91,7 @@ final class BookChanges {
         touch(feed, side, price);
     }
 
-    /**
-     * An order shows so much from now on; with nothing it leaves the book.
-     */
+    /** Sets an order's displayed quantity. A quantity of 0 removes it from the book. */
     void show(final InstrumentFeed feed, final int order, final long quantity, final long tradeId) {
         final OrderBook book = feed.orders();
         if (quantity == 0) {

@@ -139,7 +139,7 @@ final class BookKeeper implements EventListener {
         changes.auction(feed);
     }
 
-    /** The operator's own event tells it, once; those of the two sides tell nothing more. */
+    /** Only the operator's event is used. The events of the two sides add nothing. */
     @Override
     public void onTradeBusted(final TradeBustedDecoder event) {
         final InstrumentFeed feed = byId.get(event.instrument());
@@ -168,7 +168,7 @@ final class BookKeeper implements EventListener {
         }
     }
 
-    /** A special order, which shows by events of its own. */
+    /** Marks a special order, which is displayed only by its own OrderDisplayed events. */
     @Override
     public void onOrderInstructions(final OrderInstructionsDecoder event) {
         if (entrant.is(event.orderId())) {
@@ -184,7 +184,7 @@ final class BookKeeper implements EventListener {
         }
     }
 
-    /** Whatever ran before has come to its end. */
+    /** The previous taker's run has ended. */
     @Override
     public void onOrderTriggered(final OrderTriggeredDecoder event) {
         entrant.join(changes);
@@ -236,7 +236,7 @@ final class BookKeeper implements EventListener {
         end(event.instrument(), event.orderId());
     }
 
-    /** Its instrument may be gone already, or it may never have shown. */
+    /** The instrument may already be removed, and the order may never have been displayed. */
     private void end(final int instrument, final long orderId) {
         if (entrant.is(orderId)) {
             entrant.clear();

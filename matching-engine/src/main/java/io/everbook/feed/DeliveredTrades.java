@@ -10,9 +10,7 @@ final class DeliveredTrades {
     private long brokenSequence;
     private int broken;
 
-    /**
-     * A packet told so many trades of a record, and maybe the last of them.
-     */
+    /** Counts the trades of a record that a packet has delivered, which may include the last. */
     void packet(final long sequence, final int trades, final boolean endOfEvent) {
         part = sequence == partSequence ? part + trades : trades;
         partSequence = endOfEvent ? 0 : sequence;
@@ -26,9 +24,9 @@ final class DeliveredTrades {
     }
 
     /**
-     * A snapshot took the place of packets up to a record.
+     * Notes that a snapshot has replaced the packets up to a record.
      *
-     * @return the first record of which trades may be missing; 0 if that is not known, or none was told before.
+     * @return the first record whose trades may be missing, or 0 if that is unknown or nothing was delivered before.
      */
     long skipTo(final long sequence) {
         final long first = partSequence > 0 ? partSequence : whole > 0 ? whole + 1 : 0;
@@ -39,17 +37,13 @@ final class DeliveredTrades {
         return first;
     }
 
-    /**
-     * What was told in a generation that a promotion cut short says nothing of the next one.
-     */
+    /** Clears the counts, which do not apply to the generation after a promotion. */
     void forget() {
         whole = 0;
         partSequence = 0;
     }
 
-    /**
-     * How many trades of a record were told before a snapshot took the place of the rest.
-     */
+    /** Returns how many trades of a record were delivered before a snapshot replaced the rest. */
     int toldOf(final long sequence) {
         return sequence == brokenSequence ? broken : 0;
     }

@@ -66,9 +66,7 @@ final class ExecutionReports implements EventListener {
         this.owners = owners;
     }
 
-    /**
-     * What the events of a record say nothing of: the session of its command, the command's template, and its side.
-     */
+    /** Supplies the facts that a record's events lack: the command's session, template and side. */
     void beginRecord(final int newInitiator, final int newCommandTemplate, final Side newCommandSide) {
         initiator = newInitiator;
         commandTemplate = newCommandTemplate;
@@ -123,7 +121,7 @@ final class ExecutionReports implements EventListener {
             .liquidity(event.liquidity());
     }
 
-    /** Follows the execution that it is of, in the same instrument. */
+    /** This event follows its fill, in the same instrument. */
     @Override
     public void onFillSettled(final FillSettledDecoder event) {
         start(ExecType.SETTLED, event.header(), null, tradedInstrument, event.orderId())
@@ -134,7 +132,7 @@ final class ExecutionReports implements EventListener {
             .account(event.account());
     }
 
-    /** The operator's own event is of no order, and leaves no report. */
+    /** The operator's copy of the event names no order and produces no report. */
     @Override
     public void onTradeBusted(final TradeBustedDecoder event) {
         if (event.orderId() != 0) {
@@ -218,7 +216,7 @@ final class ExecutionReports implements EventListener {
             || template == NewOrderListDecoder.TEMPLATE_ID || template == CancelReplaceDecoder.TEMPLATE_ID;
     }
 
-    /** The session whose command ended an order; 0 where time did, or the command of another trader. */
+    /** Returns the session whose command closed an order, or 0 if a timer or another trader's command did. */
     private int initiator(final EndReason reason, final int owner) {
         final int endedBy = switch (reason) {
             case MASS_CANCEL -> MassCancelDecoder.TEMPLATE_ID;

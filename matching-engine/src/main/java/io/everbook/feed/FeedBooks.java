@@ -87,9 +87,7 @@ final class FeedBooks {
         return applyAll(buffer, offset, end);
     }
 
-    /**
-     * How many trades, busted ones included, were told since the last call.
-     */
+    /** Returns the number of trades delivered since the last call, including busted ones. */
     int takeTrades() {
         final int taken = trades;
         trades = 0;

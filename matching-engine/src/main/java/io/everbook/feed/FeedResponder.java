@@ -16,7 +16,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  * Serves requests for retransmissions, snapshots and missed trades, with at most {@link #MAX_PACKETS} packets each.
  */
 final class FeedResponder {
-    /** The most packets that one request is answered with; whoever wants more asks again. */
+    /** The maximum number of packets in one response. A receiver that needs more sends another request. */
     static final int MAX_PACKETS = 64;
 
     private static final int REFUSED_LENGTH =
@@ -136,9 +136,7 @@ final class FeedResponder {
         }
     }
 
-    /**
-     * What is held for those who ask, on one channel.
-     */
+    /** The data that one channel keeps for requests. */
     private static final class Channel {
         private final FeedChannel id;
         private final PacketStore packets;

@@ -25,9 +25,7 @@ final class FrozenSnapshot {
         return packetNumber != NONE;
     }
 
-    /**
-     * The packet that the state is after, which names the snapshot.
-     */
+    /** Returns the number of the last packet that the snapshot includes, which identifies it. */
     long packetNumber() {
         return packetNumber;
     }

@@ -39,16 +39,12 @@ final class InstrumentFeed {
         return orders;
     }
 
-    /**
-     * The levels as the channel LEVELS has told them.
-     */
+    /** Returns the levels as last published on the LEVELS channel. */
     Levels told() {
         return told;
     }
 
-    /**
-     * The best bid and offer as the channel TOP has told them.
-     */
+    /** Returns the best bid and offer as last published on the TOP channel. */
     Top top() {
         return top;
     }
@@ -65,9 +61,7 @@ final class InstrumentFeed {
         sequences[channel.value()] = sequence;
     }
 
-    /**
-     * Takes it that the channels have told the book as it is.
-     */
+    /** Marks the current book as published on all channels. */
     void takeAsTold() {
         takeAsTold(Side.BUY);
         takeAsTold(Side.SELL);

@@ -66,9 +66,7 @@ final class KnownOrders {
         rows[row * WORDS + word] = value;
     }
 
-    /**
-     * An order's row, to be changed by a record; one of which nothing is known if there was none.
-     */
+    /** Returns an order's row for a record to change, and adds an empty row if there is none. */
     int change(final long orderId, final long sequence) {
         final int known = (int) rowOf.get(orderId);
         note(orderId, sequence, known);
@@ -108,9 +106,7 @@ final class KnownOrders {
         }
     }
 
-    /**
-     * The order is over. Whoever ended so long before that nobody can go back to it makes room.
-     */
+    /** Marks an order as closed, and evicts the orders that closed too long ago for a rewind to reach. */
     void end(final long orderId, final int row) {
         if (get(row, PLACE) == 0) {
             set(row, PLACE, ++endedCount);
@@ -143,9 +139,9 @@ final class KnownOrders {
     }
 
     /**
-     * Takes back what a record and those after it changed.
+     * Undoes the changes of a record and all later ones.
      *
-     * @return false if that is not known any more: everything is to be learnt again.
+     * @return false if they are no longer known, so that the table must be rebuilt.
      */
     boolean goBackBefore(final long sequence) {
         if (sequence <= forgottenSequence) {

@@ -27,9 +27,7 @@ final class MissingPackets {
         this.counts = counts;
     }
 
-    /**
-     * The packet that is next is missing.
-     */
+    /** Is called when the next expected packet is missing. */
     void begin(final long next, final long nowNs) {
         askAtNs = nowNs + times.reorderNs();
         askedFrom = next;
@@ -38,7 +36,7 @@ final class MissingPackets {
     }
 
     /**
-     * Another packet is next now: where all that was asked for has come, more is asked for at once.
+     * Is called when the expected packet advances. If all requested packets have arrived, more are requested at once.
      */
     void progress(final long next, final long nowNs) {
         if (askedTo > 0 && next > askedTo) {
@@ -50,9 +48,7 @@ final class MissingPackets {
         return nowNs - askAtNs >= 0;
     }
 
-    /**
-     * Asks, unless the packet that is next was asked for too often.
-     */
+    /** Requests the missing packets, unless the next one has used up its retries. */
     boolean ask(final long next, final long highest, final long nowNs) {
         inVain = next > askedFrom ? 1 : inVain + 1;
         if (inVain > times.retries()) {

@@ -58,9 +58,7 @@ final class OrderBook {
         return quantities[slot];
     }
 
-    /**
-     * The order behind one in its price level, or {@link #NONE}.
-     */
+    /** Returns the next order in the same price level, or {@link #NONE}. */
     int next(final int slot) {
         return next[slot];
     }

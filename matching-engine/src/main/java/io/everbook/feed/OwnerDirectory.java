@@ -26,7 +26,7 @@ import static io.everbook.feed.KnownOrders.SINCE;
  * not thread-safe.
  */
 final class OwnerDirectory implements EventListener {
-    /** Stands for a session that nothing so far told of. */
+    /** The value for a session that no record has defined so far. */
     static final int UNKNOWN = 0;
 
     private final Int2IntHashMap participants = new Int2IntHashMap(UNKNOWN);
@@ -66,9 +66,9 @@ final class OwnerDirectory implements EventListener {
     }
 
     /**
-     * Takes back what a record and those after it told of orders.
+     * Undoes the order changes of a record and all later ones.
      *
-     * @return false if it cannot: everything is to be learnt again.
+     * @return false if that is impossible, so that the directory must be rebuilt.
      */
     boolean goBackBefore(final long sequence) {
         return orders.goBackBefore(sequence);
@@ -82,7 +82,7 @@ final class OwnerDirectory implements EventListener {
         participants.put(session, participant);
     }
 
-    /** An order as it stood after a record that is still to come, whose quantities may yet have been others before. */
+    /** Adds an order as of a record that has not been read yet. Its quantities may differ before that record. */
     void order(
         final long orderId, final int account, final int side, final long leaves, final long executed, final long at) {
         final int row = orders.add(orderId);

@@ -80,7 +80,7 @@ final class OwnerSnapshot {
         return true;
     }
 
-    /** It must not be older than the journal's beginning, else orders are missing that neither tells of. */
+    /** The snapshot must not be older than the start of the journal, or some orders would be in neither. */
     private boolean isOf(final JournalReader journal) {
         final long sequence = summary.sequence();
         if (sequence < journal.firstSequence() || sequence > journal.lastSequence()) {

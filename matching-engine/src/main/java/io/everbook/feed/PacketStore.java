@@ -21,7 +21,7 @@ final class PacketStore {
     private long last;
 
     /**
-     * Creates it empty.
+     * Creates an empty instance.
      *
      * @param capacity in bytes, a power of two.
      */

@@ -17,7 +17,7 @@ final class PacketWindow {
     private final int[] lengths;
 
     /**
-     * Creates it empty.
+     * Creates an empty instance.
      *
      * @param capacity in packets, rounded up to a power of two.
      */
@@ -28,9 +28,7 @@ final class PacketWindow {
         lengths = new int[this.capacity];
     }
 
-    /**
-     * Keeps a packet, if it is not further ahead of the one that is next than there is room.
-     */
+    /** Stores a packet if it is within the window's capacity of the next expected one. */
     void put(final long next, final long number, final DirectBuffer from, final int offset, final int length) {
         if (number - next < capacity && length <= Packer.MAX_LENGTH) {
             final int index = index(number);
@@ -56,9 +54,7 @@ final class PacketWindow {
         return lengths[index(number)];
     }
 
-    /**
-     * The first packet from one on that is not here; behind the last if all are.
-     */
+    /** Returns the first missing packet number from the given one, or the number after the last if none is missing. */
     long beginOfHole(final long from, final long last) {
         long number = from;
         while (number <= last && holds(number)) {

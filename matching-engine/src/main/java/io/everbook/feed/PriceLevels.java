@@ -123,9 +123,7 @@ final class PriceLevels {
         counts[place] += change;
     }
 
-    /**
-     * Has a level say what another book says of it; one without orders goes.
-     */
+    /** Sets a level's quantity and order count. A level without orders is removed. */
     void set(final long price, final long quantity, final int orders) {
         if (orders > 0) {
             final int place = findOrMake(price);

@@ -27,9 +27,7 @@ final class SnapshotParts {
         this.counts = counts;
     }
 
-    /**
-     * A snapshot is wanted, of a packet not before one.
-     */
+    /** Starts waiting for a snapshot that includes at least the given packet. */
     void begin(final long ofPacket, final long nowNs) {
         packetNumber = NONE;
         notBefore = ofPacket;
@@ -44,9 +42,7 @@ final class SnapshotParts {
         return packetNumber;
     }
 
-    /**
-     * Whether a part is of another snapshot than the one being taken, a newer one, which is taken from now on.
-     */
+    /** Whether a part belongs to a newer snapshot, which then replaces the one being received. */
     boolean begins(final long ofPacket) {
         final boolean begins = ofPacket > packetNumber && ofPacket >= notBefore;
         if (begins) {
@@ -96,9 +92,7 @@ final class SnapshotParts {
         return nextPart >= count;
     }
 
-    /**
-     * Asks, where it is time to.
-     */
+    /** Sends a request if one is due. */
     boolean ask(final long nowNs) {
         final boolean due = !asked || nowNs - askAtNs >= 0;
         if (due) {

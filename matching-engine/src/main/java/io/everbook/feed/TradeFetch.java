@@ -52,9 +52,7 @@ final class TradeFetch {
         }
     }
 
-    /**
-     * Asks, where it is time to.
-     */
+    /** Sends a request if one is due. */
     boolean ask(final long nowNs) {
         if (wanted.isEmpty() || asked && nowNs - askAtNs < 0) {
             return false;
@@ -70,9 +68,7 @@ final class TradeFetch {
         return true;
     }
 
-    /**
-     * Takes a part of an answer, if it is the next one.
-     */
+    /** Accepts a part of a response, if it is the next one. */
     void onTrades(
         final MissedTradesDecoder part, final DirectBuffer buffer, final int offset, final int end, final long nowNs) {
         if (wanted.isEmpty() || !isNext(part)) {
@@ -89,7 +85,10 @@ final class TradeFetch {
         }
     }
 
-    /** It brings something on, from where the last one ended, or from the journal's beginning if that is later. */
+    /**
+     * The part must make progress, starting at the end of the previous one or at the start of the journal if that is
+     * later.
+     */
     private boolean isNext(final MissedTradesDecoder part) {
         final boolean goesOn = part.nextSequence() > part.fromSequence()
             || part.nextSequence() == part.fromSequence() && part.nextTrade() > part.fromTrade();

@@ -46,9 +46,7 @@ final class TradesPacker extends Packer implements EventListener {
         this.partition = partition;
     }
 
-    /**
-     * Answers a request with what there is up to a record. The reader is left where it was.
-     */
+    /** Responds with the trades up to a record, and restores the reader's position. */
     void answer(final MissedTradesRequestDecoder request, final long last, final PacketSink answer) {
         final long back = reader.nextSequence();
         sink = answer;
@@ -89,7 +87,7 @@ final class TradesPacker extends Packer implements EventListener {
         }
     }
 
-    /** As {@link BookKeeper} tells it live: by the aggressor's event, or in an auction by the buyer's. */
+    /** Reports a trade as {@link BookKeeper} does live: from the taker's event, or the buyer's in an auction. */
     @Override
     public void onOrderExecuted(final OrderExecutedDecoder event) {
         final boolean aggressor = event.liquidity() == Liquidity.TAKER;

@@ -58,22 +58,20 @@ final class Generation implements AutoCloseable {
     }
 
     /**
-     * Opens files that were copied while others read them, whose locks the copies hold for ever.
+     * Opens files that were copied while in use, and may therefore contain stale locks.
      *
-     * @param copied tells what they were made for.
+     * @param copied the state that describes the copy.
      */
     static Generation recover(final Path directory, final long number, final StoreState copied) {
         return new Generation(directory, number, entries(copied), true);
     }
 
-    /** For the next generation's files: above any before, deleted ones too. */
+    /** Returns a number for the next generation's files that is above all earlier ones, including deleted ones. */
     static long numberBehind(final long number) {
         return Math.max(number + 1, System.currentTimeMillis());
     }
 
-    /**
-     * Opens the one that is in use. Files that are not there are never made: whoever follows the journal does that.
-     */
+    /** Opens the generation in use. It never creates files; only the store's writer does. */
     static Generation open(final Path directory, final StoreState state) {
         final long number = state.generation();
         if (!isInPlace(directory, number)) {
@@ -122,7 +120,7 @@ final class Generation implements AutoCloseable {
         return files(directory, number).stream().allMatch(Files::isRegularFile);
     }
 
-    /** Copies its files, while nobody writes to them, to another place or number. */
+    /** Copies a generation's files to another directory or number. They must not be written meanwhile. */
     static void copy(final Path from, final long number, final Path to, final long copysNumber) {
         final List<Path> copies = files(to, copysNumber);
         try {
@@ -135,7 +133,7 @@ final class Generation implements AutoCloseable {
         }
     }
 
-    /** Has on the disk what its files hold, once it is closed. */
+    /** Syncs the files to disk, after they have been closed. */
     void force() {
         force(directory, number);
     }

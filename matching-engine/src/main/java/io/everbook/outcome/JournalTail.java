@@ -32,10 +32,10 @@ final class JournalTail implements AutoCloseable {
     }
 
     /**
-     * Goes behind a record, if the journal holds it.
+     * Positions the reader after a record.
      *
-     * @param chain the record's checksum, by which it is known.
-     * @return false if it is not of this journal, or there no more.
+     * @param chain the record's checksum.
+     * @return false if the journal does not hold that record.
      */
     boolean seekBehind(final long sequence, final long chain) {
         if (sequence == 0) {
@@ -53,7 +53,7 @@ final class JournalTail implements AutoCloseable {
         return true;
     }
 
-    /** Goes to the first record, and has all from there on kept. */
+    /** Positions the reader at the first record, and protects all records from retention. */
     void seekFirst() {
         reader.seek(firstSequence());
         reader.commit();
@@ -64,12 +64,12 @@ final class JournalTail implements AutoCloseable {
         return reader.next();
     }
 
-    /** Has only the record last returned, and those behind it, kept from now on. */
+    /** Releases the records before the last one returned for retention. */
     void commit() {
         reader.commit(0);
     }
 
-    /** Has only a record and those behind it kept from now on, and stays where it is. */
+    /** Releases the records before the given one for retention, without moving the reader. */
     void keepFrom(final long sequence) {
         final long next = reader.nextSequence();
         reader.seek(sequence);

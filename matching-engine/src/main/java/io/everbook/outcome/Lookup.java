@@ -13,7 +13,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  * allocate.
  */
 abstract class Lookup {
-    /** In place of a participant: one who may ask for everything. */
+    /** The participant value of a requester that may query everything. */
     static final int ANYONE = 0;
 
     private static final int ANSWER_LENGTH_MAX = 256;
@@ -44,7 +44,7 @@ abstract class Lookup {
         }
     }
 
-    /** Looks up what the subclass was told to. */
+    /** Runs the lookup for which the subclass was set up. */
     abstract QueryResult find(int participant);
 
     final boolean isOf(final int session, final int participant) {
@@ -58,7 +58,7 @@ abstract class Lookup {
         return view.maps().sessions().get(key, owner) ? owner.participant() : ANYONE;
     }
 
-    /** What one is told whose none of the sessions is that were looked at. */
+    /** Returns the result for a requester that owns none of the sessions concerned. */
     final QueryResult refusal() {
         return ownersKnown ? QueryResult.NOT_AUTHORISED : QueryResult.UNKNOWN;
     }

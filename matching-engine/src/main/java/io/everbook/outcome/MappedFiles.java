@@ -21,7 +21,7 @@ final class MappedFiles {
     private MappedFiles() {
     }
 
-    /** Maps a file, made of zeros as far as it is shorter, so that its disk space is there before it is needed. */
+    /** Maps a file, and first extends it with zeros so that its disk space is allocated. */
     static MappedByteBuffer mapOrCreate(final Path file, final long length) {
         try (FileChannel channel = FileChannel.open(file, CREATE, READ, WRITE)) {
             fill(channel, length);

@@ -27,7 +27,7 @@ final class Notional {
         return ~divideUnsigned(~high, ~low, quantity);
     }
 
-    /** What the average leaves, in quantity-ths of a price unit. */
+    /** Returns the remainder of the division that gives the average price. */
     static long remainder(final long low, final long average, final long quantity) {
         return low - average * quantity;
     }

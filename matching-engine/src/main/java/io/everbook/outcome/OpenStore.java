@@ -138,8 +138,8 @@ final class OpenStore implements AutoCloseable {
     }
 
     /**
-     * Has a copy on the disk from time to time, and has the journal keep what lies behind that; as long as there is
-     * none, what lies behind the next record that is applied.
+     * Periodically writes a checkpoint, and protects the later journal records from retention. Until there is one, the
+     * protection starts at the next applied record.
      */
     void sync() {
         if (copy.isFinished()) {
@@ -149,7 +149,7 @@ final class OpenStore implements AutoCloseable {
         commits = copy.sequence() == 0;
     }
 
-    /** Has the next run not begin with what this one failed on. */
+    /** Prevents the next run from starting with the checkpoint on which this run failed. */
     void distrustCopy() {
         if (copy.isRestored()) {
             copy.delete();
@@ -161,7 +161,7 @@ final class OpenStore implements AutoCloseable {
         return state.isInPlace() && Generation.isInPlace(config.directory(), generation.number());
     }
 
-    /** Between the maps' end and the state's: what is on the disk then outlives the machine's run. */
+    /** Runs after the maps are closed and before the state is, so that the store survives a restart of the machine. */
     private void settle() {
         if (generation != null && state.isAtRest()) {
             generation.force();

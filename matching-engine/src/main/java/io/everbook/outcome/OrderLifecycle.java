@@ -37,7 +37,7 @@ final class OrderLifecycle {
         touched(order, event.header(), OutcomeStatus.NEW);
     }
 
-    /** Begins with an order of which the journal tells no earlier event; the caller's event gives the quantities. */
+    /** Starts an order that has no earlier event in the journal. The caller sets the quantities from its event. */
     static void begin(
         final OrderValue order,
         final EventHeaderDecoder header,

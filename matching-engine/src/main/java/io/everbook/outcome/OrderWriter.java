@@ -128,7 +128,7 @@ final class OrderWriter {
         }
     }
 
-    /** Another order's turn has come: the one before is written. */
+    /** Writes the current order, before another one is loaded. */
     private void release() {
         if (activeId != 0) {
             write(activeId, active);

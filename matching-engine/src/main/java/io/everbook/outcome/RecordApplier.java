@@ -237,7 +237,7 @@ final class RecordApplier {
             decided(header, commandNumber, 0, OutcomeStatus.DONE);
         }
 
-        /** Of the events that a command causes, one is its answer. */
+        /** Exactly one of a command's events is its terminal response. */
         private void decided(
             final EventHeaderDecoder header, final long commandNumber, final long orderId, final OutcomeStatus status) {
             if (header.flags().terminal()) {

@@ -24,8 +24,8 @@ import java.util.function.BiConsumer;
 final class StoreMap<K, V> implements AutoCloseable {
     private static final long LOCK_TIMEOUT_MS = 1_000;
     /**
-     * How Chronicle Map tells of what it puts right in a map that is whole, too: a lock that was held, and the place
-     * from which it looks for room, which it keeps as a bound only.
+     * The messages of Chronicle Map's recovery that do not indicate damage: a lock that was held, and a corrected hint
+     * for the search for free space.
      */
     private static final List<String> NO_DAMAGE = List.of("is not clear", "lowest free chunk");
 
@@ -51,9 +51,7 @@ final class StoreMap<K, V> implements AutoCloseable {
         }
     }
 
-    /**
-     * Opens the map of a file that nobody else has open, and takes off the locks that it holds all the same.
-     */
+    /** Opens a map file that no other process has open, and clears its stale locks. */
     static <K, V> StoreMap<K, V> recover(
         final MapKind kind, final Class<K> key, final Class<V> value, final File file, final long entries) {
         try {

@@ -84,7 +84,7 @@ final class StoreState implements AutoCloseable {
         }
     }
 
-    /** Whether the maps hold whole records, under these settings, and nothing was lost with the machine's memory. */
+    /** Whether the maps hold complete records, match these settings, and lost nothing in a restart of the machine. */
     boolean isUsable(final OutcomeConfig config, final long boot) {
         return buffer.getLong(0) == LAYOUT
             && generation() != 0
@@ -96,7 +96,7 @@ final class StoreState implements AutoCloseable {
             && setting(3) == config.endedOrdersKeptNs();
     }
 
-    /** To be called when nothing is written any more, and all the maps hold is on the disk. */
+    /** Must be called after the last write, once the maps are synced to disk. */
     void onDisk() {
         buffer.putLong(BOOT_OFFSET, ON_DISK);
         mapped.force();
@@ -114,7 +114,7 @@ final class StoreState implements AutoCloseable {
         return applying() == applied();
     }
 
-    /** No generation is in use until the next begins, and nothing is answered until that reaches its end. */
+    /** Retires the current generation. Queries get no result until the next one has caught up with it. */
     void retire() {
         completeFrom(Long.MAX_VALUE);
         buffer.putLongVolatile(GENERATION_OFFSET, 0);

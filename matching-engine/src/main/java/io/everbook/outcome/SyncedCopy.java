@@ -59,11 +59,11 @@ final class SyncedCopy implements AutoCloseable {
     }
 
     /**
-     * Puts the newest copy that is of a journal in the place of a store's files.
+     * Replaces the store's files with the newest checkpoint that matches the journal.
      *
-     * @param state of the store, which continues where the copy's was.
-     * @param journal moved behind the copy's last record.
-     * @return the maps; null if there is no such copy.
+     * @param state the store's state, which continues from the checkpoint.
+     * @param journal the reader, which is positioned after the checkpoint's last record.
+     * @return the maps, or null if there is no such checkpoint.
      */
     Generation restore(final StoreState state, final JournalTail journal) {
         for (final Path copy : List.of(unfinished, finished)) {
@@ -78,7 +78,7 @@ final class SyncedCopy implements AutoCloseable {
         return null;
     }
 
-    /** What a damaged copy makes Chronicle Map throw is of many kinds. It would do so again. */
+    /** Chronicle Map throws many kinds of exception for a damaged checkpoint, and would fail again on a retry. */
     private Generation restoreOrDelete(final Path copy, final StoreState copied, final StoreState state) {
         try {
             return restore(copy, copied, state);
@@ -102,15 +102,15 @@ final class SyncedCopy implements AutoCloseable {
         return generation;
     }
 
-    /** Whether the store went on from one. */
+    /** Whether the store has resumed from a checkpoint. */
     boolean isRestored() {
         return restored;
     }
 
     /**
-     * Makes one if it is time for that: many records were applied since the last, or records of an hour.
+     * Starts a checkpoint if enough records, or an hour of records, have been applied since the last.
      *
-     * @param state  of the store, between two records.
+     * @param state of the store, between two records.
      * @param timeNs of the last record.
      */
     void takeIfDue(final StoreState state, final long timeNs) {
@@ -167,9 +167,7 @@ final class SyncedCopy implements AutoCloseable {
         }
     }
 
-    /**
-     * Whether the copy that was begun last is on the disk by now; told once.
-     */
+    /** Returns true, once, when the latest checkpoint has been synced to disk. */
     boolean isFinished() {
         if (forced == null || !forced.isDone()) {
             return false;
@@ -202,14 +200,14 @@ final class SyncedCopy implements AutoCloseable {
         return sequence;
     }
 
-    /** For a store that begins again, or failed behind its copy. */
+    /** Deletes the checkpoint, for a store that is rebuilt or has failed after resuming from it. */
     void delete() {
         IoUtil.delete(unfinished.toFile(), true);
         IoUtil.delete(finished.toFile(), true);
         sequence = 0;
     }
 
-    /** Waits until the disk has what it was given. */
+    /** Waits for the sync in progress. */
     @Override
     public void close() {
         if (forced != null) {

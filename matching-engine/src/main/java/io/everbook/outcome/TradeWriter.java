@@ -35,7 +35,7 @@ final class TradeWriter {
         }
     }
 
-    /** The trade has another price from now on, or is none. */
+    /** Applies the correction or bust of a trade. */
     void busted(final TradeBustedDecoder event) {
         key.setValue(StoreKeys.slot(event.instrument(), event.tradeId(), kept));
         if (trades.get(key, value) && value.tradeId() == event.tradeId()) {

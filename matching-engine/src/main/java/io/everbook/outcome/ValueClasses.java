@@ -35,7 +35,7 @@ final class ValueClasses {
     }
 
     /**
-     * Waits until all are compiled, whoever interrupts; does nothing from then on. Safe for any thread.
+     * Loads all classes on the first call, and waits for that even if interrupted. Thread-safe.
      *
      * @throws EverbookException if this runtime has no compiler.
      */

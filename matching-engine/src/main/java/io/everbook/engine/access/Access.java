@@ -66,7 +66,7 @@ public final class Access {
         return dismissals;
     }
 
-    /** Whether a key, or with 0 that of the configuration, lets a participant in at a time. */
+    /** Whether a key authenticates a participant at a given time. Key 0 means the credentials in the configuration. */
     public boolean admits(final int participant, final int id, final long timeNs) {
         if (id == 0) {
             return !isConfiguredRevoked(participant);
@@ -82,7 +82,7 @@ public final class Access {
             : key.opens(session.id(), session.participant(), session.roles());
     }
 
-    /** Whether what the sites' configurations have for a participant opens nothing any more. */
+    /** Whether the participant's credentials in the sites' configurations are revoked. */
     public boolean isConfiguredRevoked(final int participant) {
         final int place = index.find(participant);
         return place != IdIndex.MISSING && terms.get(place).isConfiguredRevoked();
@@ -93,13 +93,13 @@ public final class Access {
         put(new Terms(participant, true, quota(participant)));
     }
 
-    /** {@return what a participant may ask of the sites} */
+    /** {@return a participant's quota} */
     public Quota quota(final int participant) {
         final int place = index.find(participant);
         return place == IdIndex.MISSING ? Quota.NONE : terms.get(place).quota();
     }
 
-    /** Sets that. */
+    /** Sets a participant's quota. */
     public void quota(final int participant, final Quota quota) {
         put(new Terms(participant, isConfiguredRevoked(participant), quota));
     }
@@ -123,7 +123,7 @@ public final class Access {
         }
     }
 
-    /** Writes everything of it, and which key each connection showed. */
+    /** Writes the access state and the key of each connection. */
     public void write(final LongConsumer out, final Connections connections) {
         out.accept(changes);
         keys.write(out);

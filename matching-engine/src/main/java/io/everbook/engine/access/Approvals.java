@@ -60,7 +60,7 @@ public final class Approvals {
         required[template] = isRequired;
     }
 
-    /** {@return the key that has proposed this within the hour, whose proposal is gone then; 0: none has} */
+    /** {@return the key that proposed this command within the last hour, or 0} The proposal is removed. */
     public int take(final long[] content, final long timeNs) {
         proposals.removeIf(proposal -> proposal.untilNs() < timeNs);
         for (int i = 0; i < proposals.size(); i++) {
@@ -71,7 +71,7 @@ public final class Approvals {
         return 0;
     }
 
-    /** Keeps a command for an hour; false if too many wait. */
+    /** Stores a proposal for one hour. Returns false if too many are pending. */
     public boolean propose(final int key, final long[] content, final long timeNs) {
         return proposals.size() < BOUND
             && proposals.add(new Proposal(key, DueTimes.after(timeNs, PATIENCE_NS), content));

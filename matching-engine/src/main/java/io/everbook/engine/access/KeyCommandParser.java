@@ -37,13 +37,13 @@ public final class KeyCommandParser {
             command.rights().getRaw(), List.copyOf(sessions), command.networks(), command.expireTimeNs());
     }
 
-    /** Whether every field has a value that it may have. */
+    /** Whether all fields are valid. */
     public static boolean isRight(final ParticipantKey key) {
         return isName(key.name()) && isProof(key.proof()) && areNetworks(key.networks())
             && key.rights() > 0 && key.rights() <= RIGHTS;
     }
 
-    /** Whether a key may be called so. */
+    /** Whether a text is a valid key name. */
     public static boolean isName(final String text) {
         return text.matches(NAME) && !ParticipantKey.CONFIGURED.equalsIgnoreCase(text);
     }
@@ -53,7 +53,7 @@ public final class KeyCommandParser {
         return text.matches(PROOF);
     }
 
-    /** Whether it is empty, or addresses and networks between commas. */
+    /** Whether a text is empty or a comma-separated list of addresses and networks. */
     public static boolean areNetworks(final String text) {
         boolean all = true;
         for (final String network : text.split(",", -1)) {

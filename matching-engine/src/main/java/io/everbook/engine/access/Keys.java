@@ -17,7 +17,7 @@ import java.util.function.Predicate;
  * The keys that the log has defined and not revoked, by their ids. One that has expired stays until it is revoked.
  */
 public final class Keys {
-    /** How many one participant may have: a logon is tried against each. */
+    /** The maximum number of keys per participant. A logon is checked against each of them. */
     public static final int PER_PARTICIPANT = 64;
 
     /** Key ids by the hash of their proofs. */
@@ -87,7 +87,7 @@ public final class Keys {
         return count;
     }
 
-    /** Adds one whose id is above all before. */
+    /** Adds a key, whose id must be higher than all earlier ones. */
     public void add(final ParticipantKey key) {
         Invariant.atLeast("a key's id", lastId + 1L, key.id());
         keys = keys.with(key.id(), key);

@@ -23,12 +23,12 @@ public final class MasterKeys {
         this.sessions = sessions;
     }
 
-    /** Whether two persons have one. */
+    /** Whether two different people hold a master key. */
     public boolean areTwo() {
         return access.keys().count(Operator.PARTICIPANT, this::isMaster) >= 2;
     }
 
-    /** Whether enough remain without a key, and with the one that replaces it, which may be null. */
+    /** Whether enough master keys remain if a key is removed and its replacement, which may be null, is added. */
     public boolean mayGo(final ParticipantKey key, final ParticipantKey heir) {
         final int left = access.keys().count(Operator.PARTICIPANT, other -> other != key && isMaster(other))
             + (heir != null && isMaster(heir) ? 1 : 0);

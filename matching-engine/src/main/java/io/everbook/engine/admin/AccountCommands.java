@@ -83,7 +83,7 @@ public final class AccountCommands {
         return Reason.NONE;
     }
 
-    /** Switches an account off, which withdraws its orders, or on again (KIL-1). */
+    /** Disables an account and cancels its orders, or enables it again (KIL-1). */
     public Reason change(final IncomingCommand command) {
         change.wrap(command.buffer(), command.bodyOffset(), ChangeAccountDecoder.BLOCK_LENGTH, command.version());
         if (change.enabled() > 1) {

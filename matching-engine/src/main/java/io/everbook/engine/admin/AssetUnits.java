@@ -85,7 +85,7 @@ final class AssetUnits {
             ? fault(instrument, next, instrument.terms()) : Reason.NONE;
     }
 
-    /** Checks another scale. One that leaves all numbers as they were only gives the units their names. */
+    /** Checks a new scale. A scale that leaves all amounts unchanged only declares the decimals. */
     Reason fault(final Instrument instrument, final InstrumentTerms next) {
         if (next.hasScaleOf(instrument.terms())) {
             return Reason.NONE;

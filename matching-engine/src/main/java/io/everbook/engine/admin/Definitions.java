@@ -27,7 +27,7 @@ public final class Definitions {
         this.publisher = publisher;
     }
 
-    /** Takes an id above 0 that no participant has. */
+    /** Defines a participant, whose id must be positive and unused. */
     public Reason defineParticipant(final IncomingCommand command) {
         participant.wrap(command.buffer(), command.bodyOffset(), DefineParticipantDecoder.BLOCK_LENGTH, 1);
         final int id = participant.participant();
@@ -39,7 +39,7 @@ public final class Definitions {
         return reason;
     }
 
-    /** Takes an id above 0, with a role at least, for a participant that is there. */
+    /** Defines a session with a positive id and at least one role, for an existing participant. */
     public Reason defineSession(final IncomingCommand command) {
         session.wrap(command.buffer(), command.bodyOffset(), DefineSessionDecoder.BLOCK_LENGTH, 1);
         final Reason reason = sessionFault();
@@ -50,7 +50,7 @@ public final class Definitions {
         return reason;
     }
 
-    /** Takes an id above 0 that no instrument ever had, with filters that fit each other. */
+    /** Defines an instrument with consistent filters and a positive id that was never used. */
     public Reason defineInstrument(final IncomingCommand command) {
         instrument.wrap(command.buffer(), command.bodyOffset(), DefineInstrumentDecoder.BLOCK_LENGTH, 1);
         final Instrument.Filters filters = new Instrument.Filters(

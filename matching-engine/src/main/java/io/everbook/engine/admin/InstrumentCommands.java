@@ -64,7 +64,7 @@ public final class InstrumentCommands {
         return reason;
     }
 
-    /** Changes tick, lot and bounds, and withdraws the orders that no longer fit them. */
+    /** Changes the tick size, lot size and ranges, and cancels the orders that no longer fit. */
     public Reason changeFilters(final IncomingCommand command) {
         filters.wrap(command.buffer(), command.bodyOffset(), ChangeInstrumentDecoder.BLOCK_LENGTH, command.version());
         final Instrument.Filters changed = new Instrument.Filters(
@@ -88,7 +88,7 @@ public final class InstrumentCommands {
         return Reason.NONE;
     }
 
-    /** Changes bands, breaker, times of calls and allocation; the breaker forgets what it has seen. */
+    /** Changes the bands, circuit breaker, auction timing and allocation, and clears the breaker's window. */
     public Reason changeRules(final IncomingCommand command) {
         rules.wrap(
             command.buffer(), command.bodyOffset(), ChangeInstrumentRulesDecoder.BLOCK_LENGTH, command.version());
@@ -125,7 +125,7 @@ public final class InstrumentCommands {
         }
     }
 
-    /** Changes scale, tick table and the prices of calls, and withdraws the orders that are off the ticks. */
+    /** Changes the scale, tick table and auction price options, and cancels the orders that are off the new ticks. */
     public Reason changeTerms(final IncomingCommand command) {
         terms.wrap(
             command.buffer(), command.bodyOffset(), ChangeInstrumentTermsDecoder.BLOCK_LENGTH, command.version());

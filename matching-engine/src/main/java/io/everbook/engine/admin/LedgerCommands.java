@@ -67,7 +67,7 @@ public final class LedgerCommands {
         return Reason.NONE;
     }
 
-    /** Whether what is withdrawn is available, or what is deposited can be counted. */
+    /** Whether a withdrawal is covered, or a deposit fits without overflow. */
     private boolean isThere(final int account, final int asset, final long amount) {
         final long balance = ledger.balances().balance(account, asset);
         return amount < 0
@@ -90,7 +90,7 @@ public final class LedgerCommands {
         return Reason.NONE;
     }
 
-    /** Takes a trade back, or corrects its price, as long as it is among the recent ones. */
+    /** Busts a trade in the bust window, or corrects its price. */
     public Reason bustTrade(final IncomingCommand command) {
         bust.wrap(command.buffer(), command.bodyOffset(), BustTradeDecoder.BLOCK_LENGTH, command.version());
         final Instrument instrument = state.instruments().find(command.instrument());

@@ -56,7 +56,7 @@ public final class PolicyCommands {
         });
     }
 
-    /** Has another policy decide; of several sites once all have told that they register it. */
+    /** Changes a policy. In a cluster, all members must have reported that they have it. */
     public Reason change(final IncomingCommand command) {
         change.wrap(command.buffer(), command.bodyOffset(), ChangePolicyDecoder.BLOCK_LENGTH, command.version());
         final PolicyKind kind = change.policy();
@@ -99,7 +99,7 @@ public final class PolicyCommands {
         return Reason.NONE;
     }
 
-    /** Tells the operator of each failure, and halts what could not be settled. */
+    /** Publishes each policy failure to the operator session, and halts the instruments with unsettled trades. */
     public void tell() {
         for (int row = 0; row < faults.count(); row++) {
             for (final PolicyKind kind : KINDS) {

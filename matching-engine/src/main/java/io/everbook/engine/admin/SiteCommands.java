@@ -24,10 +24,7 @@ public final class SiteCommands {
         this.publisher = publisher;
     }
 
-    /**
-     * Keeps what logic version the site knows, and a policy that it has; its chain and hash are the sites' own to
-     * compare, not the engine's.
-     */
+    /** Records a site's newest logic version and one of its policies. The sites compare the checksums themselves. */
     public void report(final IncomingCommand command) {
         report.wrap(command.buffer(), command.bodyOffset(), SiteReportDecoder.BLOCK_LENGTH, 1);
         state.siteVersions().voting(report.members());
@@ -37,7 +34,10 @@ public final class SiteCommands {
         }
     }
 
-    /** Moves to the next version, if all sites know it; throws on one that told so and has an older binary now. */
+    /**
+     * Raises the logic version if all members support it. Throws on a site that reported support but now runs an older
+     * build.
+     */
     public Reason changeLogicVersion(final IncomingCommand command) {
         change.wrap(command.buffer(), command.bodyOffset(), ChangeLogicVersionDecoder.BLOCK_LENGTH, 1);
         final int version = change.logicVersion();

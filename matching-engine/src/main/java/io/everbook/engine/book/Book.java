@@ -70,10 +70,10 @@ public final class Book {
     }
 
     /**
-     * Lets an order rest, behind all others of its price that show, if it shows, else behind all; a market order behind
-     * all others.
+     * Adds an order to the book. A displayed order goes after the other displayed orders at its price. A hidden or
+     * market order goes to the end of its queue.
      *
-     * @param order with side, price and open quantity set.
+     * @param order the slot of an order whose side, price and open quantity are set.
      */
     public void rest(final int order) {
         orders.set(order, OrderSlab.RESTING);
@@ -85,9 +85,9 @@ public final class Book {
     }
 
     /**
-     * Takes a resting order out.
+     * Removes a resting order.
      *
-     * @param order that rests, its open quantity as it was.
+     * @param order the slot of the order, whose open quantity must be unchanged.
      */
     public void remove(final int order) {
         if (orders.isMarket(order)) {
@@ -99,18 +99,18 @@ public final class Book {
     }
 
     /**
-     * Sends a resting order to the end of its price.
+     * Moves a resting order to the back of the queue at its price.
      *
-     * @param order that rests.
+     * @param order the slot of an order that rests.
      */
     public void requeue(final int order) {
         side(orders.side(order)).requeue(order);
     }
 
     /**
-     * Parks an order off the book, behind all others.
+     * Appends an order to the parked orders.
      *
-     * @param order that is not anywhere.
+     * @param order the slot of an order that is neither resting nor parked.
      */
     public void park(final int order) {
         orders.set(order, OrderSlab.PARKED);
@@ -120,7 +120,7 @@ public final class Book {
     /**
      * Takes a parked order out.
      *
-     * @param order that is parked.
+     * @param order the slot of an order that is parked.
      */
     public void unpark(final int order) {
         parked.remove(order);
@@ -128,10 +128,10 @@ public final class Book {
     }
 
     /**
-     * Takes a fill off a resting order, which stays where it is.
+     * Deducts a fill from a resting order, which keeps its priority.
      *
-     * @param order    that rests.
-     * @param quantity at most what is open.
+     * @param order the order's slot.
+     * @param quantity the filled quantity, at most the open quantity.
      */
     public void fill(final int order, final long quantity) {
         orders.fill(order, quantity);
@@ -141,7 +141,7 @@ public final class Book {
     /**
      * Changes a parked order's price and total quantity, which keeps its place.
      *
-     * @param order    that is parked.
+     * @param order    the slot of an order that is parked.
      * @param price    the new limit, or what stands for none.
      * @param quantity the new total, above what has filled.
      */

@@ -46,19 +46,19 @@ public final class BookSide {
     }
 
     /**
-     * Counts the levels that came and went: while it stays the same, so does the chain.
+     * Counts the levels that were added or removed. The list of levels is unchanged while this count is.
      *
-     * @return any number.
+     * @return the modification count.
      */
     public int changes() {
         return changes;
     }
 
     /**
-     * The key of a price on this side.
+     * Converts a price to a key of this side.
      *
-     * @param price in price units.
-     * @return the larger, the better.
+     * @param price the price in price units.
+     * @return a key that is larger for a better price.
      */
     public long key(final long price) {
         return price ^ mask;
@@ -113,7 +113,7 @@ public final class BookSide {
     /**
      * The next worse level.
      *
-     * @param level that holds orders.
+     * @param level a level that holds orders.
      * @return the level, or {@link #NONE}.
      */
     public int worseThan(final int level) {
@@ -123,7 +123,7 @@ public final class BookSide {
     /**
      * The next better level.
      *
-     * @param level that holds orders.
+     * @param level a level that holds orders.
      * @return the level, or {@link #NONE}.
      */
     public int betterThan(final int level) {
@@ -133,7 +133,7 @@ public final class BookSide {
     /**
      * The price of a level.
      *
-     * @param level that holds orders.
+     * @param level a level that holds orders.
      * @return in price units.
      */
     public long price(final int level) {
@@ -143,7 +143,7 @@ public final class BookSide {
     /**
      * The open quantity of a level.
      *
-     * @param level that holds orders.
+     * @param level a level that holds orders.
      * @return in quantity units; Long.MAX_VALUE where the sum is larger.
      */
     public long quantity(final int level) {
@@ -153,7 +153,7 @@ public final class BookSide {
     /**
      * How many orders a level holds.
      *
-     * @param level that holds orders.
+     * @param level a level that holds orders.
      * @return the count.
      */
     public int count(final int level) {
@@ -163,7 +163,7 @@ public final class BookSide {
     /**
      * The first order of a level.
      *
-     * @param level that holds orders.
+     * @param level a level that holds orders.
      * @return the order's slot.
      */
     public int firstOrder(final int level) {
@@ -171,22 +171,22 @@ public final class BookSide {
     }
 
     /**
-     * The order behind another in its level.
+     * Returns the next order in the same level.
      *
-     * @param order that rests.
+     * @param order the slot of an order that rests.
      * @return the order's slot, or {@link OrderSlab#NONE}.
      */
     public int orderAfter(final int order) {
         return orders.next(order);
     }
 
-    /** {@return the best level at which anything shows, or {@link #NONE}} */
+    /** {@return the best level that has a displayed order, or {@link #NONE}} */
     public int bestShown() {
         return hiddenLevels.shownFrom(best);
     }
 
     /**
-     * {@return the next worse level at which anything shows, or {@link #NONE}}
+     * {@return the next worse level that has a displayed order, or {@link #NONE}}
      *
      * @param level a level of this side.
      */
@@ -194,7 +194,7 @@ public final class BookSide {
         return hiddenLevels.shownFrom(levels.worse(level));
     }
 
-    /** {@return the id of the order that last bettered this side and has kept its place, live or not; 0: none} */
+    /** {@return the id of the TOP order, which may have closed, or 0 if there is none} */
     public long top() {
         return top;
     }

@@ -35,11 +35,11 @@ public final class Breaker {
     }
 
     /**
-     * Takes a trade's price.
+     * Adds a trade's price to the window.
      *
-     * @param rules  of the instrument.
+     * @param rules the rules of the instrument.
      * @param timeNs engine time.
-     * @param price  of the trade.
+     * @param price the price of the trade.
      */
     public void traded(final InstrumentRules rules, final long timeNs, final long price) {
         final long bucket = Math.floorDiv(timeNs, rules.breakerBucketNs());
@@ -53,7 +53,7 @@ public final class Breaker {
     /**
      * The lowest price of the window.
      *
-     * @param rules  of the instrument.
+     * @param rules  the rules of the instrument.
      * @param timeNs engine time.
      * @return Long.MAX_VALUE if it holds no trade.
      */
@@ -69,7 +69,7 @@ public final class Breaker {
     /**
      * The highest price of the window.
      *
-     * @param rules  of the instrument.
+     * @param rules  the rules of the instrument.
      * @param timeNs engine time.
      * @return Long.MIN_VALUE if it holds no trade.
      */
@@ -85,10 +85,10 @@ public final class Breaker {
     /**
      * Returns whether a trade would breach.
      *
-     * @param rules of the instrument.
+     * @param rules the rules of the instrument.
      * @param lowest of the window.
      * @param highest of the window.
-     * @param price of the trade.
+     * @param price the price of the trade.
      * @return whether it is further from either than the band.
      */
     public static boolean isBreach(
@@ -125,7 +125,7 @@ public final class Breaker {
     /**
      * Adds the window to a hash.
      *
-     * @param hasher to add to.
+     * @param hasher the hasher to add to.
      */
     public void addTo(final Hasher hasher) {
         for (int i = 0; i < MAX_BUCKETS; i++) {

@@ -88,7 +88,7 @@ public abstract class CacheLineTable {
         capacity += rows;
     }
 
-    /** Where a row lies until the table grows; checked where Agrona's buffers are. */
+    /** Returns a row's address, which is valid until the table grows. Bounds are checked if Agrona checks them. */
     final long at(final int row) {
         if (DirectBuffer.SHOULD_BOUNDS_CHECK) {
             check(row);

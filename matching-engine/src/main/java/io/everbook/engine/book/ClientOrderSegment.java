@@ -15,7 +15,7 @@ import java.util.function.IntConsumer;
 final class ClientOrderSegment {
     private static final int PLACES = 7;
     private static final long LOW_BITS = 0x0001_0101_0101_0101L;
-    /** Set in the byte of a place that is taken. */
+    /** The bit that marks an entry as occupied, in that entry's byte. */
     private static final long TAKEN = LOW_BITS << 7;
     private static final int PASSED_SHIFT = PLACES * Byte.SIZE;
     private static final long BYTE = 0xFF;
@@ -117,7 +117,7 @@ final class ClientOrderSegment {
         size--;
     }
 
-    /** A count that has reached the most of its byte stays there. */
+    /** The count saturates at the maximum of its byte. */
     private void countPassed(final int bucket, final long change) {
         words[bucket] += passed(bucket) == BYTE ? 0 : change << PASSED_SHIFT;
     }
@@ -126,7 +126,7 @@ final class ClientOrderSegment {
         return words[bucket] >>> PASSED_SHIFT;
     }
 
-    /** The places whose orders may have that hash, each by the highest bit of its byte. */
+    /** Returns a mask of the entries that may have the hash, using the highest bit of each entry's byte. */
     private long alike(final int bucket, final int hash) {
         final long difference = words[bucket] ^ tag(hash) * LOW_BITS;
         return difference - LOW_BITS & ~difference & TAKEN;
@@ -136,7 +136,7 @@ final class ClientOrderSegment {
         return ~words[bucket] & TAKEN;
     }
 
-    /** At the first of those places. */
+    /** Returns the order of the first entry in the mask. */
     private int order(final int bucket, final long places) {
         return slots[bucket * PLACES + place(places)];
     }

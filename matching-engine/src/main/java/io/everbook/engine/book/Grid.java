@@ -12,7 +12,7 @@ final class Grid {
     private final long offset;
     private final long most;
 
-    /** Makes it for a step above 0. */
+    /** Creates a grid with a positive step. */
     Grid(final long step) {
         this.step = step;
         shift = Long.numberOfTrailingZeros(step);
@@ -45,7 +45,7 @@ final class Grid {
         return Math.floorDiv(value, step);
     }
 
-    /** The widest grid that holds a value beside all that this one does. */
+    /** Returns the coarsest grid that contains this grid and the given value. */
     Grid with(final long value) {
         long a = step;
         long b = Math.abs(value);

@@ -17,7 +17,7 @@ final class HiddenLevels {
         runEnds = levels.newTree();
     }
 
-    /** Returns the first level that shows, from the given one towards the worst. Either may be NONE. */
+    /** Returns the first level with a displayed order, from the given one towards the worst. Either may be NONE. */
     int shownFrom(final int level) {
         return isHidden(level) ? levels.worse(runEnds.floor(key(level))) : level;
     }

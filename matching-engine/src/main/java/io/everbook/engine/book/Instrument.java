@@ -92,7 +92,7 @@ public final class Instrument {
     }
 
     /**
-     * What its orders must keep to.
+     * Returns the tick size, lot size and ranges.
      *
      * @return the filters.
      */
@@ -101,9 +101,9 @@ public final class Instrument {
     }
 
     /**
-     * Gives it other filters.
+     * Replaces the filters.
      *
-     * @param changed that its orders must keep to from now on.
+     * @param changed the new filters.
      */
     public void filters(final Filters changed) {
         filters = changed;
@@ -112,7 +112,7 @@ public final class Instrument {
     }
 
     /**
-     * What governs it beside the filters.
+     * Returns the trading rules, such as bands and the allocation method.
      *
      * @return the rules.
      */
@@ -121,30 +121,30 @@ public final class Instrument {
     }
 
     /**
-     * Gives it other rules.
+     * Replaces the trading rules.
      *
-     * @param changed from now on.
+     * @param changed the new rules.
      */
     public void rules(final InstrumentRules changed) {
         rules = changed;
     }
 
-    /** {@return its scale, its tick table and the prices of its calls} */
+    /** {@return the scale, the tick table and the auction price options} */
     public InstrumentTerms terms() {
         return terms;
     }
 
     /**
-     * Gives it other terms.
+     * Replaces the terms.
      *
-     * @param changed from now on.
+     * @param changed the new terms.
      */
     public void terms(final InstrumentTerms changed) {
         terms = changed;
         hasTerms = true;
     }
 
-    /** {@return whether it was ever given terms: the others pay nothing for them} */
+    /** {@return whether terms were ever set; other instruments skip the code for them} */
     public boolean hasTerms() {
         return hasTerms;
     }
@@ -214,14 +214,14 @@ public final class Instrument {
     /**
      * Notes a trade's price.
      *
-     * @param price of the trade.
+     * @param price the price of the trade.
      */
     public void lastPrice(final long price) {
         lastPrice = price;
     }
 
     /**
-     * What bands and stops are measured from (BND-1).
+     * Returns the reference price for bands and stops (BND-1).
      *
      * @return the last trade's price, else the static price, else {@link InstrumentRules#NO_PRICE}.
      */
@@ -266,10 +266,10 @@ public final class Instrument {
     }
 
     /**
-     * Schedules a move.
+     * Schedules a state transition.
      *
      * @param timeNs engine time; 0 for none.
-     * @param next   the state; NULL_VAL for none.
+     * @param next the state; NULL_VAL for none.
      */
     public void schedule(final long timeNs, final InstrumentState next) {
         scheduledNs = timeNs;
@@ -277,7 +277,7 @@ public final class Instrument {
     }
 
     /**
-     * When it tells its indicative price next.
+     * Returns the time of the next indicative price.
      *
      * @return engine time; 0: never.
      */
@@ -286,7 +286,7 @@ public final class Instrument {
     }
 
     /**
-     * Sets when it tells its indicative price next.
+     * Sets the time of the next indicative price.
      *
      * @param timeNs engine time; 0: never.
      */
@@ -396,7 +396,7 @@ public final class Instrument {
     }
 
     /**
-     * {@return the tick at a price or next below; where 64 bits hold none, next above}
+     * {@return the price rounded down to a tick, or up if that would overflow}
      *
      * @param price in price units.
      */
@@ -406,7 +406,7 @@ public final class Instrument {
     }
 
     /**
-     * {@return the tick at a price or next above; where 64 bits hold none, next below}
+     * {@return the price rounded up to a tick, or down if that would overflow}
      *
      * @param price in price units.
      */
@@ -416,9 +416,9 @@ public final class Instrument {
     }
 
     /**
-     * {@return the tick that an order of a side, as a raw schema value, rests on if it may go up to a price}
+     * {@return the price rounded to a tick, away from the opposite side}
      *
-     * @param side of the order.
+     * @param side the side of the order.
      * @param price in price units.
      */
     public long passive(final int side, final long price) {
@@ -426,9 +426,9 @@ public final class Instrument {
     }
 
     /**
-     * {@return the same, and no further than the range of prices goes}
+     * {@return the price rounded away from the opposite side, and clamped to the price range}
      *
-     * @param side  of the order.
+     * @param side the side of the order.
      * @param price in price units.
      */
     public long passiveInRange(final int side, final long price) {

@@ -40,7 +40,7 @@ public record InstrumentRules(
     Allocation allocation) {
     /** No price. */
     public static final long NO_PRICE = Long.MIN_VALUE;
-    /** Those of an instrument that was never given any. */
+    /** The default rules. */
     public static final InstrumentRules NONE =
         new InstrumentRules(NO_PRICE, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, Allocation.FIFO);
 
@@ -61,11 +61,11 @@ public record InstrumentRules(
     }
 
     /**
-     * Returns whether an instrument that has these rules can be given others: what it trades, once told, stays, since
-     * orders, fees and busted trades go by it.
+     * Returns whether these rules can be replaced. An asset cannot change once it is set, because orders, fees and
+     * busts depend on it.
      *
-     * @param changed valid rules.
-     * @return whether the assets are the same, or were not told yet.
+     * @param changed valid new rules.
+     * @return true if the assets are unchanged or were not set.
      */
     public boolean allow(final InstrumentRules changed) {
         return (baseAsset == 0 || baseAsset == changed.baseAsset)
@@ -82,11 +82,10 @@ public record InstrumentRules(
     }
 
     /**
-     * The highest price within a band: floor(reference × (10,000 + band) / 10,000), exact, of prices below 0 as far
-     * above as below.
+     * Returns the highest price within a band: reference + floor(|reference| × band / 10,000), computed exactly.
      *
      * @param reference in price units.
-     * @param band      basis points.
+     * @param band basis points.
      * @return in price units; Long.MAX_VALUE where it would be larger.
      */
     public static long upper(final long reference, final int band) {

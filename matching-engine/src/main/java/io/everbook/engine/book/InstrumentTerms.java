@@ -18,13 +18,13 @@ import java.util.function.LongSupplier;
  * @param callTies the tied prices among which the reference price decides.
  */
 public record InstrumentTerms(Ratio base, Ratio quote, TickTable ticks, CallPrices callPrices, CallTies callTies) {
-    /** Those of an instrument that was never given any. */
+    /** The default terms. */
     public static final InstrumentTerms NONE = read(() -> 0);
 
     /**
-     * {@return those of a command, valid or not}
+     * {@return the terms in a command, not validated}
      *
-     * @param from as sent, with known enums.
+     * @param from the decoder, whose enum values must be known.
      */
     public static InstrumentTerms decode(final InstrumentTermsDecoder from) {
         return new InstrumentTerms(
@@ -34,9 +34,9 @@ public record InstrumentTerms(Ratio base, Ratio quote, TickTable ticks, CallPric
     }
 
     /**
-     * Writes every byte of them into an event.
+     * Encodes the terms into an event, writing every byte.
      *
-     * @param to that stands on the event.
+     * @param to an encoder that wraps the event.
      */
     public void encode(final InstrumentTermsEncoder to) {
         to.baseDecimals((short) base.decimals()).baseMultiplier(base.multiplier()).baseDivisor(base.divisor())
@@ -47,18 +47,18 @@ public record InstrumentTerms(Ratio base, Ratio quote, TickTable ticks, CallPric
         }
     }
 
-    /** {@return whether each is in its range; a scale is of both assets or of none} */
+    /** {@return whether every value is in range, and the scale covers both assets or neither} */
     public boolean isValid() {
         return (!hasScale() || base.isValid() && quote.isValid()) && ticks.isValid();
     }
 
-    /** {@return whether they say what the assets' units are} */
+    /** {@return whether the terms define the units of the assets} */
     public boolean hasScale() {
         return !hasScaleOf(NONE);
     }
 
     /**
-     * {@return whether others say the very same of the assets}
+     * {@return whether other terms have exactly the same scale}
      *
      * @param other to compare with.
      */

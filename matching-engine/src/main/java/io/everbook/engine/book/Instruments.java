@@ -38,7 +38,7 @@ public final class Instruments {
     }
 
     /**
-     * Sets another bound.
+     * Changes the capacity limit.
      *
      * @param most how many there may be from now on, at least as many as there are.
      */
@@ -58,8 +58,8 @@ public final class Instruments {
     /**
      * Finds an instrument by its id.
      *
-     * @param id of the instrument.
-     * @return the instrument, or null if there is none, or none any more.
+     * @param id the instrument id.
+     * @return the instrument, or null if it is unknown or removed.
      */
     public Instrument find(final int id) {
         final int slot = index.find(id);
@@ -67,10 +67,10 @@ public final class Instruments {
     }
 
     /**
-     * Finds an instrument by its id, also one that is no more.
+     * Finds an instrument by its id, even if it was removed.
      *
-     * @param id of the instrument.
-     * @return the instrument, or null if the id was never given.
+     * @param id the instrument id.
+     * @return the instrument, or null if the id was never defined.
      */
     public Instrument ofId(final int id) {
         final int slot = index.find(id);
@@ -100,7 +100,7 @@ public final class Instruments {
     /**
      * Adds an instrument that is not there yet, with an empty book.
      *
-     * @param id of the instrument.
+     * @param id the id of the instrument.
      * @param filters its orders must keep to.
      * @param state it starts in.
      * @return the instrument.

@@ -46,7 +46,7 @@ final class LevelMap {
         return isBelow(place) ? below.find(rank) : above.find(place);
     }
 
-    /** Puts a level at its place, where none is; gives the next lower one, or NONE. */
+    /** Inserts a level at an empty rank, and returns the next lower level or NONE. */
     int put(final long rank, final int level) {
         final long place = place(grid.number(rank));
         int lower;
@@ -79,7 +79,7 @@ final class LevelMap {
         return missesLeft < 0;
     }
 
-    /** Moves the window to the best of so many levels, each linked with the next worse. */
+    /** Moves the window to the best level. The levels are linked from best to worst. */
     void moveWindow(final int best, final int depth) {
         if (!window.suits(placeOf(best), depth)) {
             clearAbove();

@@ -103,7 +103,7 @@ final class LevelSlab extends CacheLineTable {
         return (int) get(level, NEIGHBOURS);
     }
 
-    /** Links a level with its neighbours, which do not learn of it. */
+    /** Sets a level's links without updating its neighbours. */
     void neighbours(final int level, final int better, final int worse) {
         put(level, NEIGHBOURS, (long) better << 32 | worse & LOW_32);
     }

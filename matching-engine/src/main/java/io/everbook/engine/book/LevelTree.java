@@ -56,7 +56,7 @@ final class LevelTree {
         return NONE;
     }
 
-    /** Puts a level where none is; gives the level of the next lower key, or NONE. */
+    /** Inserts a level under a new key, and returns the level of the next lower key or NONE. */
     int put(final long key, final int level) {
         int lower = NONE;
         int above = NONE;
@@ -134,7 +134,7 @@ final class LevelTree {
         }
     }
 
-    /** Puts a node in another's place that leads to it and to a leaf; gives the place of the one that was there. */
+    /** Replaces a node by a new parent of that node and a leaf, and returns the old node's new position. */
     private int fork(final int above, final int node, final long key, final int leaf) {
         final long span = heads.get(2 * node);
         final int highest = Long.SIZE - 1 - Long.numberOfLeadingZeros(key ^ span);
@@ -146,7 +146,7 @@ final class LevelTree {
         return place;
     }
 
-    /** A node that leads to a single other one gives it its place. */
+    /** Replaces a node that has only one child by that child. */
     private void shorten(final int above, final int node) {
         final long ways = heads.get(2 * node + 1);
         if ((ways & ways - 1) == 0) {

@@ -77,7 +77,7 @@ final class LevelWindow {
             && Math.abs(firstFor(best) - first) <= levels.length / TOLERATED_PART;
     }
 
-    /** Forgets all, and moves to where the best of so many levels is. */
+    /** Clears the window and positions it around the best level. */
     void move(final long best, final int depth) {
         final int size = sizeFor(depth);
         if (size > levels.length) {

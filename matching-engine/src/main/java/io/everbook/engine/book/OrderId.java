@@ -14,7 +14,7 @@ public final class OrderId {
     /** The last generation of a slot. */
     public static final int MAX_GENERATION = (1 << 24) - 1;
 
-    /** How many slots ids can tell apart. */
+    /** The number of slots that ids can distinguish. */
     public static final int MAX_SLOTS = 1 << 24;
 
     private static final int MASK_24 = (1 << 24) - 1;

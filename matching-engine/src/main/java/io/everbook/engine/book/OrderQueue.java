@@ -14,7 +14,7 @@ public final class OrderQueue {
     }
 
     /**
-     * The one that came first.
+     * Returns the oldest order.
      *
      * @return its slot, or {@link OrderSlab#NONE}.
      */

@@ -21,15 +21,15 @@ public abstract class OrderRows extends CacheLineTable {
     public static final long POST_ONLY = 1L << 54;
     /** Trait: it has no limit. */
     public static final long MARKET = 1L << 55;
-    /** Trait: it stands in a book. */
+    /** Trait: the order rests in a book. */
     public static final long RESTING = 1L << 57;
     /** Trait: it has {@link SpecialTerms}. */
     public static final long SPECIAL = 1L << 58;
-    /** Trait: nothing of it shows (HID-1); it ranks behind all that shows at its price. */
+    /** Trait: the order is hidden, and ranks after all displayed orders at its price (HID-1). */
     public static final long HIDDEN = 1L << 59;
     /** Trait: it is one side of a quote. */
     public static final long QUOTE = 1L << 60;
-    /** Trait: it has left its place, and its owner is still to be told (SEQ-5). */
+    /** Trait: the order is deactivated, and its owner has not been notified yet (SEQ-5). */
     public static final long WITHDRAWN = 1L << 61;
     /** Trait: it is parked off its instrument's book. */
     public static final long PARKED = 1L << 62;
@@ -79,12 +79,12 @@ public abstract class OrderRows extends CacheLineTable {
     }
 
     /**
-     * Sets the quantities and the price of an order.
+     * Sets the price and quantities of an order.
      *
-     * @param slot     of the order.
-     * @param price    its limit, or what stands for none on a market order.
-     * @param quantity in all, what has filled included.
-     * @param leaves   open of it.
+     * @param slot the order's slot.
+     * @param price the limit price, or the null value for a market order.
+     * @param quantity the total quantity, including the executed quantity.
+     * @param leaves the open quantity.
      */
     public final void terms(final int slot, final long price, final long quantity, final long leaves) {
         final long row = at(slot);
@@ -94,12 +94,12 @@ public abstract class OrderRows extends CacheLineTable {
     }
 
     /**
-     * Sets whose order it is and of what.
+     * Sets the session, instrument and account of an order.
      *
-     * @param slot       of the order.
-     * @param session    the session's slot.
+     * @param slot the slot of the order.
+     * @param session the session's slot.
      * @param instrument the instrument's slot.
-     * @param account    the account's slot plus one; 0: none.
+     * @param account the account's slot plus one; 0: none.
      */
     public final void owner(final int slot, final int session, final int instrument, final int account) {
         put(slot, OWNER, (long) session << SESSION_SHIFT | (long) instrument << INSTRUMENT_SHIFT | account);
@@ -108,7 +108,7 @@ public abstract class OrderRows extends CacheLineTable {
     /**
      * Sets the client order id.
      *
-     * @param slot of the order.
+     * @param slot the slot of the order.
      * @param high the first eight bytes.
      * @param low  the last eight bytes.
      */
@@ -121,10 +121,10 @@ public abstract class OrderRows extends CacheLineTable {
     /**
      * Sets side, time in force and traits of an order.
      *
-     * @param slot of the order, just allocated.
+     * @param slot the slot of the order, just allocated.
      * @param side as a raw schema value.
      * @param timeInForce as a raw schema value.
-     * @param traits of the constants of this class, combined.
+     * @param traits a combination of the constants of this class.
      */
     public final void traits(final int slot, final int side, final int timeInForce, final long traits) {
         put(slot, TRAITS, get(slot, TRAITS) | (long) side << SIDE_SHIFT | (long) timeInForce << TIF_SHIFT | traits);
@@ -133,7 +133,7 @@ public abstract class OrderRows extends CacheLineTable {
     /**
      * Side, time in force and traits of an order in one value.
      *
-     * @param slot of the order.
+     * @param slot the slot of the order.
      * @return 16 bits.
      */
     public final int traits(final int slot) {
@@ -143,7 +143,7 @@ public abstract class OrderRows extends CacheLineTable {
     /**
      * Sets side, time in force and traits, for an order made from a snapshot.
      *
-     * @param slot   of the order, without any.
+     * @param slot   the slot of the order, without any.
      * @param traits 16 bits.
      */
     public final void restoreTraits(final int slot, final int traits) {
@@ -153,8 +153,8 @@ public abstract class OrderRows extends CacheLineTable {
     /**
      * Returns whether an order has at least one of some traits.
      *
-     * @param slot of the order.
-     * @param traits of the constants of this class, combined.
+     * @param slot the slot of the order.
+     * @param traits a combination of the constants of this class.
      * @return whether it has.
      */
     public final boolean isAnyOf(final int slot, final long traits) {
@@ -164,8 +164,8 @@ public abstract class OrderRows extends CacheLineTable {
     /**
      * Gives an order traits.
      *
-     * @param slot   of the order.
-     * @param traits of the constants of this class, combined.
+     * @param slot   the slot of the order.
+     * @param traits a combination of the constants of this class.
      */
     public final void set(final int slot, final long traits) {
         put(slot, TRAITS, get(slot, TRAITS) | traits);
@@ -174,8 +174,8 @@ public abstract class OrderRows extends CacheLineTable {
     /**
      * Takes traits from an order.
      *
-     * @param slot   of the order.
-     * @param traits of the constants of this class, combined.
+     * @param slot   the slot of the order.
+     * @param traits a combination of the constants of this class.
      */
     public final void clear(final int slot, final long traits) {
         put(slot, TRAITS, get(slot, TRAITS) & ~traits);
@@ -184,7 +184,7 @@ public abstract class OrderRows extends CacheLineTable {
     /**
      * Changes the time in force of an order.
      *
-     * @param slot of the order.
+     * @param slot the slot of the order.
      * @param timeInForce as a raw schema value.
      */
     public final void timeInForce(final int slot, final int timeInForce) {
@@ -194,7 +194,7 @@ public abstract class OrderRows extends CacheLineTable {
     /**
      * The price of an order.
      *
-     * @param slot of the order.
+     * @param slot the slot of the order.
      * @return in price units; the null value on a market order.
      */
     public final long price(final int slot) {
@@ -204,7 +204,7 @@ public abstract class OrderRows extends CacheLineTable {
     /**
      * The open quantity of an order.
      *
-     * @param slot of the order.
+     * @param slot the slot of the order.
      * @return in quantity units.
      */
     public final long leaves(final int slot) {
@@ -212,9 +212,9 @@ public abstract class OrderRows extends CacheLineTable {
     }
 
     /**
-     * The total quantity of an order, what has filled included.
+     * Returns the total quantity of an order, including the executed quantity.
      *
-     * @param slot of the order.
+     * @param slot the slot of the order.
      * @return in quantity units.
      */
     public final long quantity(final int slot) {
@@ -224,7 +224,7 @@ public abstract class OrderRows extends CacheLineTable {
     /**
      * The quantity of an order that has filled.
      *
-     * @param slot of the order.
+     * @param slot the slot of the order.
      * @return in quantity units.
      */
     public final long executed(final int slot) {
@@ -234,7 +234,7 @@ public abstract class OrderRows extends CacheLineTable {
     /**
      * Takes a fill off the open quantity.
      *
-     * @param slot     of the order.
+     * @param slot     the slot of the order.
      * @param quantity that filled.
      */
     public final void fill(final int slot, final long quantity) {
@@ -244,7 +244,7 @@ public abstract class OrderRows extends CacheLineTable {
     /**
      * The first half of the client order id.
      *
-     * @param slot of the order.
+     * @param slot the slot of the order.
      * @return eight bytes.
      */
     public final long clientIdHigh(final int slot) {
@@ -254,7 +254,7 @@ public abstract class OrderRows extends CacheLineTable {
     /**
      * The second half of the client order id.
      *
-     * @param slot of the order.
+     * @param slot the slot of the order.
      * @return eight bytes.
      */
     public final long clientIdLow(final int slot) {
@@ -264,7 +264,7 @@ public abstract class OrderRows extends CacheLineTable {
     /**
      * The slot of the session that owns an order.
      *
-     * @param slot of the order.
+     * @param slot the slot of the order.
      * @return the session's slot.
      */
     public final int session(final int slot) {
@@ -274,7 +274,7 @@ public abstract class OrderRows extends CacheLineTable {
     /**
      * The account that an order is for.
      *
-     * @param slot of the order.
+     * @param slot the slot of the order.
      * @return the account's slot plus one; 0: none.
      */
     public final int account(final int slot) {
@@ -284,7 +284,7 @@ public abstract class OrderRows extends CacheLineTable {
     /**
      * The slot of the instrument of an order.
      *
-     * @param slot of the order.
+     * @param slot the slot of the order.
      * @return the instrument's slot.
      */
     public final int instrument(final int slot) {
@@ -294,7 +294,7 @@ public abstract class OrderRows extends CacheLineTable {
     /**
      * The side of an order.
      *
-     * @param slot of the order.
+     * @param slot the slot of the order.
      * @return as a raw schema value.
      */
     public final int side(final int slot) {
@@ -304,7 +304,7 @@ public abstract class OrderRows extends CacheLineTable {
     /**
      * The time in force of an order.
      *
-     * @param slot of the order.
+     * @param slot the slot of the order.
      * @return as a raw schema value.
      */
     public final int timeInForce(final int slot) {
@@ -314,7 +314,7 @@ public abstract class OrderRows extends CacheLineTable {
     /**
      * Returns whether an order is post-only.
      *
-     * @param slot of the order.
+     * @param slot the slot of the order.
      * @return whether it must not trade at entry.
      */
     public final boolean isPostOnly(final int slot) {
@@ -324,7 +324,7 @@ public abstract class OrderRows extends CacheLineTable {
     /**
      * Returns whether an order has no limit.
      *
-     * @param slot of the order.
+     * @param slot the slot of the order.
      * @return whether it is a market order.
      */
     public final boolean isMarket(final int slot) {

@@ -74,7 +74,7 @@ public final class OrderSlab extends OrderRows {
     /**
      * Ends a live slot: free for another order, or retired if its generations are used up.
      *
-     * @param slot of the order.
+     * @param slot the slot of the order.
      */
     public void free(final int slot) {
         Invariant.that(isLive(slot), "freed slot is not live", slot);

@@ -39,7 +39,7 @@ public final class Orders {
     }
 
     /**
-     * What special orders have beside.
+     * Returns the additional terms of special orders.
      *
      * @return their terms.
      */
@@ -50,7 +50,7 @@ public final class Orders {
     /**
      * How much of a resting order can trade before it loses its place.
      *
-     * @param order its slot.
+     * @param order the order's slot.
      * @return the peak of an iceberg, else the whole open quantity.
      */
     public long tip(final int order) {
@@ -72,11 +72,11 @@ public final class Orders {
     }
 
     /**
-     * The hash of an order's name, for whoever needs it twice.
+     * Hashes a session and client order id, for callers that need the hash more than once.
      *
      * @param session the session's slot.
-     * @param high    the first eight bytes.
-     * @param low     the last eight bytes.
+     * @param high the first eight bytes.
+     * @param low the last eight bytes.
      * @return the hash.
      */
     public static int nameHash(final int session, final long high, final long low) {
@@ -97,7 +97,7 @@ public final class Orders {
     }
 
     /**
-     * Makes an order of an allocated slot, with owner, side and client order id set, findable, the session's newest.
+     * Indexes an order as its session's newest. Its owner, side and client order id must be set.
      *
      * @param order the slot.
      */
@@ -106,11 +106,11 @@ public final class Orders {
     }
 
     /**
-     * Does the same with what the caller knows already.
+     * Indexes an order, using values that the caller has already computed.
      *
-     * @param order    the slot.
-     * @param session  the slot of its session.
-     * @param nameHash of its name.
+     * @param order the order's slot.
+     * @param session the session's slot.
+     * @param nameHash the hash of the session and the client order id.
      */
     public void enter(final int order, final int session, final int nameHash) {
         if (order >= reservedSlots) {
@@ -266,7 +266,7 @@ public final class Orders {
      * {@return the slot of a listed order; {@link OrderSlab#NONE} if it has ended}
      *
      * @param session the session's slot.
-     * @param place   below {@link #placesOf}.
+     * @param place   an index below {@link #placesOf}.
      * @deprecated use {@link #nextOfPass}.
      */
     @Deprecated

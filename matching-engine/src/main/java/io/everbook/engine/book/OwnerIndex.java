@@ -52,7 +52,7 @@ final class OwnerIndex {
     }
 
     private void enteredWithAccount(final int account) {
-        // An unfinished pass must not go on scanning an account that becomes large.
+        // An unfinished pass must not continue to scan an account that becomes large.
         selection.end();
         byAccount.entered(account);
         catchUp(MAX_BACKLOG_WITH_ACCOUNTS);

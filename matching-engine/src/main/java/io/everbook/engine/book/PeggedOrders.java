@@ -11,7 +11,7 @@ import java.util.function.LongSupplier;
  * derived from the orders, except that a snapshot holds those prices while the instrument has pending work.
  */
 public final class PeggedOrders {
-    /** So many an instrument may have, which bounds what one command moves. */
+    /** The maximum per instrument, which bounds the repricing that one command can cause. */
     public static final int MOST = 1_000;
 
     private final SpecialTerms specials;
@@ -34,7 +34,7 @@ public final class PeggedOrders {
     /**
      * {@return the slot of the order at a place, from 0, the oldest}
      *
-     * @param place below the count.
+     * @param place an index below the count.
      */
     public int at(final int place) {
         return orders[place];
@@ -43,7 +43,7 @@ public final class PeggedOrders {
     /**
      * Adds an order where its entry number puts it.
      *
-     * @param order its slot.
+     * @param order the order's slot.
      */
     public void add(final int order) {
         if (count == orders.length) {
@@ -60,7 +60,7 @@ public final class PeggedOrders {
     /**
      * Takes out an order that is there.
      *
-     * @param order its slot.
+     * @param order the order's slot.
      */
     public void remove(final int order) {
         int at = 0;
@@ -72,9 +72,9 @@ public final class PeggedOrders {
     }
 
     /**
-     * {@return whether all have followed to that market}
+     * {@return whether all pegs have been repriced for these best prices}
      *
-     * @param bestBid   NONE where there is none.
+     * @param bestBid NONE where there is none.
      * @param bestOffer NONE where there is none.
      */
     public boolean areAt(final long bestBid, final long bestOffer) {
@@ -82,9 +82,9 @@ public final class PeggedOrders {
     }
 
     /**
-     * Notes the market that they go by.
+     * Records the best prices from which the pegs are priced.
      *
-     * @param bestBid   NONE where there is none.
+     * @param bestBid NONE where there is none.
      * @param bestOffer NONE where there is none.
      */
     public void settle(final long bestBid, final long bestOffer) {
@@ -93,22 +93,22 @@ public final class PeggedOrders {
         offer = bestOffer;
     }
 
-    /** Has them follow the next market, whichever it is. */
+    /** Forces a repricing at the next check, whatever the best prices are. */
     public void unsettle() {
         isSettled = false;
     }
 
-    /** {@return the best bid that they go by} */
+    /** {@return the best bid from which the pegs are priced} */
     public long bid() {
         return bid;
     }
 
-    /** {@return the best offer that they go by} */
+    /** {@return the best offer from which the pegs are priced} */
     public long offer() {
         return offer;
     }
 
-    /** {@return whether they are queued to look at the market} */
+    /** {@return whether the instrument is queued for repricing} */
     public boolean isQueued() {
         return isQueued;
     }
@@ -128,7 +128,7 @@ public final class PeggedOrders {
     }
 
     /**
-     * Writes the market that they go by.
+     * Writes the best prices from which the pegs are priced.
      *
      * @param out takes the words.
      */

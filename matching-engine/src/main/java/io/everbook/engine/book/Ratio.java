@@ -40,7 +40,7 @@ public record Ratio(int decimals, long multiplier, long divisor) {
     }
 
     /**
-     * {@return what {@link #units} leaves, times the divisor; it is so small that the lowest 64 bits tell it}
+     * {@return the remainder of {@link #units}, times the divisor; the lowest 64 bits suffice to compute it}
      *
      * @param a one factor.
      * @param b the other.
@@ -51,7 +51,7 @@ public record Ratio(int decimals, long multiplier, long divisor) {
     }
 
     /**
-     * {@return the units that a × b is, rounded up}
+     * {@return a × b converted to units, rounded up}
      *
      * @param a one factor.
      * @param b the other.
@@ -60,7 +60,7 @@ public record Ratio(int decimals, long multiplier, long divisor) {
         return units(a, b) + (isOne() || fraction(a, b) <= 0 ? 0 : 1);
     }
 
-    /** Whether a balance can hold what a × b is. */
+    /** Whether a × b, converted to units, fits in a balance. */
     boolean fits(final long a, final long b) {
         return isOne() ? Math.multiplyHigh(a, b) == a * b >> 63 : Math.abs(units(a, b)) != Long.MAX_VALUE;
     }

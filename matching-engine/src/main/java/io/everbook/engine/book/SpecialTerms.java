@@ -12,21 +12,21 @@ import io.everbook.protocol.Side;
 public final class SpecialTerms {
     /** Word: the price that triggers it, or, of a trailing stop, from which it follows; {@link #NONE}: none. */
     public static final int STOP_PRICE = 0;
-    /** Word: how much shows at a time; {@link #NONE}: everything. */
+    /** Word: the display quantity, or {@link #NONE} if the whole order is displayed. */
     public static final int DISPLAY = 1;
-    /** Word: how much of an iceberg shows now. */
+    /** Word: the current peak of an iceberg. */
     public static final int TIP = 2;
     /** Word: how much must fill at once. */
     public static final int MIN_QUANTITY = 3;
     /** Word: when it expires, inclusive; 0: never. */
     public static final int EXPIRE_TIME = 4;
-    /** Word: what it was to spend; {@link #NONE}: it was not entered by amount. */
+    /** Word: the quote amount, or {@link #NONE} if the order was not entered by amount. */
     public static final int QUOTE_AMOUNT = 5;
     /** Word: how far from the touch it may trade; {@link #NONE}: as far as the band. */
     public static final int PROTECTION = 6;
     /** Word: the best price since a trailing stop began to follow; {@link #NONE}: it does not yet. */
     public static final int EXTREME = 7;
-    /** Word: when it was entered among stops, followers and orders that reduce. */
+    /** Word: the entry number, which orders stops, repricing pegs and reduce-only orders. */
     public static final int ENTRY = 8;
     /** Word: its order type, as a raw schema value. */
     public static final int TYPE = 9;
@@ -36,24 +36,27 @@ public final class SpecialTerms {
     public static final int SELF_TRADE = 11;
     /** Word: slot of the next order of its list, in a ring; {@link #NONE}: it is in none. */
     public static final int NEXT_OF_LIST = 12;
-    /** Word: what it is in its list. */
+    /** Word: the order's role in its list. */
     public static final int ROLE = 13;
-    /** Word: whether its rest stays at the protection price, 0 or 1. */
+    /** Word: 1 if the remainder rests at the protection price, otherwise 0. */
     public static final int RESTS = 14;
-    /** How many words every special order has in hash and snapshot; the others stand there where it has a flag. */
+    /**
+     * The number of words that every special order has in the hash and the snapshot. The others are included only if it
+     * has a flag.
+     */
     public static final int WORDS = 15;
-    /** Word: of the flags below, combined. */
+    /** Word: a combination of the flags below. */
     public static final int FLAGS = 15;
     /** Word: which price it follows, as a raw schema value. */
     public static final int PEG_PRICE = 16;
     /** Word: what is added to that price. */
     public static final int PEG_OFFSET = 17;
-    /** Word: how far it follows; {@link #NONE}: anywhere. */
+    /** Word: the limit of a repricing peg, or {@link #NONE}. */
     public static final int PEG_LIMIT = 18;
     /** How many words there are. */
     public static final int ROW = 19;
 
-    /** Flag: it never turns a position round (RED-1). */
+    /** Flag: the order is reduce-only (RED-1). */
     public static final int REDUCES = 1;
     /** Flag: its price moves with the market (PEG-2). */
     public static final int FOLLOWS = 2;
@@ -80,7 +83,7 @@ public final class SpecialTerms {
     /**
      * Makes an order special, without a flag, all its other words {@link #NONE}.
      *
-     * @param order its slot.
+     * @param order the order's slot.
      */
     public void attach(final int order) {
         reserve(order);
@@ -125,8 +128,8 @@ public final class SpecialTerms {
     /**
      * Reads a word of a special order.
      *
-     * @param order its slot.
-     * @param word  of the constants of this class.
+     * @param order the order's slot.
+     * @param word  one of the constants of this class.
      * @return its value.
      */
     public long get(final int order, final int word) {
@@ -139,9 +142,9 @@ public final class SpecialTerms {
     /**
      * Writes a word of a special order. A stop must leave {@link Stops} before the terms that trigger it change.
      *
-     * @param order its slot.
-     * @param word of the constants of this class.
-     * @param value to write.
+     * @param order the order's slot.
+     * @param word one of the constants of this class.
+     * @param value the value to write.
      */
     public void set(final int order, final int word, final long value) {
         setOfRow(row(order), word, value);
@@ -150,8 +153,8 @@ public final class SpecialTerms {
     /**
      * Adds a special order's words to a hash.
      *
-     * @param order  its slot.
-     * @param hasher to add to.
+     * @param order  the order's slot.
+     * @param hasher the hasher to add to.
      */
     public void addTo(final int order, final Hasher hasher) {
         for (int word = 0; word < WORDS; word++) {
@@ -162,7 +165,7 @@ public final class SpecialTerms {
     /**
      * {@return whether an order, special or not, has one of some flags}
      *
-     * @param order its slot.
+     * @param order the order's slot.
      * @param flags of this class, combined.
      */
     public boolean has(final int order, final int flags) {
@@ -172,8 +175,8 @@ public final class SpecialTerms {
     /**
      * Gives a special order a flag.
      *
-     * @param order its slot.
-     * @param flag  of the constants of this class.
+     * @param order the order's slot.
+     * @param flag  one of the constants of this class.
      */
     public void flag(final int order, final int flag) {
         set(order, FLAGS, get(order, FLAGS) | flag);
@@ -182,7 +185,7 @@ public final class SpecialTerms {
     /**
      * {@return whether an order has a lower entry number than another}
      *
-     * @param order its slot.
+     * @param order the order's slot.
      * @param other to compare with.
      */
     public boolean isEnteredBefore(final int order, final int other) {

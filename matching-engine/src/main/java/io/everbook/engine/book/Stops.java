@@ -49,7 +49,7 @@ public final class Stops {
     /**
      * Adds a parked stop.
      *
-     * @param order its slot.
+     * @param order the order's slot.
      */
     public void add(final int order) {
         count++;
@@ -61,9 +61,9 @@ public final class Stops {
     }
 
     /**
-     * Has a trailing stop that is new go by the market before it (TRL-2); a price that there is not is NONE.
+     * Initialises a new trailing stop from the market at its entry (TRL-2). A missing price is NONE.
      *
-     * @param order its slot.
+     * @param order the order's slot.
      * @param lastPrice of the instrument's last trade.
      * @param reference that price, or else the static one.
      */
@@ -77,7 +77,7 @@ public final class Stops {
     }
 
     /**
-     * Takes a stop out; quiet if it is not there.
+     * Removes a stop if it is present.
      *
      * @param order its slot, its terms as they were when it was added.
      */
@@ -141,7 +141,7 @@ public final class Stops {
      * Returns whether a price triggers a stop that does not trail.
      *
      * @param type of the order, as a raw schema value.
-     * @param side of the order, as a raw schema value.
+     * @param side the side of the order, as a raw schema value.
      * @param stopPrice of the order.
      * @param price of a trade.
      * @return whether it is at the stop price or beyond.

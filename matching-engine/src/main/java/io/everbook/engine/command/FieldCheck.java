@@ -45,7 +45,7 @@ import java.util.function.BooleanSupplier;
  * values. An undefined bit in a set is invalid too. The command's length must have been checked.
  */
 public final class FieldCheck {
-    /** What stands for no value of an enum. */
+    /** The null value of an enum field. */
     public static final int NO_ENUM = Side.NULL_VAL.value();
 
     private static final int BUY = Side.BUY.value();
@@ -71,7 +71,7 @@ public final class FieldCheck {
     private final ConnectionClosedDecoder connectionClosed = new ConnectionClosedDecoder();
     private final BooleanSupplier hasVenueRules;
 
-    /** To the rules before logic version 4 the values that came with it are unknown, as they are to older builds. */
+    /** Before logic version 4, that version's enum values are invalid, as they are for older builds. */
     public FieldCheck(final BooleanSupplier hasVenueRules) {
         this.hasVenueRules = hasVenueRules;
     }
@@ -121,9 +121,9 @@ public final class FieldCheck {
     }
 
     /**
-     * {@return whether the fields of a plain order hold values that it may have}
+     * {@return whether the fields of a plain order have valid values}
      *
-     * @param command a whole one.
+     * @param command a command of full length.
      */
     public static boolean isValidOrder(final IncomingCommand command) {
         return isSide(command.byteAt(NewOrderDecoder.sideEncodingOffset()))
@@ -221,7 +221,7 @@ public final class FieldCheck {
         return raw >= InstrumentState.PRE_OPEN.value() && raw <= InstrumentState.CLOSED.value();
     }
 
-    /** Whether it is a mode from NONE to DECREMENT; the null value is none. */
+    /** Whether the value is a mode from NONE to DECREMENT, which excludes the null value. */
     public static boolean isSelfTrade(final int raw) {
         return raw >= SelfTradePrevention.NONE.value() && raw <= SelfTradePrevention.DECREMENT.value();
     }

@@ -22,15 +22,18 @@ import org.agrona.concurrent.UnsafeBuffer;
  * the given length.
  */
 public final class IncomingCommand {
-    /** The longest taken, in bytes with its message header; a longer one comes cut to 8 bytes more and is refused. */
+    /**
+     * The maximum length in bytes, including the message header. A longer command arrives truncated to 8 bytes more,
+     * and is refused.
+     */
     public static final int MAX_LENGTH = 1024;
 
-    /** Of message header and command header together; a shorter command is refused unread. */
+    /** The length of the message header and the command header. A shorter command is refused without being read. */
     public static final int HEADERS_LENGTH = MessageHeaderDecoder.ENCODED_LENGTH + CommandHeaderDecoder.ENCODED_LENGTH;
 
     private static final int UINT_16 = 0xFFFF;
 
-    /** Of commands that come on the heap, so that all are read off it. */
+    /** Holds a copy of a command that arrives on the heap, so that all commands are read from off-heap memory. */
     private final UnsafeBuffer copy =
         new UnsafeBuffer(BufferUtil.allocateDirectAligned(MAX_LENGTH + Long.BYTES, Long.BYTES));
     private DirectBuffer buffer;
@@ -47,7 +50,7 @@ public final class IncomingCommand {
     private Reason fault;
     private long orderId;
 
-    /** Takes the next command; throws where the buffer ends before the length does. */
+    /** Wraps the next command. Throws if the length exceeds the buffer. */
     public void wrap(final long connection, final DirectBuffer buffer, final int offset, final int length) {
         this.connection = connection;
         if (this.buffer != buffer) {
@@ -66,12 +69,15 @@ public final class IncomingCommand {
         return copy.addressOffset();
     }
 
-    /** Looks at the message header, once that is known to be there. */
+    /** Reads the message header. The caller has checked that the command is long enough. */
     public void readMessageHeader() {
         header = longAt(-MessageHeaderDecoder.ENCODED_LENGTH);
     }
 
-    /** {@return whether it is a whole plain order, cancel or amend of this schema; its message header is read then} */
+    /**
+     * {@return whether this is a complete plain order, cancel or amend of this schema} If so, the message header has
+     * been read.
+     */
     public boolean isPlain() {
         if (length < HEADERS_LENGTH) {
             return false;
@@ -81,7 +87,7 @@ public final class IncomingCommand {
             && length == MessageHeaderDecoder.ENCODED_LENGTH + blockLength();
     }
 
-    /** Takes over what the headers say, once they are known to be readable. */
+    /** Reads the fields of the headers. The caller has checked that they are readable. */
     public void readHeader(final Session sender) {
         templateId = (int) header >>> Short.SIZE;
         sessionId = senderId();
@@ -103,7 +109,7 @@ public final class IncomingCommand {
         return (int) (header >>> 2 * Short.SIZE) & UINT_16;
     }
 
-    /** {@return the bytes that the message header gives the block, which may be wrong} */
+    /** {@return the block length in the message header, which is not validated} */
     public int blockLength() {
         return (int) header & UINT_16;
     }
@@ -143,7 +149,7 @@ public final class IncomingCommand {
         return length;
     }
 
-    /** {@return what delivered it; 0: the log itself} */
+    /** {@return the connection that sent the command, or 0 if the log generated it} */
     public long connection() {
         return connection;
     }
@@ -158,7 +164,7 @@ public final class IncomingCommand {
         return sessionId;
     }
 
-    /** {@return its number in the session's count, as the client wrote it} */
+    /** {@return the command number, as sent by the client} */
     public long number() {
         return number;
     }
@@ -168,17 +174,17 @@ public final class IncomingCommand {
         return intAt(CommandHeaderDecoder.instrumentEncodingOffset());
     }
 
-    /** The session that the header names; null if there is none, and while what was due before is done. */
+    /** Returns the session that the header names, or null if it is unknown or while due work is running. */
     public Session session() {
         return session;
     }
 
-    /** What is wrong with its form, or NONE. */
+    /** Returns the reason why the command is malformed, or NONE. */
     public Reason fault() {
         return fault;
     }
 
-    /** Keeps what is wrong with its form until it is decided. */
+    /** Stores the reason why the command is malformed, until the command is decided. */
     public void fault(final Reason fault) {
         this.fault = fault;
     }
@@ -193,12 +199,12 @@ public final class IncomingCommand {
         this.orderId = orderId;
     }
 
-    /** {@return a hash of all its bytes, which tells a repeat from another command} */
+    /** {@return a hash of all bytes, which distinguishes a repeat from a different command} */
     public long digest() {
         return CommandDigest.of(block - MessageHeaderDecoder.ENCODED_LENGTH, length);
     }
 
-    /** {@return its template, instrument and fields: what is the same whoever sends it, and whenever} */
+    /** {@return the template, instrument and fields, which do not depend on the sender or the time} */
     public long[] content() {
         final long[] words = new long[1 + (length - HEADERS_LENGTH) / Long.BYTES];
         words[0] = (long) instrument() << Integer.SIZE | templateId;
@@ -213,7 +219,7 @@ public final class IncomingCommand {
         return namesOrder() ? longAt(CancelOrderDecoder.orderIdEncodingOffset()) : 0;
     }
 
-    /** {@return the upper half of the client order id that it names, of a list the first leg's; 0: none} */
+    /** {@return the upper half of the client order id (for a list, that of the first leg), or 0 if there is none} */
     public long namedClientIdHigh() {
         return namesClientId() ? longAt(clientIdOffset()) : 0;
     }
@@ -230,7 +236,7 @@ public final class IncomingCommand {
             || templateId == AmendSpecialOrderDecoder.TEMPLATE_ID);
     }
 
-    /** Whether it enters, amends or cancels one order or list, and can be read so far. */
+    /** Whether the command enters, amends or cancels one order or list, and is long enough to hold the id. */
     public boolean namesClientId() {
         return namesOrder() || hasWholeBlock() && (isNewOrder() || templateId == NewOrderListDecoder.TEMPLATE_ID);
     }

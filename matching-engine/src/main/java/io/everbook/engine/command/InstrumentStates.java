@@ -31,12 +31,12 @@ public final class InstrumentStates {
     private InstrumentStates() {
     }
 
-    /** Whether there is such a move; one to the same state is none, and is rejected ILLEGAL_TRANSITION (STA-2). */
+    /** Whether a state transition is allowed. A transition to the same state is not (STA-2). */
     public static boolean isMove(final InstrumentState from, final InstrumentState to) {
         return from != to && (MOVES[from.value()] >>> to.value() & 1) != 0;
     }
 
-    /** Whether a move goes through an uncross. */
+    /** Whether a state transition causes an uncross. */
     public static boolean isUncross(final InstrumentState from, final InstrumentState to) {
         return Instrument.isCollecting(from)
             && (to == InstrumentState.CONTINUOUS
@@ -45,7 +45,7 @@ public final class InstrumentStates {
             || from == InstrumentState.CLOSING_AUCTION && to == InstrumentState.CLOSED);
     }
 
-    /** Whether a state takes a new order, by its fields as sent. */
+    /** Whether a state accepts a new order with the fields as sent. */
     public static boolean takes(final InstrumentState state, final OrderTerms terms) {
         return switch (state) {
             case CONTINUOUS -> !isForAuction(terms);

@@ -25,7 +25,7 @@ public final class OrderTerms {
     static final int SPECIAL = 1 << 3;
     static final int REDUCE_ONLY = 1 << 4;
     static final int FOLLOWS = 1 << 5;
-    /** The instructions that the order's owner is told of. */
+    /** The instructions that events report to the order's owner. */
     public static final int INSTRUCTIONS = POST_ONLY | SLIDE | REST_AT_PROTECTION | SPECIAL | REDUCE_ONLY | FOLLOWS;
     private static final int QUOTE = 1 << 8;
 
@@ -40,7 +40,7 @@ public final class OrderTerms {
 
     public long clientIdHigh;
     public long clientIdLow;
-    /** Of the client order id; known once that was checked. */
+    /** The hash of the client order id, set when the id is checked. */
     public int nameHash;
     public long price;
     public long quantity;
@@ -55,7 +55,7 @@ public final class OrderTerms {
     public long pegLimit;
     public int trailing;
     public int account;
-    /** The effective account's, as orders have it; known once the account was checked. */
+    /** The key of the effective account as orders store it, set when the account is checked. */
     public int accountKey;
     /** How many orders of the same command come before it. */
     public int ahead;
@@ -70,14 +70,14 @@ public final class OrderTerms {
     public long selfTrade;
     public int pegPrice;
 
-    /** Terms of none but plain orders, whose other fields stay as they are. */
+    /** Creates terms for plain orders only, whose other fields never change. */
     public static OrderTerms plain() {
         final OrderTerms terms = new OrderTerms();
         terms.clear();
         return terms;
     }
 
-    /** Takes the terms of a NewOrder into those of plain orders. */
+    /** Decodes a NewOrder. This instance must be one for plain orders. */
     public void decode(final IncomingCommand command) {
         clientIdHigh = command.longAt(NewOrderDecoder.clientOrderIdEncodingOffset());
         clientIdLow = command.longAt(NewOrderDecoder.clientOrderIdEncodingOffset() + Long.BYTES);
@@ -90,7 +90,7 @@ public final class OrderTerms {
         execInst = command.byteAt(NewOrderDecoder.execInstEncodingOffset());
     }
 
-    /** Takes all terms of a NewSpecialOrder; where it names no self-trade mode, the session's holds. */
+    /** Decodes a NewSpecialOrder. If it has no self-trade prevention mode, the session's mode applies. */
     public void decode(final NewSpecialOrderDecoder decoder) {
         ahead = 0;
         clientIdHigh = decoder.clientOrderId().high();
@@ -114,7 +114,7 @@ public final class OrderTerms {
         pegPrice = decoder.pegPriceRaw();
     }
 
-    /** Takes a leg of a list, all of which are of one account. */
+    /** Decodes one leg of a list. All legs have the same account. */
     public void decode(final OrderLegDecoder leg, final int ofAccount) {
         clear();
         clientIdHigh = leg.clientOrderIdHigh();
@@ -129,7 +129,10 @@ public final class OrderTerms {
         execInst = leg.execInst().getRaw() | SPECIAL;
     }
 
-    /** One side of a quote: a limit order like any other, but for its name and what it replaces (MMP-1). */
+    /**
+     * Sets the terms of one side of a quote: a limit order with a derived client order id that replaces the previous
+     * quote (MMP-1).
+     */
     public void quote(
         final MassQuoteDecoder decoder,
         final int instrument,
@@ -182,7 +185,7 @@ public final class OrderTerms {
         return (execInst & SLIDE) != 0;
     }
 
-    /** Whether what a market order leaves rests at the price of its protection (MKT-2). */
+    /** Whether the remainder of a market order rests at its protection price (MKT-2). */
     public boolean restsAtProtection() {
         return (execInst & REST_AT_PROTECTION) != 0;
     }
@@ -197,12 +200,12 @@ public final class OrderTerms {
         return (execInst & FOLLOWS) != 0;
     }
 
-    /** Whether it says what to spend, and not how much to trade (MKT-3). */
+    /** Whether the order has a quote amount instead of a quantity (MKT-3). */
     public boolean isByAmount() {
         return quoteAmount != NONE;
     }
 
-    /** Whether it waits for a trade, trailing or not. */
+    /** Whether the order is a fixed or trailing stop. */
     public boolean isStop() {
         return isStop(type);
     }
@@ -217,12 +220,12 @@ public final class OrderTerms {
         return hasLimit(type);
     }
 
-    /** Whether it may stay in the book until somebody ends it. */
+    /** Whether the time in force is GTC, DAY or GTD. */
     public boolean isLasting() {
         return isLasting(timeInForce);
     }
 
-    /** Whether orders of that type wait for a trade, trailing or not. */
+    /** Whether the type is a fixed or trailing stop. */
     public static boolean isStop(final int type) {
         return isOneOf(STOPS | TRAILING, type);
     }

@@ -69,7 +69,7 @@ public final class Templates {
     private static final boolean[] FROM_LOG = new boolean[COUNT];
     private static final boolean[] FROM_SITE = new boolean[COUNT];
     private static final boolean[] UNCOUNTED = new boolean[COUNT];
-    /** By the last two bits of a template. */
+    /** Indexed by the lowest two bits of the template id. */
     private static final long[] PLAIN_HEADERS = new long[4];
 
     static {
@@ -179,7 +179,10 @@ public final class Templates {
     private Templates() {
     }
 
-    /** The message header of a plain order, cancel or amend as one word; for another template, none that it has. */
+    /**
+     * Returns the message header of a plain order, cancel or amend as one long. For any other template, the result
+     * never matches its header.
+     */
     static long plainHeader(final int templateId) {
         return PLAIN_HEADERS[templateId & 3];
     }
@@ -190,40 +193,39 @@ public final class Templates {
     }
 
     /**
-     * The length of the block in a message of that schema version, which lacks the fields of later ones; 0 of an
-     * unknown template.
+     * Returns the block length at a schema version, without the fields of later versions, or 0 for an unknown template.
      */
     public static int blockLength(final int templateId, final int version) {
         return templateId >= COUNT ? 0 : (version == 1 ? BLOCK_LENGTHS_1 : BLOCK_LENGTHS)[templateId];
     }
 
-    /** {@return the bits of the roles that may send it; 0: only log or sites may} */
+    /** {@return the bit set of the roles that may send the command, or 0 if no session may} */
     public static int roles(final int templateId) {
         return ROLES[templateId];
     }
 
-    /** Whether sessions send it to administer: no trader may. */
+    /** Whether it is an administrative command, which sessions other than traders send. */
     public static boolean administers(final int templateId) {
         return isKnown(templateId) && ROLES[templateId] != 0 && (ROLES[templateId] & Role.TRADER) == 0;
     }
 
-    /** Whether a memo may follow its block: it is a trader's counted command, or a GatewayRemark. */
+    /** Whether a memo may follow the block, which applies to a trader's numbered commands and to GatewayRemark. */
     public static boolean takesMemo(final int templateId) {
         return isKnown(templateId) && (ROLES[templateId] & Role.TRADER) != 0 && isCounted(templateId)
             || templateId == GatewayRemarkDecoder.TEMPLATE_ID;
     }
 
-    /** Whether the log alone may bring it. */
+    /** Whether only the log may generate the command. */
     public static boolean isFromLog(final int templateId) {
         return isKnown(templateId) && FROM_LOG[templateId];
     }
 
-    /** Whether a site's own connection alone may bring it. */
+    /** Whether only a site's own connection may send the command. */
     public static boolean isFromSite(final int templateId) {
         return isKnown(templateId) && FROM_SITE[templateId];
     }
 
-    /** Unknown ones are in the session's count too, so that a newer client can continue after the reject. */
+    /** Unknown commands use a command number too, so that a newer client can continue after the reject. */
     public static boolean isCounted(final int templateId) {
         return templateId >= COUNT || !UNCOUNTED[templateId];
     }

@@ -23,7 +23,7 @@ public final class AccountPublisher {
     private final SessionChangedEncoder sessionChanged = new SessionChangedEncoder();
     private final DeadMansSwitchSetEncoder switchSet = new DeadMansSwitchSetEncoder();
 
-    /** Each event here ends the command that it answers. */
+    /** Creates the publisher. All its events are terminal responses. */
     public AccountPublisher(final EventFrame frame) {
         this.frame = frame;
         acknowledgements = new AccessPublisher(frame);
@@ -45,7 +45,7 @@ public final class AccountPublisher {
         frame.response(defined.header(), command.session());
     }
 
-    /** AccountChanged, with how many orders were cancelled, and how many later records will tell of. */
+    /** Publishes AccountChanged, with the numbers of cancellations in this record and in later ones. */
     public void changed(
         final IncomingCommand command, final ChangeAccountDecoder account, final int cancelled, final int remaining) {
         changed.wrapAndApplyHeader(frame.buffer(), frame.claim(AccountChangedEncoder.BLOCK_LENGTH), messageHeader)
@@ -59,7 +59,7 @@ public final class AccountPublisher {
         frame.response(changed.header(), command.session());
     }
 
-    /** SessionChanged, with every setting as the command has it, but for the throttle, which is the one in force. */
+    /** Publishes SessionChanged, with the command's settings and the throttle that is in force. */
     public void changed(final IncomingCommand command, final ChangeSessionDecoder now, final Throttle throttle) {
         sessionChanged.wrapAndApplyHeader(
                 frame.buffer(), frame.claim(SessionChangedEncoder.BLOCK_LENGTH), messageHeader)

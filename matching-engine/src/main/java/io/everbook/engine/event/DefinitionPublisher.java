@@ -23,7 +23,7 @@ public final class DefinitionPublisher {
     private final LogicVersionChangedEncoder logicVersionChanged = new LogicVersionChangedEncoder();
     private final MassCancelledEncoder massCancelled = new MassCancelledEncoder();
 
-    /** Each event here ends the command that it answers. */
+    /** Creates the publisher. All its events are terminal responses. */
     public DefinitionPublisher(final EventFrame frame) {
         this.frame = frame;
     }
@@ -56,7 +56,7 @@ public final class DefinitionPublisher {
         frame.response(sessionDefined.header(), command.session());
     }
 
-    /** InstrumentDefined, with the filters in force; answers their change too. */
+    /** Publishes InstrumentDefined with the filters in force, also in response to ChangeInstrument. */
     public void instrumentDefined(final IncomingCommand command, final Instrument instrument) {
         final int offset = frame.claim(InstrumentDefinedEncoder.BLOCK_LENGTH);
         final Instrument.Filters filters = instrument.filters();
@@ -75,7 +75,7 @@ public final class DefinitionPublisher {
         frame.response(instrumentDefined.header(), command.session());
     }
 
-    /** LogicVersionChanged: by those rules the next command is decided. */
+    /** Publishes LogicVersionChanged. The version applies from the next command. */
     public void logicVersionChanged(final IncomingCommand command, final int version) {
         final int offset = frame.claim(LogicVersionChangedEncoder.BLOCK_LENGTH);
         logicVersionChanged.wrapAndApplyHeader(frame.buffer(), offset, messageHeader)
@@ -85,7 +85,7 @@ public final class DefinitionPublisher {
         frame.response(logicVersionChanged.header(), command.session());
     }
 
-    /** MassCancelled, behind the orders' own events; what remains takes another command. */
+    /** Publishes MassCancelled, after the orders' own events. Any remaining orders need another command. */
     public void massCancelled(final IncomingCommand command, final int cancelled, final int remaining) {
         final int offset = frame.claim(MassCancelledEncoder.BLOCK_LENGTH);
         massCancelled.wrapAndApplyHeader(frame.buffer(), offset, messageHeader)

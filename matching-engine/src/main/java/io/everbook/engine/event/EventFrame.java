@@ -24,7 +24,7 @@ public final class EventFrame {
     private static final byte LAST_OF_RECORD = 1 << 1;
 
     private static final long UINT_32 = 0xFFFF_FFFFL;
-    /** Flags stand behind the session's id and the partition, in the same word. */
+    /** The flags follow the session id and the partition in the same word. */
     private static final long TERMINAL = 1L << 48;
     private static final long SCHEMA =
         (long) MessageHeaderEncoder.SCHEMA_VERSION << 48 | (long) MessageHeaderEncoder.SCHEMA_ID << 32;

@@ -46,14 +46,14 @@ public final class EventPublisher {
     private final CommandRefusedEncoder refused = new CommandRefusedEncoder();
     private final AlreadyDecidedEncoder alreadyDecided = new AlreadyDecidedEncoder();
 
-    /** Tells of orders as the state has them at that moment. */
+    /** Creates the publisher, which reads each order's current values from the state. */
     public EventPublisher(final EngineState state, final EventFrame frame) {
         this.state = state;
         this.slab = state.slab();
         this.frame = frame;
     }
 
-    /** LogonAccepted, a signal: where the session's numbers stand, for a client that comes back. */
+    /** Publishes the signal LogonAccepted, with the session's latest numbers. */
     public void logonAccepted(final IncomingCommand command) {
         final Session session = command.session();
         logonAccepted.wrapAndApplyHeader(buffer(), frame.claim(LogonAcceptedEncoder.BLOCK_LENGTH), messageHeader)
@@ -91,7 +91,7 @@ public final class EventPublisher {
         frame.signal(testResponse.header(), command.sessionId());
     }
 
-    /** CommandRefused, a signal: nothing was decided, and its number is still to come. */
+    /** Publishes the signal CommandRefused. The command was not decided, and its number is unused. */
     public void refused(final IncomingCommand command, final Reason reason) {
         final Session session = command.session();
         refused.wrapAndApplyHeader(buffer(), frame.claim(CommandRefusedEncoder.BLOCK_LENGTH), messageHeader)
@@ -104,7 +104,7 @@ public final class EventPublisher {
         frame.signal(refused.header(), command.sessionId());
     }
 
-    /** AlreadyDecided, a signal: what became of the command when it came first. */
+    /** Publishes the signal AlreadyDecided, with the command's original result. */
     public void alreadyDecided(final IncomingCommand command) {
         final long number = command.number();
         alreadyDecided.wrapAndApplyHeader(buffer(), frame.claim(AlreadyDecidedEncoder.BLOCK_LENGTH), messageHeader)
@@ -184,7 +184,7 @@ public final class EventPublisher {
         cancelled(owner, owner == command.session() ? command.number() : 0, order, reason, false);
     }
 
-    /** OrderCancelled, as the end of the command that asked for it. */
+    /** Publishes OrderCancelled as the command's terminal response. */
     public void cancelledInResponse(final IncomingCommand command, final int order, final EndReason reason) {
         cancelled(command.session(), command.number(), order, reason, true);
     }

@@ -29,7 +29,7 @@ public final class LedgerPublisher {
     private final SettlementFailedEncoder unsettled = new SettlementFailedEncoder();
     private final TradeBustedEncoder busted = new TradeBustedEncoder();
 
-    /** Tells of balances and recent trades as the ledger has them at that moment. */
+    /** Creates the publisher, which reads current balances and recent trades from the ledger. */
     public LedgerPublisher(final EngineState state, final EventFrame frame) {
         this.state = state;
         this.frame = frame;
@@ -58,7 +58,7 @@ public final class LedgerPublisher {
         frame.response(feesSet.header(), command.session());
     }
 
-    /** FillSettled, behind the fill itself: what one side pays, below 0 what it gets. */
+    /** Publishes FillSettled after the fill, with one side's fee. A rebate is negative. */
     public void settled(final Instrument instrument, final int order, final long tradeId, final long fee) {
         settled.wrapAndApplyHeader(frame.buffer(), frame.claim(FillSettledEncoder.BLOCK_LENGTH), messageHeader)
             .tradeId(tradeId)
@@ -80,7 +80,7 @@ public final class LedgerPublisher {
         frame.event(unsettled.header(), state.sessions().find(Operator.SESSION));
     }
 
-    /** Tells a side of a trade that it is no more, or was at another price. */
+    /** Publishes TradeBusted to one side of a busted or corrected trade. */
     public void busted(
         final Instrument instrument, final long tradeId, final int row, final Side side, final long corrected) {
         final int at = side == Side.BUY ? 0 : 1;
@@ -92,7 +92,7 @@ public final class LedgerPublisher {
         frame.event(busted.header(), state.sessions().at((int) (trades.get(row, RecentTrades.BUYER + at) >>> 32)));
     }
 
-    /** TradeBusted, to whoever took the trade back, once both sides are told. */
+    /** Publishes TradeBusted to the command's sender, after both sides have received it. */
     public void bustedInResponse(
         final IncomingCommand command,
         final Instrument instrument,

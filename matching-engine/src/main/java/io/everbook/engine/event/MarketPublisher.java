@@ -38,13 +38,13 @@ public final class MarketPublisher {
     private final PolicyFailedEncoder policyFailed = new PolicyFailedEncoder();
     private final PolicyChangedEncoder policyChanged = new PolicyChangedEncoder();
 
-    /** Finds the operator's session in the state, for what no command asked for. */
+    /** Creates the publisher, which sends unsolicited events to the operator session. */
     public MarketPublisher(final EngineState state, final EventFrame frame) {
         this.state = state;
         this.frame = frame;
     }
 
-    /** Answers a command, or, where there is none, tells the operator. */
+    /** Publishes InstrumentStateChanged as the response to a command or, without one, to the operator session. */
     public void stateChanged(final Instrument instrument, final StateReason reason, final IncomingCommand command) {
         changed.wrapAndApplyHeader(frame.buffer(), frame.claim(InstrumentStateChangedEncoder.BLOCK_LENGTH),
                 messageHeader)
@@ -60,7 +60,7 @@ public final class MarketPublisher {
         }
     }
 
-    /** InstrumentStateScheduled; at 0: no move is planned any more. */
+    /** Publishes InstrumentStateScheduled. A time of 0 means that the schedule was cleared. */
     public void scheduled(final IncomingCommand command, final Instrument instrument, final InstrumentState next) {
         scheduled.wrapAndApplyHeader(frame.buffer(), frame.claim(InstrumentStateScheduledEncoder.BLOCK_LENGTH),
                 messageHeader)
@@ -111,7 +111,7 @@ public final class MarketPublisher {
         frame.response(terms.header(), command.session());
     }
 
-    /** InstrumentRemoved, with how many of its orders later records will tell of. */
+    /** Publishes InstrumentRemoved, with the number of cancellations that are left for later records. */
     public void removed(final IncomingCommand command, final Instrument instrument, final int remaining) {
         removed.wrapAndApplyHeader(frame.buffer(), frame.claim(InstrumentRemovedEncoder.BLOCK_LENGTH), messageHeader)
             .commandNumber(command.number())

@@ -19,12 +19,14 @@ public final class QuotePublisher {
     private final MarketMakerProtectionSetEncoder set = new MarketMakerProtectionSetEncoder();
     private final MarketMakerProtectionTriggeredEncoder triggered = new MarketMakerProtectionTriggeredEncoder();
 
-    /** Needs no state: all that it tells comes with the call. */
+    /** Creates the publisher, which needs no engine state. */
     public QuotePublisher(final EventFrame frame) {
         this.frame = frame;
     }
 
-    /** MassQuoteAccepted, behind the orders' events; unprocessed is what follows a triggered protection. */
+    /**
+     * Publishes MassQuoteAccepted, after the orders' events. Entries after a triggered protection count as unprocessed.
+     */
     public void accepted(final IncomingCommand command, final long quoteId, final int entered, final int unprocessed) {
         accepted.wrapAndApplyHeader(frame.buffer(), frame.claim(MassQuoteAcceptedEncoder.BLOCK_LENGTH), messageHeader)
             .commandNumber(command.number())

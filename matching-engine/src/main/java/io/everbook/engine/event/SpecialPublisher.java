@@ -41,7 +41,7 @@ public final class SpecialPublisher {
     private final OrderRepeatedEncoder repeated = new OrderRepeatedEncoder();
     private final CancelFailedEncoder cancelFailed = new CancelFailedEncoder();
 
-    /** Tells of special terms as the orders have them at that moment. */
+    /** Creates the publisher, which reads each order's current special terms from the state. */
     public SpecialPublisher(final EngineState state, final EventFrame frame, final EventPublisher orderEvents) {
         this.state = state;
         this.slab = state.slab();
@@ -113,7 +113,7 @@ public final class SpecialPublisher {
         frame.event(cancelFailed.header(), command.session());
     }
 
-    /** OrderDisplayed: what shows of an order now, and under which id the market sees it. */
+    /** Publishes OrderDisplayed, with the order's displayed quantity and display id. */
     public void displayed(final int order, final long displayId) {
         final int offset = frame.claim(OrderDisplayedEncoder.BLOCK_LENGTH);
         displayed.wrapAndApplyHeader(frame.buffer(), offset, messageHeader)

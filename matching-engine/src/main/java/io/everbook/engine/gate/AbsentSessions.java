@@ -21,7 +21,7 @@ import java.util.function.Consumer;
  * Cancels a session's orders after a disconnect (COD-1) or when its dead man's switch expires (DMS-1).
  */
 public final class AbsentSessions {
-    /** After a cold start, which closes every connection at once, sessions have this long to come back. */
+    /** The time that sessions have to reconnect after a cold start, which closes all connections at once. */
     private static final long COLD_START_GRACE_NS = 60_000_000_000L;
 
     private final EngineState state;
@@ -41,14 +41,16 @@ public final class AbsentSessions {
         this.publisher = publisher;
     }
 
-    /** A key was revoked or has expired: its connections end, and what it has proposed. */
+    /** Closes the connections of a revoked or expired key, and drops its dual control proposals. */
     public void keyEnded(final int key) {
         state.timers().set(Timer.KEY.of(key), DueTimes.NEVER);
         state.access().approvals().withdraw(key);
         dismissKey(state.access().keys().find(key).participant(), key);
     }
 
-    /** Ends the connections of a key. Nothing of them counts from here on, whenever a site closes them. */
+    /**
+     * Closes the connections of a key. Their commands have no effect from now on, even before a site disconnects them.
+     */
     void dismissKey(final int participant, final int key) {
         state.connections().forEachOfKey(participant, key, this::dismiss);
         finishDismissal();
@@ -96,7 +98,10 @@ public final class AbsentSessions {
         }
     }
 
-    /** Trading is about to begin again: who is still away loses its orders, or begins its grace again (COD-1). */
+    /**
+     * Is called before trading resumes. Each session that is still absent loses its orders or restarts its grace period
+     * (COD-1).
+     */
     public void reopened() {
         state.sessions().forEachInGrace(onReopened);
         withdrawals.tell();

@@ -32,13 +32,13 @@ public final class Authority {
     private final AdjustBalanceDecoder adjust = new AdjustBalanceDecoder();
     private final SetFeesDecoder fees = new SetFeesDecoder();
 
-    /** Asks the mass cancelling itself whom it would reach. */
+    /** Creates the check. The target of a mass cancel is checked by {@link MassCancelling}. */
     public Authority(final EngineState state, final MassCancelling massCancelling) {
         this.state = state;
         this.massCancelling = massCancelling;
     }
 
-    /** {@return why the sender may not reach what the command names, or NONE} */
+    /** {@return the reason why the sender is not authorised for the command's target, or NONE} */
     public Reason fault(final IncomingCommand command) {
         final DirectBuffer buffer = command.buffer();
         final int body = command.bodyOffset();
@@ -90,7 +90,7 @@ public final class Authority {
         return command.session().hasAnyOf(roles) ? Reason.NONE : Reason.NOT_AUTHORISED;
     }
 
-    /** Account 0 is nobody's: that of the fees, or all. */
+    /** Account 0 belongs to no participant: it means the fee account, or all accounts. */
     private Reason reachAnyAccount(final IncomingCommand command, final int everywhere, final int id) {
         return id == 0 ? reach(command, everywhere, NOBODY) : reachAccount(command, everywhere, id);
     }

@@ -35,7 +35,7 @@ public class CommandGate {
     private final FieldCheck fields;
     private final EventPublisher publisher;
 
-    /** Answers through the publisher what does not pass. */
+    /** Creates the gate, which responds through the publisher to the commands that do not pass. */
     public CommandGate(final EngineState state, final EventPublisher publisher) {
         this.state = state;
         this.partition = state.bounds().partition();
@@ -46,11 +46,11 @@ public class CommandGate {
     }
 
     /**
-     * Lets through what nearly every command is: a trader's next plain order, cancel or amend, in good form. Any other
-     * is left as it came, for {@link #passesForm} to find what it is, or what is wrong with it.
+     * Is the fast path for the usual command: a trader's next plain order, cancel or amend, well formed. Any other
+     * command is left for {@link #passesForm} to validate.
      *
-     * @param command wrapped.
-     * @return whether it is to be decided.
+     * @param command the wrapped command.
+     * @return true if the command is to be decided.
      */
     public boolean passesAtOnce(final IncomingCommand command) {
         if (!command.isPlain() || command.partition() != partition) {
@@ -64,7 +64,7 @@ public class CommandGate {
             && (command.templateId() != NewOrderDecoder.TEMPLATE_ID || FieldCheck.isValidOrder(command));
     }
 
-    /** Whether headers can be read and, for a command outside the count, whether its form and its origin are right. */
+    /** Checks that the headers are readable and, for an unnumbered command, that its form and origin are valid. */
     public boolean passesForm(final IncomingCommand command) {
         final Reason reason = headerFault(command);
         if (reason != Reason.NONE) {
@@ -82,7 +82,7 @@ public class CommandGate {
         return isOriginRight(command) || refuse(command, Reason.NOT_AUTHORISED);
     }
 
-    /** Whether a command outside the count comes from a known session and, as it must, from where that logged on. */
+    /** Checks that an unnumbered command names a known session and, where required, uses that session's connection. */
     boolean passesFence(final IncomingCommand command) {
         if (command.session() == null) {
             return refuse(command, Reason.UNKNOWN_SESSION);
@@ -90,7 +90,7 @@ public class CommandGate {
         return command.session().isBoundTo(command.connection()) || refuse(command, Reason.NOT_LOGGED_ON);
     }
 
-    /** Whether a command within the count is to be decided now: the next of its session, from where that logged on. */
+    /** Checks that a numbered command is the next of its session and arrives on that session's connection. */
     public boolean passesNumber(final IncomingCommand command) {
         final Session session = command.session();
         final boolean bound = session != null && session.isBoundTo(command.connection());
@@ -109,7 +109,7 @@ public class CommandGate {
         return refuse(command, command.number() < 1 ? Reason.INVALID_FIELD : Reason.SEQUENCE_GAP);
     }
 
-    /** Answers, in place of deciding it, a command that is skipped: a reject where it would have been decided. */
+    /** Responds to a quarantined command, with a reject if it would otherwise have been decided. */
     public void quarantine(final IncomingCommand command, final long sequence) {
         if (headerFault(command) == Reason.NONE) {
             command.readHeader(sessions.find(command.senderId()));
@@ -133,7 +133,7 @@ public class CommandGate {
             && command.number() == session.lastCommandNumber() + 1;
     }
 
-    /** Answers a number that was decided before; true would have it decided again. */
+    /** Responds to a command number that is already decided. Returning true would decide the command again. */
     protected boolean answerRepeat(final IncomingCommand command, final Session session) {
         if (command.number() < session.firstDecided()) {
             return refuse(command, Reason.DECIDED_QUERY);
@@ -145,7 +145,9 @@ public class CommandGate {
         return false;
     }
 
-    /** What older rules do not know is in the count, whoever may send it later. */
+    /**
+     * A command that is unknown at this logic version counts as numbered, even if a later version makes it unnumbered.
+     */
     private boolean isCounted(final IncomingCommand command) {
         return Templates.isCounted(command.templateId()) || state.awaitsItsRules(command.templateId());
     }
@@ -179,13 +181,16 @@ public class CommandGate {
             && Memos.isMemo(command.buffer(), command.bodyOffset() + block, behind);
     }
 
-    /** To older rules, and where it has no use, a later command is unknown, as it is to older builds. */
+    /** A command is unknown before its logic version, as it is for older builds, and wherever it does not apply. */
     private boolean isUnknownYet(final IncomingCommand command) {
         return command.templateId() >= ChangePolicyDecoder.TEMPLATE_ID && !isKnownByNow(command.templateId())
             && !isPromotion(command);
     }
 
-    /** No older binary is ever given one, and a disaster does not wait for an upgrade. */
+    /**
+     * A promotion is accepted at every logic version: no older build receives one, and recovery cannot wait for an
+     * upgrade.
+     */
     private static boolean isPromotion(final IncomingCommand command) {
         return command.templateId() == GenerationStartedDecoder.TEMPLATE_ID && command.connection() == 0;
     }
@@ -203,7 +208,7 @@ public class CommandGate {
         return template == ChangePolicyDecoder.TEMPLATE_ID ? canChangePolicies() : state.areKeysState();
     }
 
-    /** What sites have is known from the log alone. */
+    /** The engine knows which policies the sites have only from their reports in the log. */
     private boolean canChangePolicies() {
         return state.bounds().amongSites() ? !state.sitePolicies().isEmpty() : state.policies().canChange();
     }
@@ -233,7 +238,7 @@ public class CommandGate {
         return !fromLog;
     }
 
-    /** An embedded gateway writes as the log itself. */
+    /** An embedded gateway uses the log's own connection. */
     private boolean isGateway(final long connection) {
         final ParticipantKey key = state.access().keys().find(connections.keyOf(connection));
         return connection == 0 || key != null && key.has(KeyRight.GATEWAY) && key.has(KeyRight.JOURNAL);

@@ -20,7 +20,7 @@ public final class DualControlCheck {
     private final Approvals approvals;
     private final AccessPublisher publisher;
 
-    /** Tells names through the publisher. */
+    /** Creates the check, which publishes the key names for the audit trail. */
     public DualControlCheck(final EngineState state, final AccessPublisher publisher) {
         this.state = state;
         this.keys = state.access().keys();

@@ -102,7 +102,7 @@ public final class KeyCommands {
         return Reason.NONE;
     }
 
-    /** Ends a key, or what the configuration has for a participant. */
+    /** Revokes a key, or the credentials that the sites' configurations hold for a participant. */
     public Reason revoke(final IncomingCommand command) {
         revoke.wrap(command.buffer(), command.bodyOffset(), RevokeKeyDecoder.BLOCK_LENGTH, command.version());
         if (!state.participants().contains(revoke.participant())) {
@@ -124,7 +124,10 @@ public final class KeyCommands {
             ? ParticipantKey.configured(participant) : keys.find(participant, name);
     }
 
-    /** Nobody would hear the answer; and who comes by another key has shown that there is one that works. */
+    /**
+     * The sender's own key is protected: the response could not be delivered, and requiring another key proves that a
+     * working one remains.
+     */
     private boolean isSenders(final ParticipantKey key, final IncomingCommand command) {
         return connections.keyOf(command.connection()) == key.id()
             && connections.isOpenAs(command.connection(), key.participant());
@@ -140,7 +143,7 @@ public final class KeyCommands {
         }
     }
 
-    /** Ends a participant's connections, but for the sender's. */
+    /** Closes a participant's connections, except that of the sender. */
     public Reason logOut(final IncomingCommand command) {
         logOut.wrap(command.buffer(), command.bodyOffset(), LogOutParticipantDecoder.BLOCK_LENGTH, command.version());
         if (!state.participants().contains(logOut.participant())) {
@@ -150,7 +153,7 @@ public final class KeyCommands {
         return changed(command);
     }
 
-    /** Keeps a quota; the sites see to it. */
+    /** Stores a quota, which the sites enforce. */
     public Reason setQuota(final IncomingCommand command) {
         quota.wrap(command.buffer(), command.bodyOffset(), SetQuotaDecoder.BLOCK_LENGTH, command.version());
         if (quota.connections() < 0 || quota.messages() < 0 || quota.questions() < 0) {
@@ -181,7 +184,7 @@ public final class KeyCommands {
         return changed(command);
     }
 
-    /** Accepts a command whose record is all that it leaves: a reason, or what the sites carry out. */
+    /** Accepts a command that changes no state: an audit reason, or a request that the sites carry out. */
     public Reason note(final IncomingCommand command) {
         publisher.accepted(command);
         return Reason.NONE;

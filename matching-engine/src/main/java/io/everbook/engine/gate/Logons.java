@@ -43,7 +43,7 @@ public final class Logons {
         this.publisher = publisher;
     }
 
-    /** Binds the session to the connection it comes on, and so fences the one before. */
+    /** Binds the session to the command's connection, which fences the previous connection. */
     public void logon(final IncomingCommand command) {
         if (command.session() == null) {
             publisher.refused(command, Reason.UNKNOWN_SESSION);
@@ -65,7 +65,10 @@ public final class Logons {
         }
     }
 
-    /** A gateway passes on its customers' retries, which no command number tells from new orders (ID-3). */
+    /**
+     * Gives a gateway's new session a client id window, because command numbers cannot distinguish a customer's retry
+     * from a new order (ID-3).
+     */
     private void equipIfNew(final Session session) {
         final ParticipantKey key = state.access().keys().find(connections.keyOf(session.connection()));
         if (state.hasVenueRules() && session.lastCommandNumber() == 0 && key != null && key.has(KeyRight.GATEWAY)) {
@@ -73,7 +76,7 @@ public final class Logons {
         }
     }
 
-    /** Answers a session that is logged on from there with where its numbers stand. */
+    /** Responds with the session's latest command and event numbers. */
     public void testRequest(final IncomingCommand command) {
         if (gate.passesFence(command)) {
             publisher.testResponse(command);
@@ -81,8 +84,8 @@ public final class Logons {
     }
 
     /**
-     * 0 is the log's own and is never open. A connection beyond the bound stays unknown, so that no logon is on it; so
-     * does one whose key has ended since the leader looked at it.
+     * Registers a connection. Connection 0 is the log's own and is never opened. A connection is ignored, so that no
+     * session can log on over it, if it exceeds the limit or if its key became invalid after the leader checked it.
      */
     public void connectionOpened(final IncomingCommand command) {
         opened.wrap(command.buffer(), command.bodyOffset(), ConnectionOpenedDecoder.BLOCK_LENGTH, 1);
@@ -92,14 +95,14 @@ public final class Logons {
         }
     }
 
-    /** Closes it; what becomes of the orders of its sessions is up to their disconnect policies. */
+    /** Closes a connection and applies the disconnect policies of its sessions. */
     public void connectionClosed(final IncomingCommand command) {
         closed.wrap(command.buffer(), command.bodyOffset(), ConnectionClosedDecoder.BLOCK_LENGTH, 1);
         connections.close(closed.connection());
         absent.disconnected(closed.connection(), closed.reason());
     }
 
-    /** Raises the epoch, by which clients know a leader from the one before. */
+    /** Raises the epoch, by which clients distinguish a leader from its predecessor. */
     public void termStarted(final IncomingCommand command) {
         term.wrap(command.buffer(), command.bodyOffset(), TermStartedDecoder.BLOCK_LENGTH, 1);
         state.raiseEpoch(term.epoch());

@@ -123,7 +123,7 @@ public final class AuctionPrice {
         supply = book.market(SELL).quantity();
     }
 
-    /** Goes down the bids for as long as anybody sells at their price. */
+    /** Sums the bids from the best price down, while there is supply at their price. */
     private Stage sumDemand(final BookSide bids, final BookSide asks) {
         if (bid != BookSide.NONE && (supply > 0 || asks.isReachedBy(asks.key(bids.price(bid))))) {
             bought = sum(bought, bids.quantity(bid));
@@ -223,21 +223,23 @@ public final class AuctionPrice {
     }
 
     /**
-     * What is bought less what is sold at the price.
+     * Returns demand minus supply at the auction price.
      *
-     * @return above 0 where buyers are left.
+     * @return a positive value for a buy surplus.
      */
     public long imbalance() {
         return imbalance;
     }
 
-    /** Market orders trade beyond the limits too, as far as a reference that the instrument takes for a price. */
+    /**
+     * Market orders can also trade outside the limit prices, up to a reference price that is valid for the instrument.
+     */
     private static long referenceTick(final Instrument instrument) {
         final long tick = instrument.floor(instrument.reference());
         return instrument.reference() != NO_PRICE && instrument.priceFault(tick) == Reason.NONE ? tick : NO_PRICE;
     }
 
-    /** All ticks between two limits trade alike, so that the outermost stand for them, however many they are. */
+    /** All ticks between two limit prices give the same volume, so only the lowest and the highest are evaluated. */
     private void considerTicks(final long lowest, final long highest, final long buys, final long sells) {
         if (lowest <= highest) {
             consider(lowest, buys, sells);

@@ -7,35 +7,35 @@ import io.everbook.engine.book.Instrument;
  */
 public interface Executions {
     /**
-     * An aggressor traded with a resting order. The open quantities of both are already lower by what traded; neither
-     * has ended yet.
+     * Is called when a taker has traded with a resting order. Both open quantities are already reduced, and neither
+     * order is closed yet.
      *
-     * @param instrument traded.
-     * @param tradeId    the instrument's count of its trades.
-     * @param aggressor  slot of the order that came.
-     * @param maker      slot of the order that rested.
-     * @param price      of the trade, the maker's.
-     * @param quantity   of the trade.
+     * @param instrument the instrument.
+     * @param tradeId the trade's number within the instrument.
+     * @param aggressor the taker's slot.
+     * @param maker the resting order's slot.
+     * @param price the trade price, which is the maker's.
+     * @param quantity the traded quantity.
      */
     void executed(Instrument instrument, long tradeId, int aggressor, int maker, long price, long quantity);
 
     /**
-     * What a trade brings about where one of its orders is special or a quote: a new peak, the end of another order. A
-     * maker that has filled has left the book by then.
+     * Applies the consequences of a trade with a special order or a quote, such as a new peak or the cancellation of
+     * another order. A filled maker has already left the book.
      *
      * @param instrument traded.
      * @param aggressor slot of the order that came.
      * @param maker slot of the order that rested.
-     * @param quantity of the trade.
+     * @param quantity the quantity of the trade.
      * @param showsNext whether an iceberg whose peak is gone shows the next at once.
      * @return whether the aggressor may continue; false: it has ended.
      */
     boolean followed(Instrument instrument, int aggressor, int maker, long quantity, boolean showsNext);
 
     /**
-     * Shows the next peak of an iceberg whose last one is gone, behind all others of its price.
+     * Refreshes an iceberg whose peak is used up, at the back of the displayed queue.
      *
-     * @param instrument of the order.
+     * @param instrument the instrument of the order.
      * @param maker its slot; nothing happens where it still shows something, or has nothing left.
      */
     void showNext(Instrument instrument, int maker);
@@ -43,7 +43,7 @@ public interface Executions {
     /**
      * An order has filled and left the book: its slot is to be freed.
      *
-     * @param order its slot.
+     * @param order the order's slot.
      */
     void filled(int order);
 }

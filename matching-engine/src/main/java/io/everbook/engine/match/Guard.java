@@ -6,13 +6,13 @@ import io.everbook.engine.book.Instrument;
  * Decides, before a match, whether it may happen: self-trade prevention, the risk policy and the circuit breaker.
  */
 public interface Guard {
-    /** What is to happen in place of a match, or with it. */
+    /** The result of checking a match. */
     enum Verdict {
         /** They trade. */
         TRADE,
-        /** The book has changed: the aggressor meets whatever is best now. */
+        /** The book has changed, so the taker continues with the order that is now best. */
         AGAIN,
-        /** The aggressor trades no more; its rest is still to be dealt with. */
+        /** The taker stops trading, and the caller must handle its remainder. */
         STOP,
         /** The aggressor has ended. */
         GONE
@@ -38,7 +38,7 @@ public interface Guard {
     }
 
     /**
-     * Checks a match; what it prevents it carries out.
+     * Checks a match, and applies the consequences if it is prevented.
      *
      * @param instrument to be traded.
      * @param aggressor slot of the order that came.

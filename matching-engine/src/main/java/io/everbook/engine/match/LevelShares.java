@@ -40,7 +40,7 @@ final class LevelShares {
         this.proRata = proRata == null ? withoutTop : proRata;
     }
 
-    /** Takes what shows at the best price. */
+    /** Collects the displayed orders at the best price. */
     void collect(final BookSide side) {
         count = 0;
         total = 0;
@@ -58,14 +58,14 @@ final class LevelShares {
         }
     }
 
-    /** Whether the order at a place of the best price takes part. */
+    /** Whether the order at a queue position of the best price takes part in the allocation. */
     boolean shares(final int order, final int place) {
         budget.spend(1);
         return order != OrderSlab.NONE && !slab.isAnyOf(order, OrderSlab.HIDDEN)
             && (place < MAX_ORDERS || !budget.isLimited());
     }
 
-    /** Whether an aggressor leaves something of what shows. */
+    /** Whether the displayed total exceeds the taker's quantity. */
     boolean isMoreThan(final long quantity) {
         return total > quantity;
     }

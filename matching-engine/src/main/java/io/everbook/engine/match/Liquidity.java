@@ -14,15 +14,15 @@ import io.everbook.protocol.Allocation;
  * saturate at {@link Long#MAX_VALUE}.
  */
 public final class Liquidity {
-    /** What is to be made of the aggressor's own orders. */
+    /** How the taker's own orders are counted. */
     public enum Own {
-        /** They count as any other's. */
+        /** They count like all other orders. */
         COUNT,
         /** They count, though no trade comes of them. */
         DECREMENT,
         /** They are skipped. */
         SKIP,
-        /** Nothing counts from the first of them on. */
+        /** The count ends at the first own order. */
         END
     }
 
@@ -51,20 +51,20 @@ public final class Liquidity {
     private long quantity;
 
     /**
-     * Creates it.
+     * Creates a walk without a budget.
      *
-     * @param orders live orders.
-     * @param owners which belong together.
+     * @param orders the live orders.
+     * @param owners identifies the owner of each order.
      */
     public Liquidity(final Orders orders, final Owners owners) {
         this(orders, owners, Budget.unlimited());
     }
 
     /**
-     * Creates it with a budget that pays for each walk.
+     * Creates a walk that is charged to a budget.
      *
      * @param orders the live orders.
-     * @param owners tells which orders belong together.
+     * @param owners identifies the owner of each order.
      * @param budget the record's budget.
      */
     public Liquidity(final Orders orders, final Owners owners, final Budget budget) {
@@ -75,13 +75,13 @@ public final class Liquidity {
     }
 
     /**
-     * Begins before the best price.
+     * Positions the walk before the best price.
      *
-     * @param instrument of the aggressor.
-     * @param side of the aggressor, as a raw schema value.
-     * @param limitKey how far it may go, as a key of the opposite side.
-     * @param owner of the aggressor.
-     * @param own what is to be made of the owner's orders.
+     * @param instrument the taker's instrument.
+     * @param side the taker's side, as a raw schema value.
+     * @param limitKey the taker's limit, as a key of the opposite side.
+     * @param owner the taker's owner key.
+     * @param own how that owner's orders are counted.
      * @param timeNs engine time.
      * @return this.
      */
@@ -110,9 +110,9 @@ public final class Liquidity {
     }
 
     /**
-     * Has nothing count from the first order on with which the aggressor may not trade.
+     * Ends the count at the first order with which the risk policy forbids a trade.
      *
-     * @param most that it would trade.
+     * @param most the largest quantity that the taker would trade.
      * @return this.
      */
     public Liquidity judged(final long most) {
@@ -188,7 +188,7 @@ public final class Liquidity {
     }
 
     /**
-     * What could trade at the present price.
+     * Returns the quantity available at the current price.
      *
      * @return in quantity units.
      */

@@ -29,12 +29,12 @@ public final class Matcher {
     private boolean shared;
 
     /**
-     * Creates a matcher that runs every order to its end.
+     * Creates a matcher that runs every order to completion.
      *
-     * @param orders     live orders.
-     * @param executions told of every trade.
-     * @param guard      asked before each match of an aggressor that is guarded.
-     * @param proRata    shares among the orders of a price where an instrument's rules say so; null: in proportion.
+     * @param orders the live orders.
+     * @param executions receives every trade.
+     * @param guard checks the matches of a guarded taker.
+     * @param proRata allocates a pro rata price among its orders, or null for proportional shares.
      */
     public Matcher(
         final Orders orders, final Executions executions, final Guard guard, final AllocationPolicy proRata) {
@@ -65,10 +65,10 @@ public final class Matcher {
     }
 
     /**
-     * Returns whether an order at a limit would trade, with what does not show too.
+     * Returns whether an order with a limit would trade, including with hidden orders.
      *
-     * @param instrument of the order.
-     * @param side of the order, as a raw schema value.
+     * @param instrument the instrument of the order.
+     * @param side the side of the order, as a raw schema value.
      * @param price its limit.
      * @return whether the best opposite price is at the limit or better.
      */
@@ -78,13 +78,13 @@ public final class Matcher {
     }
 
     /**
-     * Trades an order as far as its limit, its open quantity and the budget go. The caller deals with the rest.
+     * Matches an order until it reaches its limit, fills or spends the budget. The caller handles the remainder.
      *
-     * @param instrument of the order.
-     * @param aggressor its slot; it does not rest.
-     * @param limitKey how far it may go, as a key of the opposite side.
-     * @param guarded whether each match is to be checked.
-     * @return whether it is still there; false: it has ended on the way, though it had not filled.
+     * @param instrument the instrument.
+     * @param aggressor the slot of the taker, which is not in the book.
+     * @param limitKey the taker's limit, as a key of the opposite side.
+     * @param guarded whether each match is checked.
+     * @return false if the taker has ended without filling.
      */
     public boolean match(
         final Instrument instrument, final int aggressor, final long limitKey, final boolean guarded) {
@@ -141,8 +141,8 @@ public final class Matcher {
     }
 
     /**
-     * As above, but what an aggressor leaves of a price is shared among all that show there (ALC-1, ALC-2): checked
-     * when it comes to the price, and again once its own orders there are dealt with.
+     * Matches in a pro rata book, where a price that the taker cannot exhaust is shared among its displayed orders
+     * (ALC-1, ALC-2). That is tested on reaching the price, and again after self-trade prevention.
      */
     private boolean matchShared(
         final Instrument instrument, final int aggressor, final long limitKey, final boolean guarded) {
@@ -170,7 +170,7 @@ public final class Matcher {
         return true;
     }
 
-    /** The aggressor's own order that has shown at the best price for longest; NONE if there is none. */
+    /** Returns the taker's oldest own displayed order at the best price, or NONE. */
     private int firstOwn(final BookSide opposite, final int aggressor) {
         int order = opposite.bestOrder();
         for (int place = 0; shares.shares(order, place); place++) {
@@ -199,7 +199,9 @@ public final class Matcher {
         return goesOn;
     }
 
-    /** First the shares, then what they leave, by time over what still shows. */
+    /**
+     * Trades the pro rata shares, and then the leftover by time priority against the remaining displayed quantities.
+     */
     private boolean tradePass(
         final Instrument instrument, final Book book, final int aggressor, final boolean byShare) {
         for (int i = 0; i < shares.count() && slab.leaves(aggressor) > 0; i++) {

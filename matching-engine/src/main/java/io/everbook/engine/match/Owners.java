@@ -8,13 +8,13 @@ public interface Owners {
     /**
      * The owner of an order, as far as self-trades are concerned.
      *
-     * @param order its slot.
+     * @param order the order's slot.
      * @return the same for orders that must not trade with each other.
      */
     long ownerOf(int order);
 
     /**
-     * Returns whether the aggressor whose way is looked at may trade with an order.
+     * Returns whether the taker of the current walk may trade with an order.
      *
      * @param maker slot of the order that rests.
      * @param quantity to be traded.

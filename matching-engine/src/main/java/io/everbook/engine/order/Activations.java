@@ -49,7 +49,7 @@ public final class Activations {
     private final PreTradeRiskCheck cover;
     private final ReduceOnlyOrders reductions;
 
-    /** Has what was triggered run like any other order. */
+    /** Creates the component, which runs triggered orders like any other. */
     public Activations(
         final EngineState state,
         final Scheduler scheduler,
@@ -158,13 +158,13 @@ public final class Activations {
         enter(instrument, order, trigger);
     }
 
-    /** What a stop's protection is measured from. */
+    /** Returns the price from which a stop's protection is measured. */
     private long trigger(final int order, final long price) {
         return price == NONE || Stops.isTrailing((int) specials.get(order, SpecialTerms.TYPE))
             ? price : specials.get(order, SpecialTerms.STOP_PRICE);
     }
 
-    /** A stop that is to rest at its protection goes live with that price for a limit, as CME's does (STP-4). */
+    /** Converts a stop with restAtProtection to a limit order at its protection price, as CME does (STP-4). */
     private void limitAtProtection(final Instrument instrument, final int order, final long price) {
         if (specials.get(order, SpecialTerms.RESTS) == 1) {
             final int side = slab.side(order);
@@ -184,7 +184,7 @@ public final class Activations {
         }
     }
 
-    /** A stop that the price of an auction triggers joins the call. */
+    /** Adds a stop that the auction price has triggered to the auction. */
     public void join(final Instrument instrument, final int order, final long price) {
         if (slab.isAnyOf(order, OrderSlab.PARKED)) {
             limitAtProtection(instrument, order, price);
@@ -200,7 +200,7 @@ public final class Activations {
         }
     }
 
-    /** Takes an order from where it was parked, as what it was to become. */
+    /** Unparks an order and converts it to its active type. */
     private void convert(final Instrument instrument, final int order) {
         instrument.book().unpark(order);
         specials.set(order, SpecialTerms.TYPE, slab.isMarket(order) ? OrderTerms.MARKET : OrderTerms.LIMIT);

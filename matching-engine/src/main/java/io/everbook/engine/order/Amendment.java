@@ -72,7 +72,7 @@ final class Amendment {
         conclude(order);
     }
 
-    /** A market order has no limit and shows nothing, one with a limit needs no protection. */
+    /** Clears the price and display quantity of a market type, and the protection of a limit type. */
     private void dropWhatDoesNotFit() {
         if (OrderTerms.hasLimit(type)) {
             protection = NONE;
@@ -82,7 +82,7 @@ final class Amendment {
         }
     }
 
-    /** Everything as the order has it, but for price and quantity where they are given. */
+    /** Starts from the order's current terms, with the new price and quantity if they are given. */
     private void begin(final int order, final long newPrice, final long newQuantity) {
         final boolean special = slab.isAnyOf(order, OrderSlab.SPECIAL);
         priceGiven = newPrice != NONE;

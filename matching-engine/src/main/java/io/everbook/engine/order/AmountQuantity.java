@@ -23,14 +23,14 @@ public final class AmountQuantity {
     private final MatchGuard guard;
     private final Liquidity liquidity;
 
-    /** The liquidity is the run's own, which each question begins again. */
+    /** Shares the run's book walk, which each query restarts. */
     public AmountQuantity(final EngineState state, final MatchGuard guard, final Liquidity liquidity) {
         this.state = state;
         this.guard = guard;
         this.liquidity = liquidity;
     }
 
-    /** What the aggressor's own orders mean to what it may spend. */
+    /** Returns how the taker's own orders count towards the amount under a self-trade prevention mode. */
     static Liquidity.Own own(final int mode) {
         return mode == SelfTradePrevention.DECREMENT.value() ? Liquidity.Own.DECREMENT : MatchGuard.own(mode);
     }
@@ -81,7 +81,10 @@ public final class AmountQuantity {
         return notional;
     }
 
-    /** Whole lots at a price, up to a quantity; with a scale found bit by bit, the highest first. */
+    /**
+     * Returns the affordable quantity at a price, rounded down to the lot size and capped. With a scale, it uses a
+     * binary search.
+     */
     private static long affordable(final Instrument instrument, final long price, final long amount, final long most) {
         final long lot = instrument.filters().lotSize();
         final Ratio quote = instrument.terms().quote();

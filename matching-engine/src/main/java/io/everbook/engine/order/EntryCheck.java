@@ -37,7 +37,7 @@ public final class EntryCheck {
     private final PegPrices pegs;
     private final boolean judged;
 
-    /** Asks the matcher only whether an order would trade. */
+    /** Creates the check. It uses the matcher only to test whether an order would trade. */
     public EntryCheck(
         final EngineState state,
         final Matcher matcher,
@@ -88,7 +88,7 @@ public final class EntryCheck {
         return reason == Reason.NONE ? bookFault(instrument, terms) : reason;
     }
 
-    /** What a leg must pass that waits for another: all but what depends on the state and the opposite side. */
+    /** Checks a pending leg, omitting the checks that depend on the trading state and the opposite side. */
     Reason pendingFault(final Session session, final Instrument instrument, final OrderTerms terms) {
         terms.waits = true;
         return instrument.isMatching() || instrument.isCollecting()
@@ -141,7 +141,7 @@ public final class EntryCheck {
             : Reason.ACCOUNT_DISABLED;
     }
 
-    /** Counts the command, which stays counted whatever else is found out about it (THR-1). */
+    /** Counts the command towards the throttle. It stays counted if a later check rejects it (THR-1). */
     private Reason throttleFault(final Session session, final OrderTerms terms) {
         return terms.ahead > 0 || terms.isQuote() || session.admitsOrder(state.timeNs())
             ? Reason.NONE
@@ -264,12 +264,16 @@ public final class EntryCheck {
             && slab.account(order) == terms.accountKey;
     }
 
-    /** {@return PRICE_OUTSIDE_BAND, or NONE: also without a price, a band or a reference (BND-1)} */
+    /**
+     * {@return PRICE_OUTSIDE_BAND or NONE} The result is NONE if there is no price, band or reference price (BND-1).
+     */
     public static Reason bandFault(final Instrument instrument, final long price) {
         return isWithin(instrument, price, instrument.rules().entryBand()) ? Reason.NONE : Reason.PRICE_OUTSIDE_BAND;
     }
 
-    /** Whether a price lies within so many basis points of the reference; 0: any does. */
+    /**
+     * Whether a price is within the band, in basis points, around the reference price. A band of 0 allows any price.
+     */
     public static boolean isWithin(final Instrument instrument, final long price, final int band) {
         final long reference = instrument.reference();
         return band == 0 || price == NONE || reference == InstrumentRules.NO_PRICE
@@ -295,7 +299,7 @@ public final class EntryCheck {
             : Reason.NONE;
     }
 
-    /** Whether a stop is already through the last trade, or else the reference (STP-1). */
+    /** Whether the reference price would already trigger a stop (STP-1). */
     static boolean isElected(final Instrument instrument, final int type, final int side, final long stopPrice) {
         final long reference = instrument.reference();
         return reference != InstrumentRules.NO_PRICE && Stops.fires(type, side, stopPrice, reference);

@@ -35,7 +35,7 @@ public final class MassCancelling {
         this.totals = totals;
     }
 
-    /** What the role check of the template leaves open: whose orders they are. */
+    /** Checks that the sender may cancel the target's orders, which the role check alone does not establish. */
     public Reason authorityFault(final IncomingCommand command) {
         decode(command);
         final Session sender = command.session();

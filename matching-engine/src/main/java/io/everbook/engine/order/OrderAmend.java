@@ -69,7 +69,7 @@ public final class OrderAmend {
         to = new Amendment(orders);
     }
 
-    /** Changes price, quantity or client order id; to no more than has traded, it cancels the order. */
+    /** Amends an order. A quantity at or below the executed quantity cancels it. */
     public Reason amend(final IncomingCommand command) {
         final int order = finder.find(command);
         final Reason reason = finder.fault(command, order);
@@ -211,7 +211,7 @@ public final class OrderAmend {
         }
     }
 
-    /** The quantity can be the partner's already: DECREMENT lowers one order of a pair alone. */
+    /** The other leg may already have the new quantity, because DECREMENT reduces only one leg of a pair. */
     private boolean keepsItsPlace(final int partner) {
         final long before = slab.quantity(partner);
         return to.quantity < before || to.quantity == before && state.doUnchangedLegsStay();

@@ -58,7 +58,7 @@ public final class OrderEntry {
         this.specialEvents = specialEvents;
     }
 
-    /** Enters a NewOrder: the shortest way from bytes to trades. */
+    /** Enters a NewOrder. This is the engine's hot path. */
     public Reason enter(final IncomingCommand command) {
         plain.decode(command);
         final Instrument instrument = state.instruments().find(command.instrument());
@@ -90,7 +90,7 @@ public final class OrderEntry {
         return order;
     }
 
-    /** Enters a NewSpecialOrder, which takes the same way with more terms. */
+    /** Enters a NewSpecialOrder, on the same code path with additional terms. */
     public Reason enterSpecial(final IncomingCommand command) {
         special.wrap(command.buffer(), command.bodyOffset(), NewSpecialOrderDecoder.BLOCK_LENGTH, command.version());
         terms.decode(special);
@@ -112,7 +112,7 @@ public final class OrderEntry {
         return reason;
     }
 
-    /** Answers the command with an order that has passed its checks, and sets it going. */
+    /** Acknowledges an order that has passed its checks, and runs or parks it. */
     void accept(final IncomingCommand command, final Instrument instrument, final OrderTerms terms) {
         if (terms.isByAmount()) {
             terms.quantity = amounts.quantity(command.session(), instrument, terms);
@@ -159,7 +159,7 @@ public final class OrderEntry {
         }
     }
 
-    /** Prepares those that go by a position, by the book or by the last trade. */
+    /** Prepares an order that depends on a position, the book or the last trade. */
     private void bindToMarket(final Instrument instrument, final int order, final OrderTerms entered) {
         if (entered.isReduceOnly() || entered.follows()) {
             specials.set(order, SpecialTerms.ENTRY, state.takeEntryNumber());

@@ -45,7 +45,7 @@ public final class OrderReplace {
         this.events = events;
     }
 
-    /** Does both or nothing; or, where the command allows it, enters the new order alone. */
+    /** Cancels the old order and enters the new one atomically. With ALLOW_FAILURE, it may enter the new one alone. */
     public Reason replace(final IncomingCommand command) {
         decoder.wrap(command.buffer(), command.bodyOffset(), CancelReplaceDecoder.BLOCK_LENGTH, command.version());
         order.wrap(command.buffer(), command.bodyOffset(), NewSpecialOrderDecoder.BLOCK_LENGTH, command.version());
@@ -66,7 +66,7 @@ public final class OrderReplace {
         return reason;
     }
 
-    /** On the same side the old order is nothing that the new one could meet: the judgement holds without it. */
+    /** The old order is on the same side and cannot match the new one, so the result still holds after its cancel. */
     private Reason fault(final Session session, final Instrument instrument, final Reason failure) {
         if (failure != Reason.NONE && decoder.mode() == CancelReplaceMode.STOP_ON_FAILURE) {
             return failure;

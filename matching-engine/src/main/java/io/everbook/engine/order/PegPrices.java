@@ -28,14 +28,14 @@ final class PegPrices {
         specials = orders.specials();
     }
 
-    /** Takes the best prices; for orders that follow those that show and do not follow themselves. */
+    /** Reads the best prices. For repricing pegs, only displayed orders that are not such pegs count. */
     void look(final Instrument at, final boolean forFollowers) {
         instrument = at;
         bid = best(at.book().side(BUY), forFollowers);
         offer = best(at.book().opposite(BUY), forFollowers);
     }
 
-    /** Takes the prices with which the followers' current round began. */
+    /** Restores the prices with which the current round of repricing began. */
     void recall(final Instrument at) {
         instrument = at;
         bid = at.followers().bid();
@@ -66,7 +66,9 @@ final class PegPrices {
         return offer;
     }
 
-    /** With offset and limit, on a tick or not; NONE where there is nothing to peg to. */
+    /**
+     * Returns the pegged price after offset and limit, not rounded to a tick, or NONE if there is no price to peg to.
+     */
     long price(final int side, final long peg, final long offset, final long limit) {
         final long reference = reference(side, peg);
         if (reference == NONE) {
@@ -84,7 +86,7 @@ final class PegPrices {
         return bid == NONE || offer == NONE ? NONE : side == BUY ? bid + half : offer - half;
     }
 
-    /** Where an order that follows belongs, on a tick; NONE where the instrument has no such price. */
+    /** Returns the new price of a repricing peg, rounded to a tick, or NONE if there is no valid price. */
     long target(final int order) {
         final long exact = price(slab.side(order), specials.get(order, SpecialTerms.PEG_PRICE),
             specials.get(order, SpecialTerms.PEG_OFFSET), specials.get(order, SpecialTerms.PEG_LIMIT));

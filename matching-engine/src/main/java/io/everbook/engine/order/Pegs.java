@@ -39,7 +39,9 @@ public final class Pegs {
     private final Scheduler scheduler;
     private final SpecialPublisher events;
 
-    /** The pegs of a restored state have followed their market, unless their instrument has pending work. */
+    /**
+     * Creates the component. In a restored state, pegs are already repriced unless their instrument has pending work.
+     */
     public Pegs(
         final EngineState state,
         final OrderRun run,
@@ -65,7 +67,9 @@ public final class Pegs {
         }
     }
 
-    /** Follows the markets that have moved, by instrument id. Returns false if some are left, or a job is pending. */
+    /**
+     * Reprices the pegs of changed instruments, by instrument id. Returns false if some are left or a job is pending.
+     */
     public boolean follow() {
         while (work.hasMoved() && work.job() == null && !state.budget().isSpent()) {
             final Instrument instrument = work.takeMoved();

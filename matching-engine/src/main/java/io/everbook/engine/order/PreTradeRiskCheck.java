@@ -41,7 +41,7 @@ public final class PreTradeRiskCheck {
     /** Whether the book was too deep to price the order that was checked last (WRK-3). */
     private boolean isUnpriced;
 
-    /** The liquidity is the run's own, from which it reads what an order would cost. */
+    /** Creates the check. It shares the run's book walk, from which it computes the cost of an order. */
     public PreTradeRiskCheck(
         final EngineState state,
         final Reserves reserves,
@@ -68,7 +68,7 @@ public final class PreTradeRiskCheck {
         return reserves;
     }
 
-    /** Checks a new order; what waits for another, and a quote, is checked against what is available only later. */
+    /** Checks a new order. The balance of a pending leg or a quote is checked later. */
     Reason entryFault(final Session session, final Instrument instrument, final OrderTerms terms) {
         final int raised = faults.raised();
         isUnpriced = false;
@@ -125,7 +125,7 @@ public final class PreTradeRiskCheck {
             : availableFault(reserves.held(order), partnersNeed(instrument, order, to));
     }
 
-    /** What the other order of a pair needs with the same quantity. */
+    /** Returns the reserve that the other leg of a pair needs at the same quantity. */
     private long partnersNeed(final Instrument instrument, final int order, final Amendment to) {
         final int partner = reserves.partner(order);
         if (partner == OrderSlab.NONE) {
@@ -138,9 +138,7 @@ public final class PreTradeRiskCheck {
         return Math.max(own, needed);
     }
 
-    /**
-     * Reserves what an order needs that goes live, if it may and that is there; the trigger as {@link OrderRun} has it.
-     */
+    /** Checks an activated order and reserves its funds. The trigger has the same meaning as in {@link OrderRun}. */
     boolean admits(final Instrument instrument, final int order, final long trigger) {
         if (policy == null) {
             return true;
@@ -198,7 +196,7 @@ public final class PreTradeRiskCheck {
     }
 
     /**
-     * Whether the order exposed last, or more if more is needed, is covered by what is available beside what it holds.
+     * Checks that the available balance plus {@code held} covers the last exposed order, and at least {@code atLeast}.
      */
     private Reason availableFault(final long held, final long atLeast) {
         final long needed = Math.max(policy.reserve(exposure), atLeast);
@@ -207,7 +205,9 @@ public final class PreTradeRiskCheck {
         return needed <= held || needed - held <= available ? Reason.NONE : Reason.INSUFFICIENT_BALANCE;
     }
 
-    /** What the order exposed last, NONE while it is not entered, costs at the prices that it will meet. */
+    /**
+     * Returns the cost of the last exposed order at the prices in the book. The slot is NONE if it is not entered yet.
+     */
     private long cost(
         final Instrument instrument, final int order, final long worst, final long owner, final int mode) {
         final int side = exposure.side().value();

@@ -113,7 +113,7 @@ public final class QuoteEntry {
         return state.slab().hasRoomFor(orders) ? Reason.NONE : Reason.TOO_MANY;
     }
 
-    /** No state and no protection keeps a quote from being taken away. */
+    /** Neither the trading state nor market-maker protection prevents the cancellation of a quote. */
     private Reason stateFault(final Session session, final Instrument instrument) {
         if (state.work().blocks(instrument)) {
             return Reason.BUSY;
@@ -128,7 +128,7 @@ public final class QuoteEntry {
         return present != null && present.isTriggered() ? Reason.MARKET_MAKER_PROTECTION : Reason.NONE;
     }
 
-    /** What concerns the whole command. */
+    /** Runs the checks that apply to the whole command. */
     private Reason commandFault(final IncomingCommand command) {
         terms.account = decoder.account();
         final Reason reason = check.accountFault(command.session(), terms);

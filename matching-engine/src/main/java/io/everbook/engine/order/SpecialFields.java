@@ -47,7 +47,7 @@ final class SpecialFields {
             && (terms.timeInForce != GTD || terms.expireTimeNs >= timeNs);
     }
 
-    /** An order shows in at most 1,000 peaks: what an aggressor may meet in it is bounded. */
+    /** An order may have at most 1,000 peaks, which bounds the work that it causes for a taker. */
     static boolean isDisplayValid(final long quantity, final long displayQuantity) {
         return displayQuantity == NONE
             || displayQuantity == 0

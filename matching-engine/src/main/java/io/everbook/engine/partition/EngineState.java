@@ -37,7 +37,7 @@ public class EngineState {
     /** The newest version of the rules that this build knows. */
     public static final int LOGIC_VERSION = 7;
 
-    /** As hash and snapshot count it, whatever version an exchange began with. */
+    /** The first version as counted in the hash and the snapshot, whichever version the exchange began with. */
     public static final int FIRST_LOGIC_VERSION = 1;
     private static final int STRICT_RIGHTS = 2;
     private static final int KEYS = 3;
@@ -85,12 +85,17 @@ public class EngineState {
     private long lastEntryNumber;
     private long lastDisplayNumber;
 
-    /** Empty; a slot of orders is used until its generation, a part of the order id, reaches the most. */
+    /**
+     * Creates an empty state. An order slot is reused until its generation, a part of the order id, reaches the
+     * maximum.
+     */
     public EngineState(final Bounds bounds, final int maxGeneration) {
         this(bounds, maxGeneration, LOGIC_VERSION);
     }
 
-    /** The binary's newest logic version is no part of the state: it only bounds where the log may lead. */
+    /**
+     * The build's newest logic version is not part of the state. It only limits the version that the log may select.
+     */
     public EngineState(final Bounds bounds, final int maxGeneration, final int maxLogicVersion) {
         this(bounds, maxGeneration, maxLogicVersion, Budget.EVENTS_PER_RECORD);
     }
@@ -115,7 +120,7 @@ public class EngineState {
         logicVersion(bounds.logicVersion());
     }
 
-    /** Adds the operator, who defines all others; a snapshot brings its own. */
+    /** Adds the operator, which defines all other participants. A restored state gets it from the snapshot instead. */
     public EngineState withGenesis() {
         participants.add(Operator.PARTICIPANT);
         sessions.add(
@@ -126,22 +131,22 @@ public class EngineState {
         return this;
     }
 
-    /** {@return with which limits and by which rules it began} */
+    /** {@return the initial limits and logic version} */
     public Bounds bounds() {
         return bounds;
     }
 
-    /** {@return how much it may hold now: one object until the next raise} */
+    /** {@return the current capacity limits, as the same object until they are raised} */
     public Limits limits() {
         return limits;
     }
 
-    /** Until they are, hash and snapshot say nothing of them, as those of older builds. */
+    /** Until the limits are raised, the hash and the snapshot omit them, as those of older builds do. */
     public boolean areLimitsRaised() {
         return areLimitsRaised;
     }
 
-    /** Puts the limits of a command or of a snapshot in force; none is below what is held. */
+    /** Applies the limits from a command or a snapshot. None may be below the current usage. */
     public void raiseLimits(final Limits raised) {
         limits = raised;
         areLimitsRaised = true;
@@ -163,7 +168,7 @@ public class EngineState {
         return sessions;
     }
 
-    /** {@return the connections that are open by what the log has told} */
+    /** {@return the connections that are open according to the log} */
     public Connections connections() {
         return connections;
     }
@@ -198,7 +203,7 @@ public class EngineState {
         return orderLimits;
     }
 
-    /** {@return the policies in force, and what they fail at} */
+    /** {@return the policies in force and their failures} */
     public Policies policies() {
         return policies;
     }
@@ -208,12 +213,12 @@ public class EngineState {
         return policies.fees();
     }
 
-    /** What the integrator's policies fail at. */
+    /** Returns the failures of custom policies. */
     public PolicyFaults policyFaults() {
         return policies.faults();
     }
 
-    /** What accounts have open; null where no risk policy of the integrator asks for it. */
+    /** Returns the accounts' open quantities, or null if no custom risk policy needs them. */
     public OpenQuantities open() {
         return open;
     }
@@ -223,7 +228,7 @@ public class EngineState {
         return quotes;
     }
 
-    /** {@return the newest rules that each site knows, as sites have reported} */
+    /** {@return the newest logic version that each site has reported} */
     public SiteVersions siteVersions() {
         return siteVersions;
     }
@@ -248,7 +253,7 @@ public class EngineState {
         return instrument.slot() < reopenings.length ? reopenings[instrument.slot()] : null;
     }
 
-    /** Sets that, with its timer. */
+    /** Sets an instrument's reopening state and its timer. */
     public void reopening(final Instrument instrument, final Reopening now) {
         if (now != reopening(instrument)) {
             if (instrument.slot() >= reopenings.length) {
@@ -260,12 +265,12 @@ public class EngineState {
         }
     }
 
-    /** {@return a count that tells onlookers when to look again; no part of the state} */
+    /** {@return a modification count for observers, which is not part of the state} */
     public long reopeningChanges() {
         return reopeningChanges;
     }
 
-    /** When orders expire, inclusive, by order id: made from the orders. */
+    /** Returns the inclusive expiry times by order id, which are derived from the orders. */
     public DueTimes expiries() {
         return expiries;
     }
@@ -295,7 +300,7 @@ public class EngineState {
         return work.taskTimeNs(timeNs);
     }
 
-    /** Orders that have ended and whose owners are still to be told. */
+    /** Returns the deactivated orders whose owners have not been notified yet. */
     public WithdrawnOrders withdrawn() {
         return withdrawn;
     }
@@ -331,12 +336,12 @@ public class EngineState {
         return maxLogicVersion;
     }
 
-    /** By which the rules that differ between versions are chosen. */
+    /** Returns the logic version in force. */
     public int logicVersion() {
         return logicVersion;
     }
 
-    /** Whether money, and the exchange's switches and throttles, are beyond a firm's RISK. */
+    /** Whether a firm's RISK session is barred from moving money and from lifting the exchange's restrictions. */
     public boolean areRightsStrict() {
         return logicVersion >= STRICT_RIGHTS;
     }
@@ -352,8 +357,8 @@ public class EngineState {
     }
 
     /**
-     * Whether trailing stops and TOP orders are as venues publish them, and there are terms of instruments, windows of
-     * ids, replacements, pegs that follow and orders that only reduce.
+     * Whether the rules of logic version 4 apply: corrected trailing stops and TOP orders, instrument terms, client id
+     * windows, cancel-replace, repricing pegs and reduce-only orders.
      */
     public boolean hasVenueRules() {
         return logicVersion >= VENUE_RULES;
@@ -364,7 +369,7 @@ public class EngineState {
         return logicVersion >= GATEWAY_RULES;
     }
 
-    /** Whether a command is one that comes with the venues' rules, and they are yet to come. */
+    /** Whether a command needs logic version 4, and that version is not yet in force. */
     public boolean awaitsVenueRules(final int template) {
         return template >= CancelReplaceDecoder.TEMPLATE_ID && !hasVenueRules();
     }
@@ -379,7 +384,7 @@ public class EngineState {
         return logicVersion >= GROWING_LIMITS;
     }
 
-    /** Whether a command that administers is of version 4 or later, and its rules are yet to come. */
+    /** Whether an administrative command of version 4 or later needs a version that is not yet in force. */
     public boolean awaitsItsRules(final int template) {
         if (template > RaiseLimitsDecoder.TEMPLATE_ID) {
             return !isBounded();
@@ -387,20 +392,23 @@ public class EngineState {
         return template == RaiseLimitsDecoder.TEMPLATE_ID ? !canRaiseLimits() : awaitsVenueRules(template);
     }
 
-    /** Whether the log says who comes in: among sites, since nobody shows credentials to an embedded exchange. */
+    /**
+     * Whether keys are part of the state. That applies only on sites, because an embedded exchange does not
+     * authenticate.
+     */
     public boolean areKeysState() {
         return logicVersion >= KEYS && bounds.amongSites();
     }
 
     /**
-     * The same as hash and snapshot have it, which count from 1 whatever rules an exchange began with: those stand in
-     * its configuration.
+     * Returns the logic version as the hash and the snapshot count it: from 1, whichever version the configuration
+     * gives as the initial one.
      */
     public int countedLogicVersion() {
         return logicVersion - bounds.logicVersion() + FIRST_LOGIC_VERSION;
     }
 
-    /** Has the rules of that version decide from now on. */
+    /** Sets the logic version in force. */
     public final void logicVersion(final int version) {
         logicVersion = version;
         budget.limit(isBounded());

@@ -18,7 +18,7 @@ import java.util.function.LongSupplier;
  * progress at the end of recent generations.
  */
 public final class GenerationHistory {
-    /** In place of a site. */
+    /** The value that means no site. */
     public static final int NOBODY = -1;
     private static final int ENDS_KEPT = 8;
 
@@ -28,14 +28,14 @@ public final class GenerationHistory {
     private int next;
     private int nextMembers;
 
-    /** What was kept of a generation: of each session, by its slot, the last command and the last event. */
+    /** The end of a generation: each session's last kept command and event number, by session slot. */
     public record End(int generation, long sequence, long[] numbers) {
-        /** {@return 0 for one that was defined later} */
+        /** {@return the last kept command number, or 0 if the session was defined later} */
         public long lastCommand(final Session session) {
             return 2 * session.slot() < numbers.length ? numbers[2 * session.slot()] : 0;
         }
 
-        /** {@return 0 for one that was defined later} */
+        /** {@return the last kept event number, or 0 if the session was defined later} */
         public long lastEvent(final Session session) {
             return 2 * session.slot() < numbers.length ? numbers[2 * session.slot() + 1] : 0;
         }
@@ -46,12 +46,12 @@ public final class GenerationHistory {
         return heir;
     }
 
-    /** {@return the sequence at which it got the right; 0: nobody has it} */
+    /** {@return the sequence at which the promotion right was assigned, or 0 if no site holds it} */
     public long namedAt() {
         return namedAt;
     }
 
-    /** Gives the right to a site. */
+    /** Assigns the promotion right to a site. */
     public void name(final int site, final long sequence) {
         heir = site;
         namedAt = sequence;
@@ -62,7 +62,7 @@ public final class GenerationHistory {
         return next;
     }
 
-    /** {@return a bit for each member of that} */
+    /** {@return the members of the next generation, as a bit set} */
     public int nextMembers() {
         return nextMembers;
     }
@@ -74,7 +74,7 @@ public final class GenerationHistory {
         name(NOBODY, 0);
     }
 
-    /** Keeps where the sessions stand behind a generation's last record: without the events that were due since. */
+    /** Stores the sessions' numbers as of a generation's last record, excluding the events of due work since then. */
     public void end(
         final int generation, final long sequence, final Sessions sessions, final Consumer<IntConsumer> eventsSince) {
         final long[] numbers = new long[2 * sessions.count()];
@@ -95,7 +95,7 @@ public final class GenerationHistory {
         return !ends.isEmpty();
     }
 
-    /** {@return null for a generation that is forgotten, or none of this exchange's} */
+    /** {@return the end of a generation, or null if it is unknown or no longer kept} */
     public End endOf(final int generation) {
         for (final End end : ends) {
             if (end.generation == generation) {
@@ -110,7 +110,7 @@ public final class GenerationHistory {
         return !hasEnds() && heir == NOBODY && next == 0;
     }
 
-    /** Writes everything of it. */
+    /** Writes the complete state. */
     public void write(final LongConsumer out) {
         write(out, heir, namedAt, next, nextMembers, ends.size());
         for (final End end : ends) {
@@ -125,7 +125,7 @@ public final class GenerationHistory {
         }
     }
 
-    /** Reads what {@link #write(LongConsumer)} wrote, where there are so many sessions. */
+    /** Reads what {@link #write(LongConsumer)} wrote, given the number of sessions. */
     public void read(final LongSupplier in, final int sessions) {
         name(Words.within("the designated standby", in, NOBODY, Epoch.SITES - 1), in.getAsLong());
         next = (int) in.getAsLong();

@@ -16,7 +16,10 @@ import io.everbook.engine.state.Hasher;
 public record Limits(int orders, int participants, int sessions, int connections, int instruments, int accounts) {
     /** An order's row has 24 bits for the key of its account, and 0 means none. */
     public static final int MAX_ACCOUNTS = (1 << 24) - 1;
-    /** Of all but orders and accounts: an order's row has 20 bits for the slot of its session and instrument. */
+    /**
+     * The maximum of all limits except orders and accounts. An order's row has 20 bits each for the session and
+     * instrument slots.
+     */
     public static final int MOST = 1 << 20;
 
     private static final Limits LOWEST = new Limits(1, 1, 1, 1, 1, 1);

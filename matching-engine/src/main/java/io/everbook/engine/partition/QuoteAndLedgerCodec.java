@@ -23,7 +23,7 @@ public final class QuoteAndLedgerCodec {
         }
     }
 
-    /** Orders, sessions and instruments must be there. */
+    /** Orders, sessions and instruments must already be restored. */
     public static void read(final EngineState state, final LongSupplier in) {
         state.quotes().read(in, state.sessions().count(), state.instruments().count());
         state.ledger().read(in);

@@ -19,16 +19,16 @@ import java.util.function.LongSupplier;
  * @param dueNs when the step is next evaluated, or {@link #HELD} if it waits for an operator.
  */
 public record Reopening(List<Step> plan, int step, long dueNs) {
-    /** Before the first step. */
+    /** The step index before the first step. */
     public static final int OUTAGE = -1;
-    /** In place of a time. */
+    /** The due time of a step that is held. */
     public static final long HELD = DueTimes.NEVER;
     /** In an outage, without a plan. */
     public static final Reopening WAITING = new Reopening(List.of(), OUTAGE, HELD);
 
     private static final int WHOLE = 10_000;
 
-    /** A state, and what ends it. */
+    /** A trading state and the conditions that end it. */
     public record Step(InstrumentState state, long durationNs, int participants, int band) {
         private boolean isValid() {
             return (matches() || isCall() || state == InstrumentState.HALTED || state == InstrumentState.CANCEL_ONLY)
@@ -47,7 +47,7 @@ public record Reopening(List<Step> plan, int step, long dueNs) {
         }
     }
 
-    /** Whether steps make a plan: it ends in trading, and its last step has nothing that would end it. */
+    /** Whether steps form a valid plan, whose last step is a matching state without an end condition. */
     public static boolean isPlan(final List<Step> steps) {
         for (final Step step : steps) {
             if (!step.isValid()) {
@@ -63,7 +63,7 @@ public record Reopening(List<Step> plan, int step, long dueNs) {
         return step != OUTAGE && plan.get(step).isCall();
     }
 
-    /** Whether a later step is. */
+    /** Whether a later step is an auction. */
     public boolean hasCallAhead() {
         for (final Step later : plan.subList(step + 1, plan.size())) {
             if (later.isCall()) {
@@ -73,12 +73,12 @@ public record Reopening(List<Step> plan, int step, long dueNs) {
         return false;
     }
 
-    /** {@return the same, looked at another time} */
+    /** {@return a copy with another due time} */
     public Reopening until(final long timeNs) {
         return new Reopening(plan, step, timeNs);
     }
 
-    /** Writes everything of it. */
+    /** Writes the complete state. */
     public void write(final LongConsumer out) {
         out.accept(plan.size());
         for (final Step each : plan) {

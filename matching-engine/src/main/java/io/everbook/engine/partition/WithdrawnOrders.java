@@ -28,12 +28,12 @@ public final class WithdrawnOrders {
         count++;
     }
 
-    /** {@return how many orders are still to be told of} */
+    /** {@return the number of orders whose owners have not been notified} */
     public int count() {
         return count;
     }
 
-    /** {@return the id of the one that waits longest; the order may be gone} */
+    /** {@return the id of the oldest entry, whose order may already be closed} */
     public long firstOrder() {
         return orderAt(0);
     }
@@ -43,7 +43,7 @@ public final class WithdrawnOrders {
         return reasonOf(reasonAt(0));
     }
 
-    /** Takes off the one that waits longest. */
+    /** Removes the oldest entry. */
     public void removeFirst() {
         count--;
         if (++head == frontEnd) {

@@ -54,7 +54,7 @@ public final class Auctions {
     private final Clearing clearing;
     private final MarketPublisher events;
 
-    /** Clears its trades like all others; both sides pay as takers. */
+    /** Creates the component. Auction trades are cleared like others, and both sides pay the taker fee. */
     public Auctions(
         final EngineState state,
         final Scheduler scheduler,
@@ -157,7 +157,7 @@ public final class Auctions {
         }
     }
 
-    /** The order of a side that trades next, if it takes the price. */
+    /** Returns the order of a side that trades next, if its limit allows the price. */
     private int head(final Book book, final int side, final long price) {
         if (book.market(side).count() > 0) {
             return book.market(side).first();
@@ -178,7 +178,10 @@ public final class Auctions {
         free(sell);
     }
 
-    /** The whole of an iceberg trades; what is left keeps its place, and shows no more than there is. */
+    /**
+     * An iceberg trades with its whole quantity. Its remainder keeps its priority, and the peak is capped at that
+     * remainder.
+     */
     private void settle(final int order) {
         if (slab.leaves(order) == 0) {
             ending.takeOut(order);

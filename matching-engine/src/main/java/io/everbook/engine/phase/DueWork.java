@@ -55,7 +55,7 @@ public final class DueWork {
         this.pegs = pegs;
     }
 
-    /** When there is something to do next, {@link DueTimes#NEVER} if nothing waits. */
+    /** Returns the time at which work is next due, or {@link DueTimes#NEVER}. */
     public long nextNs() {
         if (withdrawn.count() > 0 || work.isPending()) {
             return state.timeNs();

@@ -36,7 +36,7 @@ public final class Generations {
         }
     }
 
-    /** Other sites vote from here on. Older rules have no plan that would end an outage, and so have none. */
+    /** Starts a generation. Earlier logic versions have no reopening plans, and therefore do not enter an outage. */
     private void started(final IncomingCommand command) {
         started.wrap(command.buffer(), command.bodyOffset(), GenerationStartedDecoder.BLOCK_LENGTH, command.version());
         if (started.generation() > generation() && started.generation() <= Epoch.GENERATION_MAX) {
@@ -49,7 +49,7 @@ public final class Generations {
         }
     }
 
-    /** Carries out what a site of this generation says. An override leaves its record and nothing else. */
+    /** Applies a control command from a site of this generation. An override is only recorded. */
     private void decree(final IncomingCommand command) {
         decree.wrap(command.buffer(), command.bodyOffset(), SiteDecreeDecoder.BLOCK_LENGTH, command.version());
         if (decree.generation() == generation() && decree.target() >= 0 && decree.target() < Epoch.SITES) {
@@ -64,7 +64,7 @@ public final class Generations {
         }
     }
 
-    /** A decree that comes late, or twice, finds the right named again. */
+    /** A late or repeated control command finds that the promotion right was assigned again meanwhile. */
     private void name(final boolean may) {
         if (may && decree.namedAt() == succession.namedAt()) {
             succession.name(decree.target(), state.sequence());

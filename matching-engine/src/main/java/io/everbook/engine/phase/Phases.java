@@ -39,7 +39,7 @@ public final class Phases {
     /** The command of this record that still waits for its InstrumentStateChanged, or null. */
     private IncomingCommand unanswered;
 
-    /** Withdraws day orders, and what was for an auction alone, where an instrument closes. */
+    /** Creates the component, which expires day orders and auction-only orders when an instrument closes. */
     public Phases(
         final EngineState state,
         final StateTransitions calls,
@@ -59,7 +59,7 @@ public final class Phases {
         scheduler.on(Step.INDICATE, (instrument, frame) -> advanceIndication(instrument));
     }
 
-    /** Moves an instrument. If the auction price takes several records, the answer is CommandAccepted. */
+    /** Changes an instrument's state. If the auction price takes several records, the response is CommandAccepted. */
     public Reason change(final IncomingCommand command) {
         change.wrap(command.buffer(), command.bodyOffset(), ChangeInstrumentStateDecoder.BLOCK_LENGTH,
             command.version());
@@ -78,7 +78,7 @@ public final class Phases {
         return Reason.NONE;
     }
 
-    /** Plans an instrument's next move, which takes the place of one planned before; at 0: none. */
+    /** Schedules an instrument's next transition, replacing any earlier schedule. A time of 0 clears it. */
     public Reason schedule(final IncomingCommand command) {
         schedule.wrap(command.buffer(), command.bodyOffset(), ScheduleInstrumentStateDecoder.BLOCK_LENGTH,
             command.version());
@@ -95,7 +95,7 @@ public final class Phases {
         return Reason.NONE;
     }
 
-    /** Makes the scheduled move, if there is one from where the instrument is by now. */
+    /** Performs the scheduled transition, if it is allowed from the current state. */
     void moveScheduled(final Instrument instrument) {
         final InstrumentState next = instrument.scheduled();
         calls.schedule(instrument, 0, InstrumentState.NULL_VAL);

@@ -44,12 +44,12 @@ public final class ReopeningCommands {
         this.events = events;
     }
 
-    /** Halts all that trades. */
+    /** Halts all instruments that are trading. */
     void outage() {
         steering.start(Action.OUTAGE, 0, 0);
     }
 
-    /** Begins a plan, once the orders have left that nobody answers for. */
+    /** Starts a plan, after applying cancel on disconnect to the sessions that are absent. */
     public Reason reopen(final IncomingCommand command) {
         reopen.wrap(command.buffer(), command.bodyOffset(), ReopenDecoder.BLOCK_LENGTH, command.version());
         final List<Reopening.Step> plan = plan();
@@ -67,7 +67,9 @@ public final class ReopeningCommands {
         return reason;
     }
 
-    /** A range means those that an outage has halted, or else those whose day has yet to begin. */
+    /**
+     * A range selects the instruments that an outage has halted or, if there are none, those that have not yet opened.
+     */
     private Action planning(final int first, final int last) {
         if (InstrumentSteering.isSingle(first, last)) {
             return Action.PLAN;
@@ -88,7 +90,7 @@ public final class ReopeningCommands {
         return plan;
     }
 
-    /** Holds plans, takes them back or on, or begins an outage. */
+    /** Holds, resumes, reverses or advances plans, or starts an outage. */
     public Reason steer(final IncomingCommand command) {
         steer.wrap(command.buffer(), command.bodyOffset(), SteerReopeningDecoder.BLOCK_LENGTH, command.version());
         final Action action = switch (steer.steering()) {

@@ -36,7 +36,7 @@ public final class ReopeningSteps {
     private long countedAt;
     private int loggedOn;
 
-    /** Tells every move to the operator, and so to market data. */
+    /** Creates the component, which publishes each transition to the operator session and thus to market data. */
     public ReopeningSteps(
         final EngineState state,
         final StateTransitions calls,
@@ -58,7 +58,7 @@ public final class ReopeningSteps {
         });
     }
 
-    /** What is closed or halted stays so. What was on its way out of trading is halted, and left to the operator. */
+    /** A closed or halted instrument keeps its state. One in a closing auction is halted and left to the operator. */
     void outage(final Instrument instrument) {
         final InstrumentState now = instrument.state();
         if (instrument.isFrozen()) {
@@ -73,7 +73,7 @@ public final class ReopeningSteps {
         }
     }
 
-    /** A step's time is over. */
+    /** Is called when a step's duration has elapsed. */
     void onDue(final Instrument instrument) {
         state.work().task().push(Step.CHECK_REOPENING);
         scheduler.run(instrument);
@@ -107,7 +107,7 @@ public final class ReopeningSteps {
         }
     }
 
-    /** Goes to the step before, and waits there. */
+    /** Returns to the previous step and holds it. */
     void back(final Instrument instrument) {
         final Reopening now = state.reopening(instrument);
         if (now.step() > Reopening.OUTAGE) {
@@ -115,7 +115,7 @@ public final class ReopeningSteps {
         }
     }
 
-    /** Gives the present step its whole time again; one that has none is over. */
+    /** Restarts the current step with its full duration. A step without a duration ends. */
     void resume(final Instrument instrument) {
         final Reopening now = state.reopening(instrument);
         if (now.step() == Reopening.OUTAGE) {
@@ -158,7 +158,10 @@ public final class ReopeningSteps {
         state.reopening(instrument, now.until(now.step() == Reopening.OUTAGE ? Reopening.HELD : later(RETRY_NS)));
     }
 
-    /** A book that an auction left crossed may be in no state that leads to trading without an uncross: it halts. */
+    /**
+     * A book that an auction left crossed must not reach trading without an uncross, so the instrument is halted
+     * instead.
+     */
     private void move(final Instrument instrument, final Reopening to) {
         final InstrumentState wanted =
             to.step() == Reopening.OUTAGE ? InstrumentState.HALTED : to.plan().get(to.step()).state();
@@ -173,7 +176,7 @@ public final class ReopeningSteps {
         }
     }
 
-    /** The end of the day stays scheduled. A plan is over with its last step. */
+    /** Enters a step. A scheduled close is kept, and the last step ends the plan. */
     private void enter(final Instrument instrument, final InstrumentState next, final Reopening at) {
         final InstrumentState scheduled = instrument.scheduled();
         final long scheduledNs = instrument.scheduledNs();

@@ -50,7 +50,7 @@ final class CheckedAllocation implements AllocationPolicy {
         }
     }
 
-    /** The policy has the array itself. */
+    /** Keeps a copy, because the policy can modify the array. */
     private void remember(final long[] shown, final int count) {
         if (tips.length < count) {
             tips = new long[shown.length];

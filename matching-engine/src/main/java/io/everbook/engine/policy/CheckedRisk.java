@@ -34,16 +34,16 @@ public final class CheckedRisk implements RiskPolicy {
         return policy;
     }
 
-    /** A policy that has yet to read its state decides from now on. */
+    /** Installs a policy that has not read its state yet. */
     void begin(final Function<Balances, RiskPolicy> next) {
         policy = next.apply(balances);
         judgesTrades = policy.judgesTrades();
     }
 
     /**
-     * Another policy decides from now on, with the state of this one.
+     * Switches to another policy, which reads the current one's state.
      *
-     * @return false: it could not read that, and this one stays.
+     * @return false if it could not, in which case the current policy stays.
      */
     boolean takeOver(final Function<Balances, RiskPolicy> factory) {
         balances.watch();

@@ -29,16 +29,16 @@ public final class Exposure implements RiskOrder {
     private long counted;
 
     /**
-     * Creates it.
+     * Creates the view.
      *
-     * @param open null where nobody asks for it.
+     * @param open the open quantities, or null if no policy needs them.
      */
     public Exposure(final FeePolicy fees, final OpenQuantities open) {
         this.fees = fees;
         this.open = open;
     }
 
-    /** An order whose price and cost nobody knows. */
+    /** Describes an order whose price and cost are unknown. */
     public Exposure of(final int ofAccount, final Instrument ofInstrument, final int ofSide, final long open) {
         account = ofAccount;
         counterparty = 0;
@@ -54,19 +54,19 @@ public final class Exposure implements RiskOrder {
         return this;
     }
 
-    /** One that is entered, whose own quantity is among what its account has open. */
+    /** Marks the order as already entered, so that its quantity is part of the account's open quantity. */
     public Exposure of(final int order) {
         counted = open == null ? 0 : open.of(order);
         return this;
     }
 
-    /** Says whether it waits for a trade or for another order. */
+    /** Sets whether the order is parked. */
     public Exposure waits(final boolean offTheBook) {
         waiting = offTheBook;
         return this;
     }
 
-    /** Costs what its worst price makes of it; both fees may be due, and each is rounded up (RSK-1). */
+    /** Computes the cost at the worst price. Both maker and taker fees may be due, and each is rounded up (RSK-1). */
     public Exposure at(final long worst, final long rates) {
         price = worst;
         priced = worst != NONE;
@@ -79,7 +79,7 @@ public final class Exposure implements RiskOrder {
         return this;
     }
 
-    /** Costs what it will meet in the book. */
+    /** Sets the cost that a walk of the book has found. */
     public Exposure costing(final long cost, final long rates) {
         priced = true;
         notional = cost;
@@ -93,7 +93,7 @@ public final class Exposure implements RiskOrder {
         return this;
     }
 
-    /** A trade of it, fees aside. */
+    /** Describes a trade of the order, without fees. */
     public Exposure trades(final int with, final long atPrice, final long traded) {
         counterparty = with;
         quantity = traded;

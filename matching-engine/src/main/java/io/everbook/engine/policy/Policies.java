@@ -28,7 +28,7 @@ public final class Policies {
     private CheckedRisk risk;
     private boolean named;
 
-    /** Puts those in force that an exchange begins with. */
+    /** Installs the initial policies. */
     public Policies(final PolicyRegister registered) {
         this.registered = registered;
         fees = registered.fees().areIntegrators()
@@ -62,7 +62,7 @@ public final class Policies {
         return faults;
     }
 
-    /** Whether there are others, and rules by which they can be put in place. */
+    /** Whether later policies are registered and the logic version allows a change. */
     public boolean canChange() {
         return faults.areHandled() && !(registered.risk().later().isEmpty() && registered.fees().later().isEmpty()
             && registered.allocation().later().isEmpty());
@@ -75,9 +75,9 @@ public final class Policies {
     }
 
     /**
-     * Puts a registered policy in the place of the one before, whose state it takes over.
+     * Switches to a registered policy, which takes over the current one's state.
      *
-     * @return false: there is none of that name, or it could not; the one before stays.
+     * @return false if the name is unknown or the state could not be read, in which case the current policy stays.
      */
     public boolean change(final PolicyKind kind, final String name) {
         if (!registered.of(kind).has(name) || kind == PolicyKind.RISK && !risk.takeOver(registered.risk().find(name))) {
@@ -120,7 +120,7 @@ public final class Policies {
         return word;
     }
 
-    /** Puts those in force whose names were written; they have yet to read their state. */
+    /** Installs the policies whose names were written. They read their state later. */
     public void readNames(final LongSupplier in) {
         for (final PolicyKind kind : KINDS) {
             final String name = unpack(in);

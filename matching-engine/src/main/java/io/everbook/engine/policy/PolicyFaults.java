@@ -11,7 +11,7 @@ import java.util.Arrays;
  */
 public final class PolicyFaults {
     private static final int LOGIC_VERSION = 2;
-    /** Beside the bits of the policies. */
+    /** A flag that shares a word with the bits of the failed policies. */
     private static final int HALTS = 1;
 
     /** The row of each instrument; entries of earlier commands are stale. */
@@ -29,7 +29,7 @@ public final class PolicyFaults {
         handled = version >= LOGIC_VERSION;
     }
 
-    /** Whether policies are held to their contracts. */
+    /** Whether the results of policies are validated. */
     public boolean areHandled() {
         return handled;
     }
@@ -43,19 +43,21 @@ public final class PolicyFaults {
         return matching;
     }
 
-    /** A policy threw, or answered what cannot be. */
+    /** Records that a policy threw or returned an invalid result. */
     public void raise(final PolicyKind policy, final int instrument, final Exception why) {
         mark(instrument, 1 << policy.value());
         cause = cause == null ? why : cause;
         raised++;
     }
 
-    /** How often that was so with this command; what rises during a question says that its answer is none. */
+    /**
+     * Counts the failures in this command. If the count rises during a call of a policy, that call's result is invalid.
+     */
     public int raised() {
         return raised;
     }
 
-    /** The instrument cannot continue: something was told that could not be settled. */
+    /** Marks an instrument for a halt, because a published trade could not be settled. */
     public void halt(final int instrument) {
         mark(instrument, HALTS);
     }

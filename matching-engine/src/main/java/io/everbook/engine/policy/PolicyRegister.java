@@ -22,7 +22,7 @@ public record PolicyRegister(
     RegisteredPolicies<Function<Balances, RiskPolicy>> risk,
     RegisteredPolicies<FeePolicy> fees,
     RegisteredPolicies<AllocationPolicy> allocation) {
-    /** Throws where risk or allocation has policies for later and none to begin with. */
+    /** Throws if later risk or allocation policies are registered without an initial one. */
     public PolicyRegister {
         risk.requireFirst("risk");
         allocation.requireFirst("allocation");
@@ -72,7 +72,7 @@ public record PolicyRegister(
         return hashes;
     }
 
-    /** {@return the names of those to begin with, as lines that sites compare; the engine's own have none} */
+    /** {@return the names of the initial custom policies, as lines that sites compare} */
     public String canonical() {
         return risk.canonical("risk") + fees.canonical("fees") + allocation.canonical("allocation");
     }

@@ -25,17 +25,17 @@ public record RegisteredPolicies<T>(String name, T first, List<String> names, Li
     public static final String POSITION = "POSITION";
     private static final String ENGINES_OWN = "";
 
-    /** {@return the engine's own alone; null: it has none of that kind} */
+    /** {@return a set with only the built-in policy, which may be null} */
     public static <T> RegisteredPolicies<T> ofEngine(final T policy) {
         return new RegisteredPolicies<>(ENGINES_OWN, policy, List.of(), List.of());
     }
 
-    /** {@return the same with another to begin with} */
+    /** {@return a copy with another initial policy} */
     public RegisteredPolicies<T> beginningWith(final String newName, final T policy) {
         return new RegisteredPolicies<>(named(newName), policy, names, later);
     }
 
-    /** {@return the same with one more for later, whose name none of them has} */
+    /** {@return a copy with one more later policy, whose name must be new} */
     public RegisteredPolicies<T> andLater(final String newName, final T policy) {
         final int place = names.indexOf(newName);
         if (place >= 0 && later.get(place) instanceof MissingPolicy) {
@@ -78,7 +78,7 @@ public record RegisteredPolicies<T>(String name, T first, List<String> names, Li
         return name;
     }
 
-    /** What accounts have and reserve is kept from the first command on, or never. */
+    /** Balances and reserves are tracked either from the first command or not at all. */
     void requireFirst(final String kind) {
         if (first == null && !later.isEmpty()) {
             throw new EverbookException("the " + kind + " policies " + names + " are registered for later use, but no"
@@ -110,7 +110,7 @@ public record RegisteredPolicies<T>(String name, T first, List<String> names, Li
         return wanted.equals(name) ? first : later.get(names.indexOf(wanted));
     }
 
-    /** Of all that a command can put in force. */
+    /** Returns the hashes of all policies that ChangePolicy can select. */
     List<Integer> hashes(final PolicyKind kind) {
         final List<Integer> hashes = new ArrayList<>();
         if (!later.isEmpty()) {
@@ -129,7 +129,7 @@ public record RegisteredPolicies<T>(String name, T first, List<String> names, Li
         return Math.max(1, (int) (hash.value() >>> Integer.SIZE + 1));
     }
 
-    /** As sites compare it; nothing where it is the engine's own. */
+    /** Returns the line that sites compare, which is empty for the built-in policy. */
     String canonical(final String kind) {
         return name.equals(ENGINES_OWN) ? "" : kind + '=' + name + '\n';
     }

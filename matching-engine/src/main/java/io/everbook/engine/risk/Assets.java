@@ -54,7 +54,7 @@ public final class Assets {
     }
 
     /**
-     * {@return all that has entered less all that has left, limited to plus or minus {@code Long.MAX_VALUE}}
+     * {@return deposits less withdrawals, limited to plus or minus {@code Long.MAX_VALUE}}
      *
      * @param asset the asset's id.
      */

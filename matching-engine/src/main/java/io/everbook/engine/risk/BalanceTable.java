@@ -110,13 +110,13 @@ public final class BalanceTable implements Balances {
         checked = checksSums;
     }
 
-    /** Changes can be taken back from now on. One that overflows is noted instead of throwing. */
+    /** Starts recording changes for a rollback. From now on an overflow is noted instead of thrown. */
     public void watch() {
         changes = 0;
         overflowed = false;
     }
 
-    /** {@return whether changes can be taken back now} */
+    /** {@return whether changes are being recorded for a rollback} */
     public boolean isWatched() {
         return changes != UNWATCHED;
     }
@@ -126,12 +126,12 @@ public final class BalanceTable implements Balances {
         return overflowed;
     }
 
-    /** Changes stay. */
+    /** Commits the changes since {@link #watch()}. */
     public void keep() {
         changes = UNWATCHED;
     }
 
-    /** Takes back what was changed since {@link #watch()}. Before logic version 7 a new row stays, empty. */
+    /** Rolls back the changes since {@link #watch()}. Before logic version 7, a new row remains and is empty. */
     public void takeBack() {
         while (changes > 0) {
             changes -= 3;

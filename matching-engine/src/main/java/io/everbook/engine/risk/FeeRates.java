@@ -10,7 +10,7 @@ import java.util.function.LongSupplier;
  * and the taker rate in the lower half.
  */
 public final class FeeRates {
-    /** The highest rate, all of the notional; the lowest is as far below 0. */
+    /** The maximum rate, which is the whole notional. The minimum is its negative. */
     public static final int WHOLE = 1_000_000;
     private static final long LOW_32 = 0xFFFF_FFFFL;
 
@@ -31,7 +31,7 @@ public final class FeeRates {
     }
 
     /**
-     * The maker's of a word of rates.
+     * Extracts the maker rate from packed rates.
      *
      * @param rates both.
      * @return in millionths of the notional.
@@ -41,7 +41,7 @@ public final class FeeRates {
     }
 
     /**
-     * The taker's of a word of rates.
+     * Extracts the taker rate from packed rates.
      *
      * @param rates both.
      * @return in millionths of the notional.

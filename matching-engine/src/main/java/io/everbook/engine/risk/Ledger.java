@@ -21,7 +21,7 @@ public final class Ledger {
     private boolean kept;
 
     /**
-     * Creates it empty.
+     * Creates an empty instance.
      *
      * @param policy makes the risk policy; null: there is none.
      */
@@ -69,12 +69,12 @@ public final class Ledger {
     }
 
     /**
-     * Sets what orders to come are charged (FEE-1).
+     * Sets the fee rates for future orders (FEE-1).
      *
-     * @param account    the account's id; 0: every account without rates of its own.
+     * @param account the account's id; 0: every account without rates of its own.
      * @param instrument the instrument's id; 0: every instrument without rates of its own.
-     * @param maker      rate in millionths.
-     * @param taker      rate in millionths.
+     * @param maker rate in millionths.
+     * @param taker rate in millionths.
      */
     public void charge(final int account, final int instrument, final int maker, final int taker) {
         rates.set(account, instrument, maker, taker);
@@ -100,9 +100,9 @@ public final class Ledger {
     }
 
     /**
-     * What decides which orders accounts may have.
+     * Returns the risk policy.
      *
-     * @return null: everybody may have every order.
+     * @return null if orders are not checked.
      */
     public RiskPolicy policy() {
         return policy;

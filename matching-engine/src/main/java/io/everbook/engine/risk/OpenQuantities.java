@@ -16,15 +16,15 @@ public final class OpenQuantities {
     private boolean capped;
 
     /**
-     * Creates it empty.
+     * Creates an empty instance.
      */
     public OpenQuantities() {
     }
 
     /**
-     * Counts an order, in place of what it had open before.
+     * Sets the open quantity that is counted for an order.
      *
-     * @param order its slot.
+     * @param order the order's slot.
      * @param account its account's id.
      * @param instrument its instrument's id.
      * @param side as a raw schema value.
@@ -39,9 +39,9 @@ public final class OpenQuantities {
     }
 
     /**
-     * What is counted of an order.
+     * Returns the open quantity that is counted for an order.
      *
-     * @param order its slot.
+     * @param order the order's slot.
      * @return 0 or above.
      */
     public long of(final int order) {

@@ -10,11 +10,11 @@ import java.util.function.LongSupplier;
  * allocates only when it grows.
  */
 public final class OrderFunds {
-    /** Word: the price that what is open is reserved at. */
+    /** Word: the price at which the open quantity is reserved. */
     public static final int PRICE = 0;
     /** Word: how much is reserved. */
     public static final int RESERVED = 1;
-    /** Word: of which asset. */
+    /** Word: the reserved asset. */
     public static final int ASSET = 2;
     /** Word: fee rates, as {@link FeeRates} has them, fixed at entry. */
     public static final int RATES = 3;
@@ -24,7 +24,9 @@ public final class OrderFunds {
     public static final int TAKER_NOTIONAL = 5;
     /** Word: the fraction of a unit that rounding owes it, times the scale's divisor (SCL-1). */
     public static final int CREDIT = 6;
-    /** That every order has in hash and snapshot; a credit stands there only where there is one. */
+    /**
+     * The number of words that every order has in the hash and the snapshot. A credit is included only if it is not 0.
+     */
     static final int WORDS = 6;
     private static final int ROW = 7;
 
@@ -36,7 +38,7 @@ public final class OrderFunds {
     /**
      * Begins an order's row.
      *
-     * @param order its slot.
+     * @param order the order's slot.
      * @param rates its fee rates.
      */
     public void enter(final int order, final long rates) {
@@ -48,8 +50,8 @@ public final class OrderFunds {
     /**
      * Reads a word.
      *
-     * @param order its slot.
-     * @param word  of the constants of this class.
+     * @param order the order's slot.
+     * @param word  one of the constants of this class.
      * @return its value; 0 of an order that was entered before there were fees.
      */
     public long get(final int order, final int word) {
@@ -59,9 +61,9 @@ public final class OrderFunds {
     /**
      * Writes a word of an order that has a row.
      *
-     * @param order its slot.
-     * @param word  of the constants of this class.
-     * @param value to write.
+     * @param order the order's slot.
+     * @param word  one of the constants of this class.
+     * @param value the value to write.
      */
     public void set(final int order, final int word, final long value) {
         rows.set(order * ROW + word, value);
@@ -70,7 +72,7 @@ public final class OrderFunds {
     /**
      * Writes an order's row, for hash and snapshot.
      *
-     * @param order its slot.
+     * @param order the order's slot.
      * @param out receives the words.
      */
     public void write(final int order, final LongConsumer out) {
@@ -82,7 +84,7 @@ public final class OrderFunds {
     /**
      * Reads what was written.
      *
-     * @param order its slot.
+     * @param order the order's slot.
      * @param in supplies the words.
      */
     public void read(final int order, final LongSupplier in) {

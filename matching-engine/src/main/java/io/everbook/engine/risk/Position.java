@@ -68,22 +68,22 @@ public final class Position {
     }
 
     /**
-     * {@return the slot of one of its orders, which stand in no order that counts}
+     * {@return the slot of one of the position's orders, which are unordered}
      *
-     * @param place below the count.
+     * @param place an index below the count.
      */
     public int at(final int place) {
         return orders.get(place);
     }
 
-    /** Gives the order's place. */
+    /** Adds an order and returns its index. */
     int add(final int order, final boolean reduces) {
         reducing += reduces ? 1 : 0;
         orders.set(count, order);
         return count++;
     }
 
-    /** Gives the order that takes the place. */
+    /** Removes the order at an index, and returns the order that moves there. */
     int remove(final int place, final boolean reduces) {
         reducing -= reduces ? 1 : 0;
         orders.set(place, orders.get(--count));

@@ -13,7 +13,7 @@ import java.util.function.Function;
  * balance. When an account has no open position, its balance reflects its profit or loss.
  */
 public final class PositionRisk implements RiskPolicy {
-    /** By which it is told from an integrator's policy of the same name. */
+    /** The factory, whose identity distinguishes this policy from a custom one of the same name. */
     public static final Function<Balances, RiskPolicy> FACTORY = PositionRisk::new;
 
     private final Balances balances;

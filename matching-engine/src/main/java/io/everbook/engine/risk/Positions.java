@@ -89,8 +89,8 @@ public final class Positions {
     /**
      * Counts an order among those of a position.
      *
-     * @param position of the account in the instrument.
-     * @param order    its slot.
+     * @param position the position of the account in the instrument.
+     * @param order    the order's slot.
      * @param reduces  whether the order may only reduce.
      */
     public void enter(final Position position, final int order, final boolean reduces) {
@@ -98,11 +98,11 @@ public final class Positions {
     }
 
     /**
-     * Counts it no more.
+     * Removes an order from those of a position.
      *
-     * @param position of the account in the instrument.
-     * @param order    its slot.
-     * @param reduces  whether the order may only reduce.
+     * @param position the position of the account in the instrument.
+     * @param order the order's slot.
+     * @param reduces whether the order may only reduce.
      */
     public void leave(final Position position, final int order, final boolean reduces) {
         places.set(position.remove(places.get(order), reduces), places.get(order));
@@ -111,7 +111,7 @@ public final class Positions {
     /**
      * Notes that a position or one of its orders has changed, if that can concern an order that may only reduce.
      *
-     * @param position of the account in the instrument.
+     * @param position the position of the account in the instrument.
      */
     public void changed(final Position position) {
         if (position.reducing() > 0 && !position.isChanged()) {
@@ -120,7 +120,7 @@ public final class Positions {
         }
     }
 
-    /** {@return of those that were noted the one of the lowest account, which is so no more; null: there is none} */
+    /** {@return the changed position with the lowest account, or null} Its mark is cleared. */
     public Position takeChanged() {
         if (changed.firstNs() == DueTimes.NEVER) {
             noted = 0;

@@ -12,7 +12,7 @@ public final class ProportionalFees implements FeePolicy {
     public ProportionalFees() {
     }
 
-    /** Exact: the notional is taken apart, so that no product is larger than it. */
+    /** The notional is split so that no product exceeds it, which keeps the result exact. */
     @Override
     public long due(final int rate, final long notional) {
         final long millions = Math.floorDiv(notional, FeeRates.WHOLE);

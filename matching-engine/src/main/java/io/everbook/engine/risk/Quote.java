@@ -92,7 +92,7 @@ public final class Quote {
      * Adds a trade.
      *
      * @param timeNs   engine time.
-     * @param quantity of the trade.
+     * @param quantity the quantity of the trade.
      * @return whether it triggers the protection.
      */
     public boolean traded(final long timeNs, final long quantity) {

@@ -16,7 +16,7 @@ public final class Quotes {
     private final ObjectTable<Quote> quotes = new ObjectTable<>();
 
     /**
-     * Creates it empty.
+     * Creates an empty instance.
      */
     public Quotes() {
     }
@@ -57,7 +57,7 @@ public final class Quotes {
     }
 
     /**
-     * Writes everything of them, for hash and snapshot.
+     * Writes the complete state, for hash and snapshot.
      *
      * @param out receives the words.
      */

@@ -22,7 +22,7 @@ public final class SpotRisk implements RiskPolicy {
         this.balances = balances;
     }
 
-    /** A price that is not above 0 would pay the buyer; a buy whose cost nobody knows cannot be covered. */
+    /** Refuses a price that is not positive, and a buy whose cost is unknown and so cannot be reserved. */
     @Override
     public Reason judge(final RiskOrder order) {
         final boolean hasAssets = order.baseAsset() != 0 && order.quoteAsset() != 0;

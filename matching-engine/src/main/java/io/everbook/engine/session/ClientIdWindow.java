@@ -93,7 +93,7 @@ public final class ClientIdWindow {
      * {@return a word of a row}
      *
      * @param row  that the window holds.
-     * @param word of the constants of this class.
+     * @param word one of the constants of this class.
      */
     public long get(final long row, final int word) {
         return rows[(int) (row % size()) * WORDS + word];
@@ -103,8 +103,8 @@ public final class ClientIdWindow {
      * Writes a word of a row.
      *
      * @param row   that the window holds.
-     * @param word  of the constants of this class.
-     * @param value to write.
+     * @param word  one of the constants of this class.
+     * @param value the value to write.
      */
     public void set(final long row, final int word, final long value) {
         rows[(int) (row % size()) * WORDS + word] = value;
@@ -118,7 +118,7 @@ public final class ClientIdWindow {
         return Math.floorMod(hasher.begin(high).add(low).value(), size());
     }
 
-    /** Takes over the ids of the window whose place it takes. */
+    /** Copies the ids from the window that this one replaces. */
     void addAll(final ClientIdWindow other) {
         for (long row = other.first(); row <= other.last; row++) {
             add(other.get(row, HIGH), other.get(row, LOW));
@@ -144,7 +144,7 @@ public final class ClientIdWindow {
     }
 
     /**
-     * Takes back the rows that were written behind the size.
+     * Reads the rows that follow the size.
      *
      * @param in supplies the words.
      */

@@ -12,7 +12,7 @@ import java.util.function.LongConsumer;
  * closes, the last one takes its position.
  */
 public final class Connections {
-    /** As whose the connections of the sites themselves are known to the log: no participant's. */
+    /** The participant id under which the log records the sites' own connections. */
     public static final int SITES = -1;
 
     private final IdIndex index = new IdIndex();
@@ -43,7 +43,7 @@ public final class Connections {
     }
 
     /**
-     * Sets another bound.
+     * Changes the capacity limit.
      *
      * @param most how many may be open from now on, at least as many as are.
      */
@@ -63,7 +63,7 @@ public final class Connections {
     /**
      * The connection of a place in the order.
      *
-     * @param place below {@link #count()}.
+     * @param place an index below {@link #count()}.
      * @return the connection.
      */
     public long idAt(final int place) {
@@ -73,7 +73,7 @@ public final class Connections {
     /**
      * The participant of a place in the order.
      *
-     * @param place below {@link #count()}.
+     * @param place an index below {@link #count()}.
      * @return the participant's id.
      */
     public int participantAt(final int place) {
@@ -81,20 +81,20 @@ public final class Connections {
     }
 
     /**
-     * The key that the connection of a place showed.
+     * Returns the key that authenticated the connection at an index.
      *
-     * @param place below the count.
-     * @return its id; 0: one of the configuration.
+     * @param place an index below the count.
+     * @return the key id, or 0 for credentials from the configuration.
      */
     public int keyAt(final int place) {
         return keys.get(place);
     }
 
     /**
-     * Sets that, from a snapshot.
+     * Restores a connection's key from a snapshot.
      *
-     * @param place below the count.
-     * @param key   its id.
+     * @param place an index below the count.
+     * @param key its id.
      */
     public void keyAt(final int place, final int key) {
         vacate(place);
@@ -102,10 +102,10 @@ public final class Connections {
     }
 
     /**
-     * The key that a connection showed.
+     * Returns the key that authenticated a connection.
      *
-     * @param id of the connection.
-     * @return the key's id; 0: one of the configuration, or the connection is not open.
+     * @param id the connection id.
+     * @return the key id, or 0 for credentials from the configuration or a connection that is not open.
      */
     public int keyOf(final long id) {
         final int place = index.find(id);
@@ -115,7 +115,7 @@ public final class Connections {
     /**
      * Returns whether a connection is open.
      *
-     * @param id of the connection.
+     * @param id the id of the connection.
      * @return whether it is.
      */
     public boolean isOpen(final long id) {
@@ -125,7 +125,7 @@ public final class Connections {
     /**
      * Returns whether a connection is open and authenticated as a participant.
      *
-     * @param id of the connection.
+     * @param id the id of the connection.
      * @param participant to be checked against its own.
      * @return whether both are so.
      */
@@ -137,7 +137,7 @@ public final class Connections {
     /**
      * Opens a connection, if it is not open and the bound leaves room.
      *
-     * @param id of the connection.
+     * @param id the id of the connection.
      * @param participant it authenticated as.
      * @param key that it showed; 0: one of the configuration.
      */
@@ -150,7 +150,7 @@ public final class Connections {
     /**
      * Closes a connection, if it is open.
      *
-     * @param id of the connection.
+     * @param id the id of the connection.
      */
     public void close(final long id) {
         final int place = index.find(id);

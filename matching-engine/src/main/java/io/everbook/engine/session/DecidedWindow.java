@@ -55,13 +55,13 @@ public final class DecidedWindow {
     }
 
     /**
-     * Takes a decided command, in place of the one that is its size older.
+     * Stores a decided command, overwriting the oldest if the window is full.
      *
-     * @param number   of the command.
-     * @param digest   of its content.
+     * @param number the number of the command.
+     * @param digest the digest of its content.
      * @param sequence it was decided at.
-     * @param result   NONE if it was accepted.
-     * @param orderId  that it created or named, else 0.
+     * @param result NONE if it was accepted.
+     * @param orderId that it created or named, else 0.
      */
     public void put(
         final long number, final long digest, final long sequence, final Reason result, final long orderId) {
@@ -74,7 +74,7 @@ public final class DecidedWindow {
     /**
      * The digest of a command it holds.
      *
-     * @param number of the command.
+     * @param number the number of the command.
      * @return the digest.
      */
     public long digest(final long number) {
@@ -84,7 +84,7 @@ public final class DecidedWindow {
     /**
      * The sequence at which a command it holds was decided.
      *
-     * @param number of the command.
+     * @param number the number of the command.
      * @return the sequence.
      */
     public long sequence(final long number) {
@@ -94,7 +94,7 @@ public final class DecidedWindow {
     /**
      * The order that a command it holds created or named.
      *
-     * @param number of the command.
+     * @param number the number of the command.
      * @return the exchange order id, or 0.
      */
     public long orderId(final long number) {
@@ -104,7 +104,7 @@ public final class DecidedWindow {
     /**
      * The result of a command it holds.
      *
-     * @param number of the command.
+     * @param number the number of the command.
      * @return NONE if it was accepted.
      */
     public Reason result(final long number) {

@@ -7,7 +7,7 @@ public final class Operator {
     /** The participant that operates the exchange. */
     public static final int PARTICIPANT = 1;
 
-    /** Its session, with the roles RISK, MARKET_OPS and SYSTEM, and not TRADER; told what no command asked for. */
+    /** The operator session, which has all roles except TRADER and receives the engine's unsolicited events. */
     public static final int SESSION = 1;
 
     /** The decided commands remembered for it, which is its in-flight limit. */

@@ -31,7 +31,7 @@ public final class Participants {
     }
 
     /**
-     * Sets another bound.
+     * Changes the capacity limit.
      *
      * @param most how many there may be from now on, at least as many as there are.
      */
@@ -51,7 +51,7 @@ public final class Participants {
     /**
      * Returns whether a participant is defined.
      *
-     * @param id of the participant.
+     * @param id the id of the participant.
      * @return whether it is.
      */
     public boolean contains(final int id) {
@@ -61,7 +61,7 @@ public final class Participants {
     /**
      * The id of the participant defined at a place in the order.
      *
-     * @param place below {@link #count()}.
+     * @param place an index below {@link #count()}.
      * @return the id.
      */
     public int at(final int place) {
@@ -71,7 +71,7 @@ public final class Participants {
     /**
      * Adds a participant that is not there yet.
      *
-     * @param id of the participant.
+     * @param id the id of the participant.
      */
     public void add(final int id) {
         ids.set(count, id);

@@ -114,7 +114,7 @@ public final class Session {
         return window;
     }
 
-    /** {@return the ids that its ended orders keep taken (ID-3); null: they are free at once} */
+    /** {@return the client order ids that closed orders keep in use, or null if there is no window (ID-3)} */
     public ClientIdWindow clientIds() {
         return clientIds;
     }
@@ -161,7 +161,7 @@ public final class Session {
     }
 
     /**
-     * What happens where one of its orders would trade with its owner's, unless the order says otherwise (SMP-1).
+     * Returns the default self-trade prevention mode of the session's orders (SMP-1).
      *
      * @return the mode as a raw schema value; 0, none, until it is set.
      */
@@ -170,7 +170,7 @@ public final class Session {
     }
 
     /**
-     * Sets what happens at self-trades.
+     * Sets the default self-trade prevention mode.
      *
      * @param mode as a raw schema value.
      */
@@ -179,7 +179,7 @@ public final class Session {
     }
 
     /**
-     * The account of its orders that name none.
+     * Returns the default account.
      *
      * @return the account's key; 0: none.
      */
@@ -188,7 +188,7 @@ public final class Session {
     }
 
     /**
-     * Sets the account of its orders that name none.
+     * Sets the default account.
      *
      * @param key of the account; 0: none.
      */
@@ -198,16 +198,16 @@ public final class Session {
     }
 
     /**
-     * What bounds its new orders (THR-1): the narrower one, where both the exchange and its own participant have a say.
+     * Returns the throttle, which is the narrower one if both the exchange and the participant have set one (THR-1).
      *
-     * @return null: nothing does.
+     * @return null if there is none.
      */
     public Throttle throttle() {
         return throttle;
     }
 
     /**
-     * What the exchange has set, and its participant cannot widen.
+     * Returns the exchange's throttle, which the participant cannot widen.
      *
      * @return null: nothing; always so before logic version 2.
      */
@@ -225,8 +225,8 @@ public final class Session {
     }
 
     /**
-     * Counts a new order, if there is room for it. The exchange's bound counts beside a narrower one, so that changing
-     * that does not begin the exchange's window again.
+     * Counts a new order if the throttles have room. The exchange's throttle counts in addition to a narrower one, so
+     * that changing the latter does not reset its window.
      *
      * @param timeNs engine time.
      * @return whether there was, while it {@link #isThrottled()}.
@@ -239,7 +239,7 @@ public final class Session {
     }
 
     /**
-     * Sets what bounds its new orders. The same bound continues with what it has counted.
+     * Sets the participant's throttle. An unchanged setting keeps its count.
      *
      * @param limit how many within the window; 0: as many as the exchange allows.
      * @param windowNs the window.
@@ -250,9 +250,9 @@ public final class Session {
     }
 
     /**
-     * Sets what the exchange allows, in place of what its participant has set.
+     * Sets the exchange's throttle, and removes the participant's.
      *
-     * @param limit    how many within the window; 0: any number.
+     * @param limit how many within the window; 0: any number.
      * @param windowNs the window.
      */
     public void exchangesThrottle(final int limit, final long windowNs) {
@@ -266,7 +266,7 @@ public final class Session {
     }
 
     /**
-     * What the loss of its connection does to its orders (COD-1).
+     * Returns the disconnect policy (COD-1).
      *
      * @return the policy.
      */
@@ -275,7 +275,7 @@ public final class Session {
     }
 
     /**
-     * How long its orders outlast its connection, where they do not stay.
+     * Returns the grace period after a disconnect.
      *
      * @return in nanoseconds.
      */
@@ -284,10 +284,10 @@ public final class Session {
     }
 
     /**
-     * Sets what the next loss of its connection does to its orders.
+     * Sets the policy for later disconnects.
      *
-     * @param policy  that applies.
-     * @param graceNs how long they outlast it.
+     * @param policy the policy.
+     * @param graceNs the grace period.
      */
     public void onDisconnect(final DisconnectPolicy policy, final long graceNs) {
         disconnectPolicy = policy;
@@ -295,18 +295,18 @@ public final class Session {
     }
 
     /**
-     * When its orders end unless it logs on before.
+     * Returns the end of the running grace period.
      *
-     * @return engine time; 0: they do not.
+     * @return engine time, or 0 if none is running.
      */
     public long graceEndNs() {
         return graceEndNs;
     }
 
     /**
-     * Sets when its orders end unless it logs on before.
+     * Sets the end of the grace period.
      *
-     * @param timeNs engine time; 0: they do not.
+     * @param timeNs engine time, or 0 for none.
      */
     public void graceEndNs(final long timeNs) {
         index.onGrace(this, graceEndNs, timeNs);
@@ -314,18 +314,18 @@ public final class Session {
     }
 
     /**
-     * When its orders end unless it says otherwise before (DMS-1).
+     * Returns the due time of the dead man's switch (DMS-1).
      *
-     * @return engine time; 0: they do not.
+     * @return engine time, or 0 if it is not set.
      */
     public long deadMansSwitchNs() {
         return deadMansSwitchNs;
     }
 
     /**
-     * Sets when its orders end unless it says otherwise before.
+     * Sets the due time of the dead man's switch.
      *
-     * @param timeNs engine time; 0: they do not.
+     * @param timeNs engine time, or 0 to clear it.
      */
     public void deadMansSwitchNs(final long timeNs) {
         deadMansSwitchNs = timeNs;
@@ -343,14 +343,14 @@ public final class Session {
     /**
      * Notes a logon.
      *
-     * @param sequence of the command.
+     * @param sequence the sequence of the command.
      */
     public void logonSequence(final long sequence) {
         logonSequence = sequence;
     }
 
     /**
-     * Returns whether it has said anything of late: a logon, or a command that was decided.
+     * Returns whether the session has logged on or had a command decided after a sequence.
      *
      * @param sequence to look back to.
      * @return whether it has, after that sequence.
@@ -398,7 +398,7 @@ public final class Session {
     /**
      * Advances the count of commands by one that was decided.
      *
-     * @param digest   of its content.
+     * @param digest   the digest of its content.
      * @param sequence it was decided at.
      * @param result   NONE if it was accepted.
      * @param orderId  that it created or named, else 0.
@@ -433,7 +433,7 @@ public final class Session {
     }
 
     /**
-     * Writes what governs it, for hash and snapshot.
+     * Writes the session's settings, for the hash and the snapshot.
      *
      * @param out receives the words.
      */
@@ -447,7 +447,7 @@ public final class Session {
         writeThrottles(out);
     }
 
-    /** The exchange's comes first, and is told from its participant's by the sign. */
+    /** The exchange's throttle comes first, and its sign distinguishes it from the participant's. */
     private void writeThrottles(final LongConsumer out) {
         if (exchangesThrottle != null) {
             out.accept(-exchangesThrottle.limit());
@@ -461,7 +461,7 @@ public final class Session {
     }
 
     /**
-     * Takes back what {@link #writePolicies(LongConsumer)} wrote.
+     * Reads what {@link #writePolicies(LongConsumer)} wrote.
      *
      * @param in supplies the words.
      * @param accounts how many there are.
@@ -489,7 +489,7 @@ public final class Session {
     /**
      * Adds the rest of it to a hash.
      *
-     * @param hasher to add to.
+     * @param hasher the hasher to add to.
      */
     public void addTo(final Hasher hasher) {
         hasher.add(id).add(participant).add(roles).add(window.size()).add(connection);

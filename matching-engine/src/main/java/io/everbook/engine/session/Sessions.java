@@ -53,7 +53,7 @@ public final class Sessions {
     }
 
     /**
-     * Sets another bound.
+     * Changes the capacity limit.
      *
      * @param most how many there may be from now on, at least as many as there are.
      */
@@ -73,7 +73,7 @@ public final class Sessions {
     /**
      * Finds a session by its id.
      *
-     * @param id of the session.
+     * @param id the id of the session.
      * @return the session, or null.
      */
     public Session find(final int id) {
@@ -94,7 +94,7 @@ public final class Sessions {
     /**
      * Adds a session that is not there yet.
      *
-     * @param id of the session.
+     * @param id the id of the session.
      * @param participant whose it is.
      * @param roles bits as the schema's set has them.
      * @param window how many decided commands it remembers.
@@ -114,17 +114,17 @@ public final class Sessions {
     }
 
     /**
-     * Gives a session a window of so many client order ids, 0 for none; the newest that it has stay (ID-3).
+     * Resizes a session's client id window and keeps the newest ids. A size of 0 removes it (ID-3).
      *
      * @param session one of these.
-     * @param size    up to {@link ClientIdWindow#MOST}.
+     * @param size up to {@link ClientIdWindow#MOST}.
      */
     public void keepClientIds(final Session session, final int size) {
         session.keepClientIds(size);
         keepsClientIds = true;
     }
 
-    /** {@return whether any may have such a window: until then no order that ends need look at its session} */
+    /** {@return whether any session may have such a window; if not, closing an order need not read its session} */
     public boolean keepClientIds() {
         return keepsClientIds;
     }

@@ -20,7 +20,7 @@ public final class SitePolicies {
     }
 
     /**
-     * Whether no site has told of any.
+     * Whether no site has reported a policy.
      *
      * @return true before the first.
      */
@@ -29,10 +29,10 @@ public final class SitePolicies {
     }
 
     /**
-     * Keeps that a site has a policy.
+     * Records that a site has a policy.
      *
-     * @param member its id; one that is out of {@link SiteVersions#BOUND} is skipped.
-     * @param policy the hash; 0: it told of none.
+     * @param member the member id, which is ignored if it exceeds {@link SiteVersions#BOUND}.
+     * @param policy the policy's hash, or 0 if the site reported none.
      */
     public void put(final int member, final int policy) {
         if (policy != 0 && member >= 0 && member < SiteVersions.BOUND) {
@@ -60,7 +60,7 @@ public final class SitePolicies {
     }
 
     /**
-     * Whether any site has told that it has a policy.
+     * Whether any site has reported a policy.
      *
      * @param policy the hash.
      * @return true if one has.
@@ -70,11 +70,11 @@ public final class SitePolicies {
     }
 
     /**
-     * Whether every site that votes has told that it has a policy.
+     * Whether every member has reported a policy.
      *
-     * @param policy the hash.
-     * @param voting the sites.
-     * @return false too while fewer sites have told anything than vote.
+     * @param policy the policy's hash.
+     * @param voting the members.
+     * @return false if a member lacks it or has not reported yet.
      */
     public boolean allHave(final int policy, final SiteVersions voting) {
         final int place = placeOf(policy);
@@ -87,7 +87,7 @@ public final class SitePolicies {
     }
 
     /**
-     * Writes everything of it.
+     * Writes the complete state.
      *
      * @param out takes the words.
      */

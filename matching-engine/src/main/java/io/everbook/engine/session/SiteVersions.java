@@ -51,7 +51,7 @@ public final class SiteVersions {
     /**
      * The member at a place in the order.
      *
-     * @param place below {@link #count()}.
+     * @param place an index below {@link #count()}.
      * @return its id.
      */
     public int memberAt(final int place) {
@@ -61,7 +61,7 @@ public final class SiteVersions {
     /**
      * The newest version that the member at a place knows.
      *
-     * @param place below {@link #count()}.
+     * @param place an index below {@link #count()}.
      * @return the version.
      */
     public int versionAt(final int place) {
@@ -69,9 +69,9 @@ public final class SiteVersions {
     }
 
     /**
-     * Keeps what a member knows, in place of what it knew.
+     * Records the newest logic version that a member supports.
      *
-     * @param member  its id.
+     * @param member its id.
      * @param version the newest that it knows.
      */
     public void put(final int member, final int version) {
@@ -92,10 +92,10 @@ public final class SiteVersions {
     }
 
     /**
-     * Returns whether every voting site has told that it knows a version.
+     * Returns whether every member has reported that it supports a logic version.
      *
-     * @param version asked for.
-     * @return false too while fewer sites have told anything than vote.
+     * @param version the logic version.
+     * @return false if a member does not support it or has not reported yet.
      */
     public boolean allKnow(final int version) {
         if (voting < 1 || count < voting) {
@@ -112,7 +112,7 @@ public final class SiteVersions {
     /**
      * Adds everything of it to a hash.
      *
-     * @param hasher to add to.
+     * @param hasher the hasher to add to.
      */
     public void addTo(final Hasher hasher) {
         hasher.add(voting).add(count);
@@ -121,9 +121,7 @@ public final class SiteVersions {
         }
     }
 
-    /**
-     * Forgets all members: others vote now.
-     */
+    /** Clears all reports, because the members have changed. */
     public void clear() {
         count = 0;
     }

@@ -48,9 +48,9 @@ public final class Throttle {
     }
 
     /**
-     * Whether it is the same bound, whatever it has counted.
+     * Whether this throttle has the given limit and window.
      *
-     * @param otherLimit    of the other.
+     * @param otherLimit of the other.
      * @param otherWindowNs of the other.
      * @return whether both are its own.
      */
@@ -59,9 +59,9 @@ public final class Throttle {
     }
 
     /**
-     * Whether another bound alone could let more through than this one does, at the worst moment.
+     * Whether another throttle alone could admit more orders than this one, in the worst case.
      *
-     * @param otherLimit    of the other, above 0.
+     * @param otherLimit of the other, above 0.
      * @param otherWindowNs of the other, above 0.
      * @return true if it could.
      */

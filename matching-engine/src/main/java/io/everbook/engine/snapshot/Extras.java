@@ -154,7 +154,7 @@ final class Extras {
         return out;
     }
 
-    /** All else must be there. */
+    /** The rest of the state must already be restored. */
     void read(final LongSupplier in) {
         for (int kind = kind(in); kind != END; kind = kind(in)) {
             switch (kind) {

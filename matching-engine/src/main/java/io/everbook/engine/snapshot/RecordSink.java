@@ -7,6 +7,6 @@ import org.agrona.DirectBuffer;
  */
 @FunctionalInterface
 public interface RecordSink {
-    /** Takes one, message header and block; the buffer is the writer's and is used again for the next. */
+    /** Receives one record, with its message header. The writer reuses the buffer for the next. */
     void record(DirectBuffer buffer, int offset, int length);
 }

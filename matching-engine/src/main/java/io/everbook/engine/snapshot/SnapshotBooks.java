@@ -144,7 +144,7 @@ final class SnapshotBooks {
         }
     }
 
-    /** Orders of one place, which their traits must name, of one side or, where that is 0, of either. */
+    /** Reads orders whose traits must match the given place and side. A side of 0 allows both. */
     private void readOrders(final Instrument owner, final int count, final long place, final int side) {
         for (int i = 0; i < count; i++) {
             final int slot = readOrder(owner);

@@ -20,7 +20,10 @@ public final class SnapshotCursor {
     private String name = "beginning";
     private long count;
 
-    /** Of a source that moves to its next record, if there is one, and then tells where in which buffer that is. */
+    /**
+     * Creates a cursor over a source that advances to its next record and then supplies that record's buffer and
+     * position.
+     */
     public SnapshotCursor(
         final BooleanSupplier source,
         final Supplier<DirectBuffer> buffer,

@@ -34,7 +34,7 @@ public final class SnapshotReader {
     private final Bounds bounds;
     private final EngineState state;
     private final SnapshotCursor cursor;
-    /** A copy, since its counts are needed when the source has gone on. */
+    /** Is a copy, because its counts are needed after the source has advanced. */
     private final UnsafeBuffer startBlock = new UnsafeBuffer(new byte[SnapshotStartDecoder.BLOCK_LENGTH]);
     private final SnapshotStartDecoder start = new SnapshotStartDecoder();
     private final SessionStateDecoder session = new SessionStateDecoder();
@@ -148,7 +148,7 @@ public final class SnapshotReader {
         state.restoreCounters(start.lastEntryNumber(), start.lastDisplayNumber());
     }
 
-    /** Before all that they bound. */
+    /** The limits are read before the tables that they bound. */
     private void readLimits() {
         cursor.next("LimitsState", LimitsStateDecoder.TEMPLATE_ID, LimitsStateDecoder.BLOCK_LENGTH);
         final LimitsStateDecoder decoder = new LimitsStateDecoder();

@@ -25,7 +25,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  * Writes the state as SBE records, in the order that the schema gives; equal states give equal bytes.
  */
 public final class SnapshotWriter {
-    /** Stands with the logic version, so that a binary that cannot read the names refuses the snapshot for that. */
+    /** This flag is stored with the logic version, so that a build that cannot read the names refuses the snapshot. */
     static final int POLICIES_NAMED = 1 << 16;
     /** The same for those that sites have. */
     static final int POLICIES_TOLD = 1 << 17;
@@ -52,7 +52,7 @@ public final class SnapshotWriter {
         hasExtras = new Extras(state).areThere();
     }
 
-    /** Writes all records; hash and chain, the journal's, stand in the last. */
+    /** Writes all records. The last one holds the state hash and the journal's chain. */
     public void write(final long fullHash, final long chain) {
         final SnapshotWords.Writer words = new SnapshotWords.Writer(sink);
         writeStart();

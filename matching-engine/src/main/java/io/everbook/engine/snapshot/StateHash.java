@@ -36,7 +36,7 @@ public final class StateHash {
         extras = new Extras(state);
     }
 
-    /** Accounts, instruments, books and slots: what a reject leaves as it was. */
+    /** Hashes the accounts, instruments, books and slots, which a rejected command leaves unchanged. */
     public long business() {
         hasher.begin(BUSINESS);
         state.accounts().write(words);

@@ -5,7 +5,7 @@ package io.everbook.engine.state;
  * its layout. It allocates only when it grows.
  */
 public final class DueTimes {
-    /** Nothing is due, ever. */
+    /** The time that means nothing is due. */
     public static final long NEVER = Long.MAX_VALUE;
 
     private final LongIndex places = new LongIndex();
@@ -15,17 +15,17 @@ public final class DueTimes {
     private long firstNs = NEVER;
 
     /**
-     * Creates it empty.
+     * Creates an empty instance.
      */
     public DueTimes() {
     }
 
     /**
-     * The time a while after another.
+     * Adds a duration to a time.
      *
-     * @param timeNs the one, 0 or above.
-     * @param whileNs 0 or above.
-     * @return engine time in nanoseconds, {@link #NEVER} where it does not fit.
+     * @param timeNs the time, 0 or above.
+     * @param whileNs the duration, 0 or above.
+     * @return the sum in nanoseconds, or {@link #NEVER} if it overflows.
      */
     public static long after(final long timeNs, final long whileNs) {
         final long sum = timeNs + whileNs;
@@ -65,7 +65,7 @@ public final class DueTimes {
     }
 
     /**
-     * Takes something out; quiet if it is not there.
+     * Removes a key if it is present.
      *
      * @param key of the thing.
      */

@@ -19,9 +19,9 @@ public final class Hasher {
     }
 
     /**
-     * Begins again.
+     * Resets the hash.
      *
-     * @param seed that tells one kind of hash from another.
+     * @param seed a value that distinguishes the kinds of hash.
      * @return this.
      */
     public Hasher begin(final long seed) {

@@ -7,7 +7,7 @@ import java.util.Arrays;
  * are in a {@link LongIndex}. Allocates only when it grows.
  */
 public final class IdIndex {
-    /** What a missing id is found at. */
+    /** The result of a search for a missing id. */
     public static final int MISSING = LongIndex.MISSING;
 
     private static final int SMALL_IDS = 1 << 16;

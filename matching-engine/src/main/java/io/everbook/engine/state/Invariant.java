@@ -8,12 +8,12 @@ public final class Invariant {
     }
 
     /**
-     * Holds two values to be equal.
+     * Requires two values to be equal.
      *
-     * @param what     they are.
-     * @param expected the value that must be.
-     * @param actual   the value that is.
-     * @throws IllegalStateException naming both, if they differ.
+     * @param what the name of the value.
+     * @param expected the required value.
+     * @param actual the value found.
+     * @throws IllegalStateException if they differ.
      */
     public static void equal(final String what, final long expected, final long actual) {
         if (expected != actual) {
@@ -22,12 +22,12 @@ public final class Invariant {
     }
 
     /**
-     * Holds a value to be at least another.
+     * Requires a value to reach a minimum.
      *
-     * @param what   it is.
-     * @param least  the smallest allowed.
-     * @param actual the value that is.
-     * @throws IllegalStateException naming both, if it is smaller.
+     * @param what the name of the value.
+     * @param least the minimum.
+     * @param actual the value found.
+     * @throws IllegalStateException if it is smaller.
      */
     public static void atLeast(final String what, final long least, final long actual) {
         if (actual < least) {
@@ -36,12 +36,12 @@ public final class Invariant {
     }
 
     /**
-     * Holds a condition.
+     * Requires a condition to hold.
      *
-     * @param holds whether it does.
-     * @param what is false otherwise.
-     * @param value that shows it.
-     * @throws IllegalStateException naming it, if it does not hold.
+     * @param holds the condition.
+     * @param what its description.
+     * @param value a value for the error message.
+     * @throws IllegalStateException if it does not hold.
      */
     public static void that(final boolean holds, final String what, final long value) {
         if (!holds) {

@@ -18,7 +18,7 @@ public final class LittleEndian {
     /**
      * Reads an int64.
      *
-     * @param address of its first byte.
+     * @param address the address of its first byte.
      * @return the value.
      */
     public static long getLong(final long address) {
@@ -29,7 +29,7 @@ public final class LittleEndian {
     /**
      * Reads an int32.
      *
-     * @param address of its first byte.
+     * @param address the address of its first byte.
      * @return the value.
      */
     public static int getInt(final long address) {
@@ -40,7 +40,7 @@ public final class LittleEndian {
     /**
      * Reads a uint16.
      *
-     * @param address of its first byte.
+     * @param address the address of its first byte.
      * @return the value.
      */
     public static int getUnsignedShort(final long address) {
@@ -51,7 +51,7 @@ public final class LittleEndian {
     /**
      * Reads a uint8.
      *
-     * @param address of the byte.
+     * @param address the address of the byte.
      * @return the value.
      */
     public static int getUnsignedByte(final long address) {
@@ -61,8 +61,8 @@ public final class LittleEndian {
     /**
      * Writes an int64.
      *
-     * @param address of its first byte.
-     * @param value   to write.
+     * @param address the address of its first byte.
+     * @param value   the value to write.
      */
     public static void putLong(final long address, final long value) {
         UnsafeApi.putLong(address, NATIVE ? value : Long.reverseBytes(value));
@@ -71,8 +71,8 @@ public final class LittleEndian {
     /**
      * Writes an int32.
      *
-     * @param address of its first byte.
-     * @param value   to write.
+     * @param address the address of its first byte.
+     * @param value   the value to write.
      */
     public static void putInt(final long address, final int value) {
         UnsafeApi.putInt(address, NATIVE ? value : Integer.reverseBytes(value));
@@ -81,8 +81,8 @@ public final class LittleEndian {
     /**
      * Writes a uint16.
      *
-     * @param address of its first byte.
-     * @param value   to write, its lower 16 bits.
+     * @param address the address of its first byte.
+     * @param value   the value to write, its lower 16 bits.
      */
     public static void putShort(final long address, final int value) {
         UnsafeApi.putShort(address, NATIVE ? (short) value : Short.reverseBytes((short) value));
@@ -91,8 +91,8 @@ public final class LittleEndian {
     /**
      * Writes a uint8.
      *
-     * @param address of the byte.
-     * @param value   to write, its lower 8 bits.
+     * @param address the address of the byte.
+     * @param value   the value to write, its lower 8 bits.
      */
     public static void putByte(final long address, final int value) {
         UnsafeApi.putByte(address, (byte) value);

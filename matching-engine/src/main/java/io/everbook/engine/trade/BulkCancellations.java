@@ -91,7 +91,7 @@ public final class BulkCancellations {
         return ended;
     }
 
-    /** A sweep holds its position by a withdrawn order, and the end of a list's leg cancels the other legs. */
+    /** A sweep keeps its position by a deactivated order, and closing one leg of a list cancels the others. */
     private boolean mayEnd(final int order) {
         return (work.job() == null || work.job().step() == Step.STEER_INSTRUMENTS)
             && (order == NONE || !ending.hasDependants(order) || !state.instrumentOf(order).isFrozen());
@@ -124,14 +124,14 @@ public final class BulkCancellations {
         }
     }
 
-    /** Withdraws all orders of a session, the oldest first. */
+    /** Deactivates all orders of a session, oldest first. */
     public void sweep(final Session session, final EndReason reason) {
         if (orders.firstOfSession(session.slot()) != NONE) {
             startJob(Step.SWEEP_SESSION, session.slot(), reason);
         }
     }
 
-    /** Withdraws all orders of an account, session by session. */
+    /** Deactivates all orders of an account, session by session. */
     public void sweepAccount(final int accountKey) {
         startJob(Step.SWEEP_ACCOUNT, accountKey, EndReason.KILL_SWITCH);
     }
@@ -151,7 +151,7 @@ public final class BulkCancellations {
         }
     }
 
-    /** Withdraws the orders of an instrument to which a reason applies. */
+    /** Deactivates the orders of an instrument to which the end reason applies. */
     public void sweep(final Instrument instrument, final EndReason reason) {
         pushSweep(reason);
         scheduler.run(instrument);

@@ -37,7 +37,7 @@ public final class Clearing {
     private final LedgerPublisher ledgerEvents;
     private final Settlement settlement;
 
-    /** Tells of fills through one publisher, of fees through the other. */
+    /** Creates the component, with one publisher for fills and one for fees. */
     public Clearing(
         final EngineState state,
         final Reserves reserves,
@@ -56,7 +56,7 @@ public final class Clearing {
         this.settlement = new Settlement(state);
     }
 
-    /** A trade between an aggressor and an order that rested. */
+    /** Clears a trade between a taker and a resting order. */
     void traded(
         final Instrument instrument,
         final long tradeId,
@@ -73,7 +73,7 @@ public final class Clearing {
         }
     }
 
-    /** A trade in an auction, where there is no aggressor: the buyer is told first. */
+    /** Clears an auction trade, which has no taker. The buyer's event comes first. */
     public void auctioned(
         final Instrument instrument,
         final long tradeId,
@@ -188,8 +188,8 @@ public final class Clearing {
     }
 
     /**
-     * Trades move whole units. The fractions are added up by order, so that in however many trades it pays their sum
-     * rounded up, or gets it rounded down; the fee account holds the difference (SCL-1).
+     * Trades transfer whole units. Fractions accumulate per order, so that over all its trades an order pays their sum
+     * rounded up, or receives it rounded down. The fee account holds the difference (SCL-1).
      */
     private long rounding(final Ratio quote, final int order, final long price, final long quantity) {
         final long credit = funds.get(order, OrderFunds.CREDIT)
@@ -203,7 +203,7 @@ public final class Clearing {
         final Instrument instrument, final int order, final int rate, final long notional, final boolean made) {
         final int word = made ? OrderFunds.MAKER_NOTIONAL : OrderFunds.TAKER_NOTIONAL;
         final long sum = funds.get(order, word);
-        // A sum that is full starts again, or the order's further trades would be free.
+        // A sum that would overflow restarts at 0. If it saturated, further trades would pay no fee.
         final long before = WideSums.fits(sum, notional) || !state.isBounded() ? sum : 0;
         final long after = OrderTerms.sum(before, notional);
         final int raised = faults.raised();

@@ -44,7 +44,7 @@ public final class ClientIds {
         return Reason.NONE;
     }
 
-    /** Keeps the id that an order gives up; without a reason it has filled, or gets another. */
+    /** Keeps a released client order id in the window. There is no end reason if the order filled or got a new id. */
     public void keep(final int order, final EndReason reason) {
         if (sessions.keepClientIds()) {
             keep(state.ownerOf(order).clientIds(), order, reason);
@@ -62,8 +62,8 @@ public final class ClientIds {
     }
 
     /**
-     * Whether a new order has been there before; if so, what became of it is told. Comes before all other checks, since
-     * a reject for a market that has closed meanwhile would say that it never traded.
+     * Checks whether a new order is a retry, and if so publishes the first order's state. This precedes all other
+     * checks, because a reject for a market that has since closed would imply that the order never traded.
      */
     public boolean tellIfRepeat(final IncomingCommand command, final OrderTerms terms) {
         return command.session().clientIds() != null && (tellIfEnded(command, terms) || tellIfLive(

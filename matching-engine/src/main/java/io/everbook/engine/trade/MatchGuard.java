@@ -42,7 +42,7 @@ public final class MatchGuard implements Guard, Owners {
     private long askedFrom;
     private int takerMode;
 
-    /** Ends orders and opens calls itself where it lets no match be. */
+    /** Creates the guard, which itself cancels orders and starts auctions when it prevents a match. */
     public MatchGuard(
         final EngineState state,
         final SpecialPublisher events,
@@ -117,7 +117,7 @@ public final class MatchGuard implements Guard, Owners {
         return state.ownerOf(order).selfTradePrevention();
     }
 
-    /** What the aggressor's own orders mean to it before it trades: SMP-3. */
+    /** Returns how the taker's own orders count as available liquidity (SMP-3). */
     public static Liquidity.Own own(final int mode) {
         if (mode == NONE) {
             return Liquidity.Own.COUNT;
@@ -130,7 +130,7 @@ public final class MatchGuard implements Guard, Owners {
         return ownerOf(state.ownerOf(order), slab.account(order));
     }
 
-    /** Accounts of a trade group belong together, else an account stands alone, else a participant (SMP-1). */
+    /** Returns the owner key: the trade group, otherwise the account, otherwise the participant (SMP-1). */
     public long ownerOf(final Session session, final int account) {
         return account == 0 ? session.participant() : state.accounts().owner(account);
     }
@@ -209,7 +209,7 @@ public final class MatchGuard implements Guard, Owners {
         return mode == CANCEL_OLDEST ? Verdict.AGAIN : Verdict.GONE;
     }
 
-    /** The end of an aggressor may have ended the maker, as its partner of a list. */
+    /** Closing the taker may have cancelled the maker, if both are legs of one list. */
     private boolean isThere(final int maker) {
         return slab.isAnyOf(maker, OrderSlab.RESTING);
     }

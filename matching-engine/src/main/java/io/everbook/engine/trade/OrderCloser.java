@@ -25,7 +25,7 @@ public final class OrderCloser {
     private final Reserves reserves;
     private final ClientIds clientIds;
 
-    /** Tells the command's number to the owner who has sent it. */
+    /** Creates the component. Its events carry the command number if the order's owner sent the command. */
     public OrderCloser(
         final EngineState state,
         final IncomingCommand command,
@@ -43,13 +43,13 @@ public final class OrderCloser {
         this.clientIds = clientIds;
     }
 
-    /** Tells the owner, takes the order out, and ends those that depended on it. */
+    /** Notifies the owner, removes the order, and cancels the orders that depend on it. */
     public void cancel(final int order, final EndReason reason) {
         publisher.cancelled(command, order, reason);
         leave(order, reason);
     }
 
-    /** Cancels it as the answer to the command. */
+    /** Cancels an order, with the event as the command's terminal response. */
     public void respond(final int order, final EndReason reason) {
         command.orderId(state.orderId(order));
         publisher.cancelledInResponse(command, order, reason);
@@ -61,7 +61,7 @@ public final class OrderCloser {
         leave(order, reason);
     }
 
-    /** Ends an order that has nothing open and was told so. */
+    /** Closes an order that has no open quantity and whose owner has been notified. */
     void leave(final int order, final EndReason reason) {
         clientIds.keep(order, reason);
         takeOut(order);
@@ -72,7 +72,7 @@ public final class OrderCloser {
         }
     }
 
-    /** Frees an order that has filled and stands nowhere. */
+    /** Frees a filled order that is neither in the book nor parked. */
     public void free(final int order) {
         clientIds.keep(order, EndReason.NULL_VAL);
         vacate(order);
@@ -103,7 +103,7 @@ public final class OrderCloser {
         }
     }
 
-    /** Takes an order off the book, or from where it is parked; one that runs is nowhere. */
+    /** Removes an order from the book or from the parked orders. A running taker is in neither. */
     public void takeOut(final int order) {
         final Instrument instrument = state.instruments().at(slab.instrument(order));
         if (slab.isAnyOf(order, OrderSlab.RESTING)) {
@@ -142,7 +142,7 @@ public final class OrderCloser {
         }
     }
 
-    /** What a trade of an order in a list brings about: its partner ends, or what waited for it goes live. */
+    /** Applies a trade to the order's list: cancels the other OCO leg, or activates the pending legs. */
     void traded(final int order) {
         if (hasDependants(order)) {
             final int role = lists.role(order);

@@ -10,17 +10,17 @@ import io.everbook.engine.book.SpecialTerms;
  */
 public final class OrderLists {
     public static final int NO_ROLE = 0;
-    /** Of a pair, of which one ends the other. */
+    /** The role of a leg of a one-cancels-the-other pair. */
     public static final int OCO = 1;
-    /** Others wait until it has filled. */
+    /** The role of the order whose fill activates the pending legs. */
     public static final int WORKING = 2;
-    /** Waits until the working order has filled; with another pending one it is a pair. */
+    /** The role of a leg that waits for the working order to fill. Two pending legs form a pair. */
     public static final int PENDING = 3;
 
     private final OrderSlab orders;
     private final SpecialTerms specials;
 
-    /** Keeps nothing beside the orders' own terms. */
+    /** Creates a view that keeps all its state in the orders' special terms. */
     public OrderLists(final Orders orders) {
         this.orders = orders.slab();
         specials = orders.specials();
@@ -37,7 +37,7 @@ public final class OrderLists {
         return role == SpecialTerms.NONE ? NO_ROLE : (int) role;
     }
 
-    /** Sets what its end, or its fill, means to the others. */
+    /** Sets an order's role in its list. */
     public void role(final int order, final int role) {
         specials.set(order, SpecialTerms.ROLE, role);
     }
@@ -64,7 +64,7 @@ public final class OrderLists {
         specials.set(order, SpecialTerms.NEXT_OF_LIST, next);
     }
 
-    /** Takes an order out of its ring; gives the leg after it, or NONE if nobody is left. One alone is in no ring. */
+    /** Removes an order from its ring and returns the next leg, or NONE if none is left. A ring of one is dissolved. */
     int leave(final int order) {
         final int next = after(order);
         if (next == OrderSlab.NONE) {

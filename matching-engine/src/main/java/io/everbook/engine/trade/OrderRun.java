@@ -74,13 +74,13 @@ public final class OrderRun {
         liquidity = new Liquidity(orders, guard, state.budget());
     }
 
-    /** Registers interrupted runs with the scheduler, and sets who keeps their funds safe in between. */
+    /** Registers the step for interrupted runs, and sets the component that reserves their funds meanwhile. */
     public void register(final Scheduler scheduler, final CostHolder holder) {
         costs = holder;
         scheduler.on(Step.MATCH, this::resume);
     }
 
-    /** {@return what trades orders, for checks whether one would} */
+    /** {@return the matcher, for checking whether an order would trade} */
     public Matcher matcher() {
         return matcher;
     }
@@ -91,8 +91,8 @@ public final class OrderRun {
     }
 
     /**
-     * Runs an order that stands nowhere; the trigger is what its protection is measured from, else NONE. If the budget
-     * is spent first, the rest of the run is pushed onto the current task.
+     * Runs an order that is neither in the book nor parked. The trigger is the price from which its protection is
+     * measured, or NONE. If the budget is spent first, the rest of the run is pushed onto the current task.
      */
     public void run(final Instrument instrument, final int order, final long trigger) {
         final BookSide opposite = instrument.book().opposite(slab.side(order));
@@ -157,7 +157,7 @@ public final class OrderRun {
         }
     }
 
-    /** Lets an order rest, and tells what shows of a special one. */
+    /** Adds an order to the book, and publishes the displayed quantity of a special order. */
     public void rest(final Instrument instrument, final int order) {
         if (!slab.isAnyOf(order, OrderSlab.SPECIAL)) {
             place(instrument, order);
@@ -213,7 +213,7 @@ public final class OrderRun {
             : InstrumentRules.lower(reference, band));
     }
 
-    /** What must fill at once for any of it to fill. */
+    /** Returns the quantity that must be available for the order to trade at all. */
     private long atOnce(final int order) {
         if (slab.timeInForce(order) == FOK) {
             return slab.leaves(order);
@@ -258,7 +258,7 @@ public final class OrderRun {
         }
     }
 
-    /** Deals with what is left of an order that can trade no more. */
+    /** Rests or expires the remainder of an order that cannot trade further. */
     private void leave(final Instrument instrument, final int order, final BookSide opposite, final long ownKey) {
         final int timeInForce = slab.timeInForce(order);
         if (timeInForce == FOK) {
@@ -291,7 +291,10 @@ public final class OrderRun {
         }
     }
 
-    /** A buyer's protection at the largest price has the key of none, and before logic version 4 counts as none. */
+    /**
+     * A buy protected at the largest price has the same key as an unprotected one, and is treated as such before logic
+     * version 4.
+     */
     private boolean isProtected(final int order) {
         return state.hasVenueRules() && protection(order) != NONE;
     }

@@ -47,7 +47,7 @@ public final class QuoteProtection {
         return Reason.NONE;
     }
 
-    /** Adds a trade of an order, if that is a quote's; it may be gone afterwards. */
+    /** Counts a trade if the order is a quote. This may cancel the order. */
     void traded(final Instrument instrument, final int order, final long quantity) {
         if (slab.isAnyOf(order, OrderSlab.QUOTE)) {
             final Session session = state.ownerOf(order);

@@ -25,9 +25,11 @@ import java.util.Arrays;
  * only tradable quantity, and matching, liquidity checks and auctions can ignore positions.
  */
 public final class ReduceOnlyOrders {
-    /** So many such orders an account may have in an instrument. */
+    /** The maximum number of reduce-only orders per account and instrument. */
     private static final int MOST = 100;
-    /** Such an account may have this many orders of all kinds there, because a cut reads them all (WRK-3). */
+    /**
+     * The maximum number of all orders of such an account in the instrument, because trimming reads them all (WRK-3).
+     */
     private static final int MOST_OF_ALL_KINDS = 10_000;
     private static final int BUY = Side.BUY.value();
 
@@ -76,7 +78,7 @@ public final class ReduceOnlyOrders {
             ? Reason.NONE : Reason.WOULD_NOT_REDUCE;
     }
 
-    /** Whether a new order would give an account too many orders beside those that may only reduce. */
+    /** Whether a new order would exceed the limit on all orders of an account that has reduce-only orders. */
     public boolean isCrowded(final Instrument instrument, final OrderTerms terms) {
         final Position position = positions == null || !state.isBounded()
             ? null : positions.find(state.accounts().idOf(terms.accountKey), instrument.id());
@@ -90,14 +92,14 @@ public final class ReduceOnlyOrders {
             || cut(order, held(reserves.position(order), slab.side(order))) > 0;
     }
 
-    /** Cuts the resting orders of all changed positions, after a step that has changed only a few. */
+    /** Trims the resting orders of all changed positions, after a step that has changed only a few. */
     public void trim() {
         for (Position next = takeChanged(); next != null; next = takeChanged()) {
             trim(next);
         }
     }
 
-    /** Cuts the resting orders of the changed position with the lowest account. Returns false if there is none. */
+    /** Trims the resting orders of the changed position with the lowest account. Returns false if there is none. */
     public boolean trimNext(final Instrument instrument) {
         if (positions == null) {
             return false;
@@ -160,7 +162,7 @@ public final class ReduceOnlyOrders {
         }
     }
 
-    /** Those that rest on a side, the best first, then by entry; gives how many they are. */
+    /** Sorts the resting reduce-only orders of a side by price and then by entry, and returns their number. */
     private int sort(final Position position, final int side) {
         int count = 0;
         for (int place = 0; place < position.count(); place++) {
@@ -180,7 +182,7 @@ public final class ReduceOnlyOrders {
         return rank(order) == rank(other) ? specials.isEnteredBefore(order, other) : rank(order) > rank(other);
     }
 
-    /** Ordinary orders of the same price count as sooner, as shares and icebergs can make them. */
+    /** Ordinary orders at the same price count as trading first, which pro rata shares and icebergs can cause. */
     private void sumOthers(final Position position, final int side, final int count) {
         Arrays.fill(between, 0, count + 1, 0);
         for (int place = 0; place < position.count(); place++) {
@@ -214,7 +216,7 @@ public final class ReduceOnlyOrders {
         return slab.isMarket(order) ? Long.MAX_VALUE : slab.side(order) == BUY ? slab.price(order) : -slab.price(order);
     }
 
-    /** Gives what stays open of it. */
+    /** Trims an order and returns its remaining open quantity. */
     private long cut(final int order, final long room) {
         final long open = Math.min(slab.leaves(order), lots(state.instrumentOf(order), room));
         if (open == 0) {
@@ -235,7 +237,7 @@ public final class ReduceOnlyOrders {
         }
     }
 
-    /** What orders of a side can take off a position. */
+    /** Returns the quantity by which orders of a side can reduce a position. */
     private static long held(final Position position, final int side) {
         return Math.max(0, side == BUY ? -position.quantity() : position.quantity());
     }

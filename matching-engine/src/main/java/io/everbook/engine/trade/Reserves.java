@@ -58,7 +58,7 @@ public final class Reserves {
         }
     }
 
-    /** After a snapshot. */
+    /** Rebuilds the counts after a snapshot is restored. */
     private void countAll() {
         for (int order = 0; order < slab.used(); order++) {
             if (slab.isLive(order)) {
@@ -81,7 +81,7 @@ public final class Reserves {
         }
     }
 
-    /** Of an order's account in its instrument, where there are positions. */
+    /** Returns the position of an order's account in its instrument, if the engine keeps positions. */
     Position position(final int order) {
         return positions.of(state.accounts().idOf(slab.account(order)), instrument(order).id());
     }
@@ -91,7 +91,7 @@ public final class Reserves {
         return policy != null;
     }
 
-    /** Begins to keep what an order needs, and fixes its fees. */
+    /** Starts tracking an order's reserve, and fixes its fee rates. */
     public void enter(final int order) {
         if (ledger.isKept()) {
             final int account = state.accounts().idOf(slab.account(order));
@@ -160,14 +160,14 @@ public final class Reserves {
         }
     }
 
-    /** What is reserved for an order, and for its pair. */
+    /** Returns the amount reserved for an order and for the other leg of its pair. */
     public long held(final int order) {
         final int partner = partner(order);
         return funds.get(order, OrderFunds.RESERVED)
             + (partner == OrderSlab.NONE ? 0 : funds.get(partner, OrderFunds.RESERVED));
     }
 
-    /** The same, as far as it is of one asset. */
+    /** Returns the part of that amount that is in the given asset. */
     public long held(final int order, final int asset) {
         return heldAlone(order, asset) + heldAlone(partner(order), asset);
     }
@@ -194,7 +194,7 @@ public final class Reserves {
         return slab.leaves(order) == 0 || slab.isAnyOf(order, OrderSlab.WITHDRAWN) || isPending(order);
     }
 
-    /** What is reserved stays where the policy fails. */
+    /** If the policy fails, the current reserve is kept. */
     private long reserve(final int order) {
         final int raised = faults.raised();
         final long amount = policy.reserve(exposure(order));
@@ -226,7 +226,7 @@ public final class Reserves {
             .at(funds.get(order, OrderFunds.PRICE), funds.get(order, OrderFunds.RATES));
     }
 
-    /** Where there is an amount, the order is the one exposed last. */
+    /** If the amount is not 0, the order must be the one that was last exposed to the policy. */
     private void hold(final int order, final long amount) {
         final int account = state.accounts().idOf(slab.account(order));
         final int assetBefore = (int) funds.get(order, OrderFunds.ASSET);

@@ -19,7 +19,7 @@ public final class StateTransitions {
     private final EngineState state;
     private final MarketPublisher events;
 
-    /** Keeps its times among the state's timers. */
+    /** Creates the component, which schedules transitions with the state's timers. */
     public StateTransitions(final EngineState state, final MarketPublisher events) {
         this.state = state;
         this.events = events;
@@ -40,7 +40,7 @@ public final class StateTransitions {
         events.stateChanged(instrument, StateReason.BAND, command);
     }
 
-    /** What was scheduled is no more, nor a reopening; an auction begins to tell its indicative price. */
+    /** Enters a state, clears any schedule and reopening plan, and starts an auction's indicative prices. */
     public void enter(final Instrument instrument, final InstrumentState next) {
         instrument.state(next);
         state.work().moved(instrument);
@@ -49,13 +49,13 @@ public final class StateTransitions {
         planIndicative(instrument);
     }
 
-    /** Plans a move in the place of the one planned before; at 0: none. */
+    /** Schedules a state transition, replacing any earlier schedule. A time of 0 clears it. */
     public void schedule(final Instrument instrument, final long atNs, final InstrumentState next) {
         instrument.schedule(atNs, next);
         state.timers().set(Timer.SCHEDULE.of(instrument.id()), atNs == 0 ? DueTimes.NEVER : atNs);
     }
 
-    /** Plans when an auction tells its price next; outside calls never, in a reopening whatever the rules say. */
+    /** Schedules the next indicative price. Only auctions have one; in a reopening they do even without an interval. */
     public void planIndicative(final Instrument instrument) {
         final long ofRules = instrument.rules().indicativeIntervalNs();
         final long intervalNs = ofRules == 0 && state.reopening(instrument) != null ? REOPENING_INDICATIVE_NS : ofRules;

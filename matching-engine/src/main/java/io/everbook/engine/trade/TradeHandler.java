@@ -24,7 +24,7 @@ public final class TradeHandler implements Executions {
     private final OrderCloser ending;
     private final QuoteProtection protection;
 
-    /** Passes each trade on to clearing, elections, protections and lists. */
+    /** Creates the handler, which passes each trade to clearing, stop triggering, quote protection and lists. */
     public TradeHandler(
         final EngineState state,
         final Clearing clearing,
@@ -80,12 +80,12 @@ public final class TradeHandler implements Executions {
         return slab.isLive(aggressor);
     }
 
-    /** {@return what protects market makers, for calls to hold it back} */
+    /** {@return the market-maker protection, so that an auction can defer it} */
     public QuoteProtection protection() {
         return protection;
     }
 
-    /** What a trade brings about beyond itself: first by protections, then by lists. */
+    /** Applies the consequences of a trade: first market-maker protection, then lists. */
     public void follow(final Instrument instrument, final int one, final int other, final long quantity) {
         protection.traded(instrument, one, quantity);
         protection.traded(instrument, other, quantity);
@@ -108,7 +108,7 @@ public final class TradeHandler implements Executions {
         }
     }
 
-    /** An order that is about to rest is TOP if it shows at a better price than all that does (ALC-3). */
+    /** Makes an order that is about to rest TOP if its price is better than that of every displayed order (ALC-3). */
     void rank(final BookSide side, final int order) {
         final int best = side.bestShown();
         if (!slab.isAnyOf(order, OrderSlab.HIDDEN | OrderSlab.MARKET)
@@ -125,7 +125,7 @@ public final class TradeHandler implements Executions {
         }
     }
 
-    /** Lowers the total quantity of an order that keeps its place; an iceberg loses of its reserve first. */
+    /** Reduces the total quantity of an order that keeps its priority. An iceberg loses undisplayed quantity first. */
     public void lower(final Instrument instrument, final int order, final long quantity) {
         instrument.book().lower(order, quantity);
         if (isIceberg(order)) {
@@ -133,14 +133,14 @@ public final class TradeHandler implements Executions {
         }
     }
 
-    /** Takes what is gone off what an iceberg shows. */
+    /** Deducts a quantity from an iceberg's peak. */
     void takeOffTip(final int order, final long quantity) {
         if (isIceberg(order)) {
             specials.set(order, SpecialTerms.TIP, specials.get(order, SpecialTerms.TIP) - quantity);
         }
     }
 
-    /** Shows as much as an iceberg may at a time. */
+    /** Refreshes an iceberg's peak. */
     void renewTip(final int order) {
         specials.set(order, SpecialTerms.TIP, Math.min(specials.get(order, SpecialTerms.DISPLAY), slab.leaves(order)));
     }

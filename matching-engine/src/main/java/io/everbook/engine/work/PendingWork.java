@@ -140,10 +140,10 @@ public final class PendingWork {
     }
 
     /**
-     * Freezes an instrument and queues the running task behind all other paused tasks.
+     * Freezes an instrument and queues the running task after all other paused tasks.
      *
      * @param instrument the instrument.
-     * @param nowNs      engine time.
+     * @param nowNs engine time.
      */
     public void pause(final Instrument instrument, final long nowNs) {
         if (instrument.slot() >= paused.length) {
@@ -179,7 +179,7 @@ public final class PendingWork {
     }
 
     /**
-     * Has a frozen order withdrawn at the end of its instrument's task. The first reason given counts.
+     * Defers the deactivation of a frozen order to the end of its instrument's task. The first reason given applies.
      *
      * @param instrument the instrument.
      * @param orderId the order's id.
@@ -240,7 +240,7 @@ public final class PendingWork {
     }
 
     /**
-     * Notes that an instrument's best prices or state may have changed, if it has pegs that follow.
+     * Notes that an instrument's best prices or state may have changed, if it has repricing pegs.
      *
      * @param instrument the instrument.
      */
@@ -252,7 +252,7 @@ public final class PendingWork {
         }
     }
 
-    /** {@return whether pegs may have to follow their market} */
+    /** {@return whether pegs may need repricing} */
     public boolean hasMoved() {
         return !moved.isEmpty();
     }

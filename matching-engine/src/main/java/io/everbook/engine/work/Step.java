@@ -6,7 +6,7 @@ public enum Step {
     MATCH,
     /** Triggered stops and released legs go live. */
     ACTIVATE,
-    /** Pegged orders follow the market. */
+    /** Pegged orders are repriced. */
     MOVE_PEGS,
     /** An instrument changes its state, after the auction price is found if an auction ends. */
     CHANGE_STATE,
@@ -18,19 +18,19 @@ public enum Step {
     CHECK_REOPENING,
     /** The auction of a reopening ends. */
     REOPEN,
-    /** Some or all orders of a book are withdrawn. */
+    /** Some or all orders of a book are deactivated. */
     SWEEP_BOOK,
-    /** Orders that were to end while their instrument was frozen are withdrawn. */
+    /** Orders that were to end while their instrument was frozen are deactivated. */
     SWEEP_DEFERRED,
-    /** The owners of withdrawn orders are notified. */
+    /** The owners of deactivated orders are notified. */
     NOTIFY,
     /** An outage that began while the instrument was frozen halts it. */
     HALT_FOR_OUTAGE,
     /** A policy that failed while the instrument was frozen halts it. */
     HALT_FOR_POLICY,
-    /** A job: the orders of a session are withdrawn. */
+    /** A job: the orders of a session are deactivated. */
     SWEEP_SESSION,
-    /** A job: the orders of an account are withdrawn. */
+    /** A job: the orders of an account are deactivated. */
     SWEEP_ACCOUNT,
     /** A job: all reserves are computed by a new risk policy. */
     UPDATE_RESERVES,
