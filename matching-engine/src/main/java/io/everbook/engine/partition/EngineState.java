@@ -85,17 +85,12 @@ public class EngineState {
     private long lastEntryNumber;
     private long lastDisplayNumber;
 
-    /**
-     * Creates an empty state. An order slot is reused until its generation, a part of the order id, reaches the
-     * maximum.
-     */
+    /** Creates an empty state. An order slot is reused until its generation reaches the maximum. */
     public EngineState(final Bounds bounds, final int maxGeneration) {
         this(bounds, maxGeneration, LOGIC_VERSION);
     }
 
-    /**
-     * The build's newest logic version is not part of the state. It only limits the version that the log may select.
-     */
+    /** The build's newest logic version is not part of the state; it only limits what the log may select. */
     public EngineState(final Bounds bounds, final int maxGeneration, final int maxLogicVersion) {
         this(bounds, maxGeneration, maxLogicVersion, Budget.EVENTS_PER_RECORD);
     }
@@ -392,10 +387,7 @@ public class EngineState {
         return template == RaiseLimitsDecoder.TEMPLATE_ID ? !canRaiseLimits() : awaitsVenueRules(template);
     }
 
-    /**
-     * Whether keys are part of the state. That applies only on sites, because an embedded exchange does not
-     * authenticate.
-     */
+    /** Whether keys are part of the state, which applies only on sites. */
     public boolean areKeysState() {
         return logicVersion >= KEYS && bounds.amongSites();
     }

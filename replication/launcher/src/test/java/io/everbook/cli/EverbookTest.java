@@ -26,6 +26,12 @@ class EverbookTest {
         assertThat(run("classes")).contains("the class path is not one jar").endsWith("exit 2");
     }
 
+    @Test
+    void shouldRequireTheIdsOfNewSessions() {
+        assertThat(run("participants", "session", "7")).contains("Missing required parameter: 'SESSION'")
+            .endsWith("exit 2");
+    }
+
     private static String run(final String... args) {
         final StringWriter text = new StringWriter();
         final PrintWriter writer = new PrintWriter(text, true);
