@@ -5,13 +5,13 @@ import io.everbook.api.internal.Internal;
 import io.everbook.engine.EngineConfig;
 import io.everbook.engine.MatchingEngine;
 import io.everbook.engine.policy.PolicyRegister;
+import io.everbook.files.AtomicFiles;
 import io.everbook.logging.Log;
 import io.everbook.protocol.PolicyKind;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
 import java.util.regex.Matcher;
@@ -124,7 +124,7 @@ public final class EngineFile {
         if (Files.notExists(file) || !Arrays.equals(Files.readAllBytes(file), bytes)) {
             final Path draft = Files.write(file.resolveSibling(file.getFileName() + ".new"), bytes,
                 StandardOpenOption.CREATE, StandardOpenOption.TRUNCATE_EXISTING, StandardOpenOption.DSYNC);
-            Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
+            AtomicFiles.rename(draft, file);
         }
     }
 

@@ -4,13 +4,13 @@ import io.everbook.api.EverbookException;
 import io.everbook.engine.EngineConfig;
 import io.everbook.engine.MatchingEngine;
 import io.everbook.engine.SnapshotSource;
+import io.everbook.files.AtomicFiles;
 import io.everbook.files.PrivateDirectories;
 import io.everbook.files.SnapshotInput;
 import org.agrona.DirectBuffer;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,12 +19,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Function;
-
-import static java.nio.file.StandardCopyOption.ATOMIC_MOVE;
-import static java.nio.file.StandardOpenOption.CREATE;
-import static java.nio.file.StandardOpenOption.READ;
-import static java.nio.file.StandardOpenOption.TRUNCATE_EXISTING;
-import static java.nio.file.StandardOpenOption.WRITE;
 
 /**
  * A file that holds an engine's state at one sequence. All integers are little-endian:
@@ -70,16 +64,13 @@ public final class SnapshotFile {
         final Path unfinished = directory.resolve(name + UNFINISHED);
         try {
             PrivateDirectories.create(directory);
-            try (FileChannel channel = FileChannel.open(unfinished, CREATE, WRITE, TRUNCATE_EXISTING)) {
+            AtomicFiles.write(unfinished, directory.resolve(name), channel -> {
                 final SnapshotFrames frames = new SnapshotFrames(channel);
                 engine.writeSnapshot(chain, frames);
                 frames.flush();
                 stopPoints.reached(StopPoint.MID_SNAPSHOT, engine.sequence());
                 frames.finish();
-                channel.force(true);
-            }
-            Files.move(unfinished, directory.resolve(name), ATOMIC_MOVE);
-            force(directory);
+            });
             return directory.resolve(name);
         } catch (final IOException | UncheckedIOException e) {
             unfinished.toFile().delete();
@@ -98,9 +89,7 @@ public final class SnapshotFile {
         final SnapshotFile file = load(copy);
         final Path named = copy.resolveSibling(nameOf(file.sequence()));
         try {
-            force(copy);
-            Files.move(copy, named, ATOMIC_MOVE);
-            force(copy.getParent());
+            AtomicFiles.commit(copy, named);
             return new SnapshotFile(named, file.summary);
         } catch (final IOException e) {
             throw new EverbookException("cannot store the snapshot as " + named + ": " + e, e);
@@ -109,12 +98,6 @@ public final class SnapshotFile {
 
     private static String nameOf(final long sequence) {
         return String.format(Locale.ROOT, "%s%020d%s", PREFIX, sequence, SUFFIX);
-    }
-
-    private static void force(final Path directory) throws IOException {
-        try (FileChannel channel = FileChannel.open(directory, READ)) {
-            channel.force(true);
-        }
     }
 
     /**

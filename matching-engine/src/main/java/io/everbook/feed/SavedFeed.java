@@ -2,6 +2,7 @@ package io.everbook.feed;
 
 import io.everbook.api.EverbookException;
 import io.everbook.api.Xxh64;
+import io.everbook.files.AtomicFiles;
 import io.everbook.protocol.FeedAuctionDecoder;
 import io.everbook.protocol.FeedChannel;
 import io.everbook.protocol.FeedInstrumentDecoder;
@@ -23,15 +24,9 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
-import java.nio.file.Files;
 import java.nio.file.Path;
 
-import static java.nio.file.StandardCopyOption.ATOMIC_MOVE;
-import static java.nio.file.StandardCopyOption.REPLACE_EXISTING;
-import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.READ;
-import static java.nio.file.StandardOpenOption.TRUNCATE_EXISTING;
-import static java.nio.file.StandardOpenOption.WRITE;
 
 /**
  * Writes and reads the file from which a market data builder resumes. The schema defines its format.
@@ -59,20 +54,11 @@ final class SavedFeed {
 
     static void write(final MarketDataBuilder builder, final Path file) {
         final Path unfinished = file.resolveSibling(file.getFileName() + ".unfinished");
-        try (FileChannel channel = FileChannel.open(unfinished, CREATE, WRITE, TRUNCATE_EXISTING)) {
-            new SavedFeedPacker(builder, new BufferedOutputStream(Channels.newOutputStream(channel), BUFFER_LENGTH))
-                .pack();
-            channel.force(true);
-            Files.move(unfinished, file, ATOMIC_MOVE, REPLACE_EXISTING);
-            forceDirectory(file);
+        try {
+            AtomicFiles.write(unfinished, file, channel -> new SavedFeedPacker(
+                builder, new BufferedOutputStream(Channels.newOutputStream(channel), BUFFER_LENGTH)).pack());
         } catch (final IOException | UncheckedIOException e) {
             throw new EverbookException("cannot save the state of market data to " + file + ": " + e, e);
-        }
-    }
-
-    private static void forceDirectory(final Path file) throws IOException {
-        try (FileChannel directory = FileChannel.open(file.toAbsolutePath().getParent(), READ)) {
-            directory.force(true);
         }
     }
 

@@ -1,6 +1,7 @@
 package io.everbook.journal;
 
 import io.everbook.api.EverbookException;
+import io.everbook.files.AtomicFiles;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -8,9 +9,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
-
-import static java.nio.file.StandardCopyOption.ATOMIC_MOVE;
-import static java.nio.file.StandardCopyOption.REPLACE_EXISTING;
 
 /**
  * Lists the files of an archive in the order of their records, a line each, in a file that is replaced as a whole:
@@ -84,8 +82,6 @@ final class ArchiveManifest {
         final Path unfinished = directory.resolve(FILE_NAME + ".unfinished");
         Files.write(unfinished, (Iterable<String>) Stream.concat(Stream.of(TITLE),
             parts.stream().map(Part::render))::iterator);
-        FileSyncer.forcePath(unfinished);
-        Files.move(unfinished, directory.resolve(FILE_NAME), ATOMIC_MOVE, REPLACE_EXISTING);
-        FileSyncer.forcePath(directory);
+        AtomicFiles.commit(unfinished, directory.resolve(FILE_NAME), FileSyncer::forcePath);
     }
 }

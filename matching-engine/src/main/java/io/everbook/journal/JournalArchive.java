@@ -3,6 +3,7 @@ package io.everbook.journal;
 import io.everbook.api.EverbookException;
 import io.everbook.api.JournalRecord;
 import io.everbook.api.RegisteredReader;
+import io.everbook.files.AtomicFiles;
 import io.everbook.files.PrivateDirectories;
 import io.everbook.journal.ArchiveManifest.Part;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -18,9 +19,6 @@ import java.util.function.LongConsumer;
 import java.util.zip.Deflater;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
-
-import static java.nio.file.StandardCopyOption.ATOMIC_MOVE;
-import static java.nio.file.StandardCopyOption.REPLACE_EXISTING;
 
 /**
  * Backs up a journal to another directory, such as a network mount. For each completed journal file, the archive holds
@@ -119,7 +117,7 @@ public final class JournalArchive {
             }
         }
         FileSyncer.forcePath(unfinished);
-        Files.move(unfinished, file, ATOMIC_MOVE, REPLACE_EXISTING);
+        AtomicFiles.rename(unfinished, file);
         return chain;
     }
 

@@ -1,6 +1,7 @@
 package io.everbook.journal;
 
 import io.everbook.api.EverbookException;
+import io.everbook.files.AtomicFiles;
 import io.everbook.files.PrivateDirectories;
 import net.openhft.chronicle.wire.Wires;
 import org.agrona.IoUtil;
@@ -13,7 +14,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-import static java.nio.file.StandardCopyOption.ATOMIC_MOVE;
 import static java.nio.file.StandardOpenOption.WRITE;
 
 /**
@@ -197,7 +197,7 @@ final class TornTail {
         if (isLeft) {
             Files.createLink(aside(file), file);
         }
-        Files.move(mended, file, ATOMIC_MOVE);
+        AtomicFiles.rename(mended, file);
     }
 
     private static Path aside(final Path file) {

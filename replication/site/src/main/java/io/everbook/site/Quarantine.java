@@ -2,16 +2,13 @@ package io.everbook.site;
 
 import io.everbook.api.EverbookException;
 import io.everbook.api.Xxh64;
+import io.everbook.site.generation.SyncedFile;
 import org.agrona.concurrent.UnsafeBuffer;
 
 import java.io.IOException;
 import java.nio.ByteOrder;
-import java.nio.channels.FileChannel;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -142,18 +139,6 @@ public final class Quarantine {
             lines.add(entry.getKey() + " " + entry.getValue());
         }
         lines.add(DIGEST + digest());
-        final Path temporary = file.resolveSibling(FILE + ".tmp");
-        try {
-            Files.write(temporary, lines, StandardCharsets.UTF_8);
-            try (FileChannel channel = FileChannel.open(temporary, StandardOpenOption.WRITE)) {
-                channel.force(true);
-            }
-            Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
-            try (FileChannel channel = FileChannel.open(file.toAbsolutePath().getParent(), StandardOpenOption.READ)) {
-                channel.force(true);
-            }
-        } catch (final IOException ex) {
-            throw new EverbookException("cannot write " + file + ": " + ex, ex);
-        }
+        SyncedFile.write(file, String.join("\n", lines) + '\n');
     }
 }

@@ -3,10 +3,10 @@ package io.everbook.site;
 import io.everbook.api.Epoch;
 import io.everbook.api.EverbookException;
 import io.everbook.engine.EngineConfig;
+import io.everbook.files.AtomicFiles;
 import io.everbook.journal.JournalConfig;
 import io.everbook.journal.JournalWriter;
 import io.everbook.site.generation.Generation;
-import io.everbook.site.generation.SyncedFile;
 import io.everbook.site.state.Roster;
 import io.everbook.site.state.SiteDirectory;
 
@@ -65,9 +65,9 @@ public final class SiteBeginning {
     private static void copy(final Path from, final Path to, final String kind) throws IOException {
         try (Stream<Path> files = Files.isDirectory(from) ? Files.list(from) : Stream.empty()) {
             for (final Path file : files.filter(each -> each.getFileName().toString().contains(kind)).toList()) {
-                SyncedFile.force(Files.copy(file, to.resolve(file.getFileName())));
+                AtomicFiles.force(Files.copy(file, to.resolve(file.getFileName())));
             }
         }
-        SyncedFile.force(to);
+        AtomicFiles.force(to);
     }
 }

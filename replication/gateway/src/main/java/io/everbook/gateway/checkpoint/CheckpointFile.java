@@ -4,6 +4,7 @@ import com.google.gson.Gson;
 import com.google.gson.GsonBuilder;
 import io.everbook.engine.EngineConfig;
 import io.everbook.engine.MatchingEngine;
+import io.everbook.files.AtomicFiles;
 import io.everbook.gateway.state.ExchangeView;
 import io.everbook.gateway.state.StatePart;
 import io.everbook.gateway.state.Symbol;
@@ -18,7 +19,6 @@ import java.io.OutputStreamWriter;
 import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.UnaryOperator;
@@ -94,7 +94,7 @@ record CheckpointFile(Path path, Header header) {
             zip.finish();
             zip.flush();
             file.getFD().sync();
-            Files.move(unfinished, path, StandardCopyOption.ATOMIC_MOVE);
+            AtomicFiles.rename(unfinished, path);
         } finally {
             Files.deleteIfExists(unfinished);
         }

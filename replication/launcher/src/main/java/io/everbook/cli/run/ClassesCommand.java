@@ -5,6 +5,7 @@ import io.everbook.api.JvmFlags;
 import io.everbook.cli.support.ExitCode;
 import io.everbook.cli.support.Report;
 import io.everbook.cli.support.SystemCommand;
+import io.everbook.files.AtomicFiles;
 import org.agrona.IoUtil;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -13,7 +14,6 @@ import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
@@ -72,7 +72,7 @@ public final class ClassesCommand implements Callable<Integer> {
             java(tour);
             java(List.of("-Xshare:dump", "-XX:SharedClassListFile=" + list, ARCHIVE_FLAG + draft));
             Files.setPosixFilePermissions(draft, PosixFilePermissions.fromString("r--r--r--"));
-            Files.move(draft, archive, StandardCopyOption.ATOMIC_MOVE);
+            AtomicFiles.rename(draft, archive);
         } finally {
             IoUtil.delete(work.toFile(), true);
         }

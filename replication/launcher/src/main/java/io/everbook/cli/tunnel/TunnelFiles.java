@@ -1,11 +1,11 @@
 package io.everbook.cli.tunnel;
 
 import io.everbook.api.EverbookException;
+import io.everbook.files.AtomicFiles;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermission;
@@ -102,7 +102,7 @@ final class TunnelFiles {
         Files.createDirectories(file.getParent(), OWNERS);
         final Path temporary = Files.createTempFile(file.getParent(), INTERFACE, ".tmp", SECRET);
         Files.writeString(temporary, text);
-        Files.move(temporary, file, StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.ATOMIC_MOVE);
+        AtomicFiles.rename(temporary, file);
     }
 
     private static String read(final Path file) {

@@ -3,13 +3,13 @@ package io.everbook.site.access;
 import io.everbook.api.ParticipantKey;
 import io.everbook.api.Quota;
 import io.everbook.engine.AccessView;
+import io.everbook.files.AtomicFiles;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -53,7 +53,7 @@ public final class KeyFile {
             Files.deleteIfExists(file);
         } else {
             final String text = keyring == Keyring.UNKNOWN ? "" : sealed(render(keyring.view()));
-            Files.move(Files.writeString(file.resolveSibling("keys.tmp"), text), file, StandardCopyOption.ATOMIC_MOVE);
+            AtomicFiles.rename(Files.writeString(file.resolveSibling("keys.tmp"), text), file);
         }
     }
 

@@ -6,13 +6,13 @@ import io.aeron.archive.codecs.RecordingSignal;
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.RecordingLog;
 import io.everbook.api.EverbookException;
+import io.everbook.files.AtomicFiles;
 import io.everbook.site.SiteConfig;
 import io.everbook.site.SiteMember;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -66,9 +66,8 @@ public final class LogSeed {
                 copySnapshots(from, to, toPosition);
                 to.force(2);
             }
-            Files.move(ours.resolve(RecordingLog.RECORDING_LOG_FILE_NAME),
-                config.directory().resolve("cluster").resolve(RecordingLog.RECORDING_LOG_FILE_NAME),
-                StandardCopyOption.ATOMIC_MOVE);
+            AtomicFiles.rename(ours.resolve(RecordingLog.RECORDING_LOG_FILE_NAME),
+                config.directory().resolve("cluster").resolve(RecordingLog.RECORDING_LOG_FILE_NAME));
             Files.delete(theirs.resolve(RecordingLog.RECORDING_LOG_FILE_NAME));
             Files.delete(theirs);
             Files.delete(ours);

@@ -1,6 +1,7 @@
 package io.everbook.site.state;
 
 import io.everbook.api.EverbookException;
+import io.everbook.files.AtomicFiles;
 import io.everbook.site.SiteDurability;
 import io.everbook.site.generation.SyncedFile;
 import io.everbook.site.protocol.Ports;
@@ -65,7 +66,7 @@ public final class DirectoryDisk implements Ports.Disk {
     public void claim() {
         write(ORIGINAL, "");
         try {
-            SyncedFile.force(Files.writeString(root.resolve(ANCHOR), UUID.randomUUID() + "\n"));
+            AtomicFiles.force(Files.writeString(root.resolve(ANCHOR), UUID.randomUUID() + "\n"));
         } catch (final IOException ex) {
             throw new EverbookException("cannot write " + root.resolve(ANCHOR) + ": " + ex, ex);
         }

@@ -1,6 +1,7 @@
 package io.everbook.site.state;
 
 import io.everbook.api.EverbookException;
+import io.everbook.files.AtomicFiles;
 import io.everbook.site.SiteDurability;
 import io.everbook.site.generation.SyncedFile;
 import org.agrona.CloseHelper;
@@ -205,7 +206,7 @@ public final class SiteDirectory implements AutoCloseable {
             putAside(cluster(), root.resolve("log-" + its));
             Files.deleteIfExists(root.resolve("running"));
             prepare();
-            SyncedFile.force(root);
+            AtomicFiles.force(root);
         } catch (final IOException ex) {
             throw new EverbookException("cannot move the log in " + root + " aside: " + ex, ex);
         }
@@ -231,10 +232,10 @@ public final class SiteDirectory implements AutoCloseable {
     public void markStopped() {
         try (Stream<Path> files = Files.walk(root)) {
             for (final Path file : (Iterable<Path>) files::iterator) {
-                SyncedFile.force(file);
+                AtomicFiles.force(file);
             }
             Files.deleteIfExists(root.resolve("running"));
-            SyncedFile.force(root);
+            AtomicFiles.force(root);
         } catch (final IOException ex) {
             throw new EverbookException("cannot remove " + root.resolve("running") + ": " + ex, ex);
         }
