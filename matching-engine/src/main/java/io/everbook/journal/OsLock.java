@@ -1,12 +1,16 @@
 package io.everbook.journal;
 
+import io.everbook.api.internal.Internal;
 import org.agrona.CloseHelper;
 
 import java.io.IOException;
 import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.WRITE;
@@ -26,6 +30,7 @@ public final class OsLock implements AutoCloseable {
 
     private final Path file;
     private final FileChannel channel;
+    private final AtomicBoolean closed = new AtomicBoolean();
 
     private OsLock(final Path file, final FileChannel channel) {
         this.file = file;
@@ -40,7 +45,7 @@ public final class OsLock implements AutoCloseable {
      * @throws IOException if the file system does not support locks, or the file cannot be created.
      */
     public static OsLock tryAcquire(final Path file) throws IOException {
-        final Path name = file.toAbsolutePath().getParent().toRealPath().resolve(file.getFileName());
+        final Path name = realName(file);
         if (!HELD.add(name)) {
             return null;
         }
@@ -58,9 +63,52 @@ public final class OsLock implements AutoCloseable {
         }
     }
 
+    /**
+     * {@return whether this process holds the lock}
+     *
+     * @param file the lock file.
+     * @throws IOException if the file's directory does not exist.
+     * @hidden
+     */
+    @Internal
+    public static boolean isHeldByThisProcess(final Path file) throws IOException {
+        return HELD.contains(realName(file));
+    }
+
+    /**
+     * {@return the id of the process that holds the lock; empty if another process has not recorded it}
+     *
+     * @param file the lock file.
+     * @throws IOException if the file cannot be read.
+     * @hidden
+     */
+    @Internal
+    public static String owner(final Path file) throws IOException {
+        return isHeldByThisProcess(file) ? processId() : Files.readString(file);
+    }
+
+    /**
+     * Replaces the content of the lock file with the id of this process.
+     *
+     * @throws IOException if the file cannot be written.
+     * @hidden
+     */
+    @Internal
+    public void recordOwner() throws IOException {
+        channel.truncate(0).write(StandardCharsets.US_ASCII.encode(processId()));
+    }
+
+    private static String processId() {
+        return Long.toString(ProcessHandle.current().pid());
+    }
+
+    private static Path realName(final Path file) throws IOException {
+        return file.toAbsolutePath().getParent().toRealPath().resolve(file.getFileName());
+    }
+
     @Override
     public void close() {
-        if (channel.isOpen()) {
+        if (closed.compareAndSet(false, true)) {
             CloseHelper.close(channel);
             HELD.remove(file);
         }

@@ -13,6 +13,7 @@ import io.everbook.gateway.transport.Listeners;
 import io.everbook.gateway.transport.ProtocolServer;
 import io.everbook.gateway.upstream.ExchangeLink;
 import io.everbook.gateway.upstream.RequestCorrelator;
+import io.everbook.journal.OsLock;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ManualIoEventLoop;
@@ -23,9 +24,6 @@ import org.agrona.concurrent.IdleStrategy;
 
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.nio.channels.FileChannel;
-import java.nio.channels.OverlappingFileLockException;
-import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -48,7 +46,7 @@ final class GatewayAgent implements AutoCloseable {
     private final List<ProtocolServer> servers = new ArrayList<>();
     private final GatewayConfig config;
     private final ExchangeView exchange;
-    private FileChannel lock;
+    private OsLock lock;
     private ExchangeLink link;
     private CheckpointWriter checkpoints;
     private RequestCorrelator correlator;
@@ -101,10 +99,9 @@ final class GatewayAgent implements AutoCloseable {
 
     private void lockDirectory() {
         try {
-            lock = FileChannel.open(PrivateDirectories.create(config.directory).resolve("gateway.lock"),
-                StandardOpenOption.CREATE, StandardOpenOption.WRITE);
-            GatewayConfig.require(lock.tryLock() != null, "another gateway uses " + config.directory);
-        } catch (final IOException | OverlappingFileLockException ex) {
+            lock = OsLock.tryAcquire(PrivateDirectories.create(config.directory).resolve("gateway.lock"));
+            GatewayConfig.require(lock != null, "another gateway uses " + config.directory);
+        } catch (final IOException ex) {
             throw new EverbookException("the gateway cannot lock " + config.directory + ": " + ex, ex);
         }
     }

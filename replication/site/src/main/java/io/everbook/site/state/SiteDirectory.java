@@ -2,19 +2,14 @@ package io.everbook.site.state;
 
 import io.everbook.api.EverbookException;
 import io.everbook.files.AtomicFiles;
+import io.everbook.journal.OsLock;
 import io.everbook.site.SiteDurability;
 import io.everbook.site.generation.SyncedFile;
 import org.agrona.CloseHelper;
 
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
-import java.nio.channels.FileLock;
-import java.nio.channels.OverlappingFileLockException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.stream.Stream;
 
@@ -56,18 +51,15 @@ public final class SiteDirectory implements AutoCloseable {
     private static final Path BOOT_ID = Path.of("/proc/sys/kernel/random/boot_id");
 
     private final Path root;
-    private final FileChannel lockChannel;
-    private final FileLock lock;
+    private final OsLock lock;
     private final String bootId;
     private final boolean crashed;
     private boolean rebootedWithoutStop;
     private boolean fresh;
     private boolean hasRun;
 
-    private SiteDirectory(final Path root, final FileChannel lockChannel, final FileLock lock, final String bootId)
-        throws IOException {
+    private SiteDirectory(final Path root, final OsLock lock, final String bootId) throws IOException {
         this.root = root;
-        this.lockChannel = lockChannel;
         this.lock = lock;
         this.bootId = bootId;
         final Path running = root.resolve("running");
@@ -90,11 +82,16 @@ public final class SiteDirectory implements AutoCloseable {
         try {
             Files.createDirectories(
                 root, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(OWNERS)));
-            final FileChannel channel = FileChannel.open(root.resolve("site.lock"),
-                StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE);
-            final SiteDirectory directory = new SiteDirectory(root, channel, lock(root, channel), bootId);
-            directory.prepare();
-            return directory;
+            final OsLock lock = lock(root);
+            try {
+                lock.recordOwner();
+                final SiteDirectory directory = new SiteDirectory(root, lock, bootId);
+                directory.prepare();
+                return directory;
+            } catch (final IOException | RuntimeException ex) {
+                CloseHelper.quietClose(lock);
+                throw ex;
+            }
         } catch (final IOException ex) {
             throw new EverbookException("cannot use the site's directory " + root + ": " + ex, ex);
         }
@@ -243,7 +240,7 @@ public final class SiteDirectory implements AutoCloseable {
 
     @Override
     public void close() {
-        CloseHelper.quietCloseAll(lock, lockChannel);
+        CloseHelper.quietClose(lock);
     }
 
     private void prepare() throws IOException {
@@ -260,32 +257,14 @@ public final class SiteDirectory implements AutoCloseable {
         }
     }
 
-    private static FileLock lock(final Path root, final FileChannel channel) throws IOException {
-        final FileLock lock = tryLock(channel);
+    private static OsLock lock(final Path root) throws IOException {
+        final Path file = root.resolve("site.lock");
+        final OsLock lock = OsLock.tryAcquire(file);
         if (lock == null) {
-            final String owner = owner(channel);
-            channel.close();
-            throw new EverbookException("the site's directory " + root + " is in use by process " + owner
+            throw new EverbookException("the site's directory " + root + " is in use by process " + OsLock.owner(file)
                 + "; stop that process, or give this site its own directory");
         }
-        channel.truncate(0);
-        final String pid = Long.toString(ProcessHandle.current().pid());
-        channel.write(ByteBuffer.wrap(pid.getBytes(StandardCharsets.US_ASCII)));
         return lock;
-    }
-
-    private static FileLock tryLock(final FileChannel channel) throws IOException {
-        try {
-            return channel.tryLock();
-        } catch (final OverlappingFileLockException ex) {
-            return null;
-        }
-    }
-
-    private static String owner(final FileChannel channel) throws IOException {
-        final ByteBuffer text = ByteBuffer.allocate(32);
-        channel.read(text, 0);
-        return new String(text.array(), 0, text.position(), StandardCharsets.US_ASCII);
     }
 
     private static String bootId() {
