@@ -3,6 +3,7 @@ package io.everbook.client;
 import io.aeron.Aeron;
 import io.everbook.api.EventListener;
 import io.everbook.api.EverbookException;
+import io.everbook.api.internal.IpSyntax;
 import org.agrona.concurrent.EpochNanoClock;
 import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.OffsetEpochNanoClock;
@@ -11,7 +12,6 @@ import org.agrona.concurrent.SystemNanoClock;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Pattern;
 
 /**
  * The configuration of an {@link ExchangeClient}. The members, session, participant, secret and listener are required,
@@ -25,7 +25,6 @@ public final class ClientConfig {
     /** The value for {@link #resumeFromEvent(long)} that delivers only events after this client's first logon. */
     public static final long NEW_EVENTS = 0;
 
-    private static final Pattern IP = Pattern.compile("\\d{1,3}(\\.\\d{1,3}){3}|\\[[0-9a-fA-F:.]+\\]");
     private static final int MAX_WINDOW = 4096;
     private static final int MIN_HELD_EVENTS_LENGTH = 4096;
 
@@ -474,7 +473,8 @@ public final class ClientConfig {
             + " be ASCII");
         check(isForJournal || null != listener, "listener is required");
         check(null != aeron || null != aeronDirectory, "either aeron or aeronDirectory is required");
-        check(IP.matcher(localAddress).matches(), "localAddress must be an IP address, but is " + localAddress);
+        check(IpSyntax.ADDRESS.matcher(localAddress).matches(),
+            "localAddress must be an IP address, but is " + localAddress);
     }
 
     private void checkNumbers() {

@@ -1,5 +1,7 @@
 package io.everbook.client;
 
+import io.everbook.api.internal.IpSyntax;
+
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -10,8 +12,6 @@ import java.util.stream.Stream;
  * The member id of a site and the two endpoints that a client uses. Instances are immutable.
  */
 record SiteAddress(int id, String ingress, String inquiry) {
-    private static final Pattern IP_AND_PORT =
-        Pattern.compile("(\\d{1,3}(\\.\\d{1,3}){3}|\\[[0-9a-fA-F:.]+\\]):\\d{1,5}");
     private static final Pattern BRIEF = Pattern.compile("[^=,]+=\\s*([0-9]+)\\s*@\\s*(\\S+:)([0-9]{1,5})");
     /** The offset of the inquiry port from the ingress port, which is a site's first port. */
     private static final int INQUIRY_PORT = 5;
@@ -57,8 +57,7 @@ record SiteAddress(int id, String ingress, String inquiry) {
     }
 
     private static void check(final String endpoint) {
-        ClientConfig.check(
-            IP_AND_PORT.matcher(endpoint).matches(), "an endpoint must be ip:port (host names are not resolved), but"
-                + " is " + endpoint);
+        ClientConfig.check(IpSyntax.ENDPOINT.matcher(endpoint).matches(),
+            "an endpoint must be ip:port (host names are not resolved), but is " + endpoint);
     }
 }

@@ -1,5 +1,6 @@
 package io.everbook.gateway;
 
+import io.everbook.api.internal.IpSyntax;
 import io.everbook.client.ClientConfig;
 import io.everbook.client.Credentials;
 import io.everbook.engine.EngineConfig;
@@ -21,10 +22,7 @@ import java.util.stream.Collectors;
  * Reads a gateway's properties file.
  */
 final class GatewayProperties {
-    private static final Pattern ENDPOINT =
-        Pattern.compile("(\\d{1,3}(?:\\.\\d{1,3}){3}|\\[[0-9a-fA-F:.]+\\]):(\\d{1,5})");
     private static final Pattern CREDENTIALS = Pattern.compile("(\\d{1,9}):(" + Credentials.KEY + ".*)");
-    private static final int PORT_MAX = 65_535;
 
     private final GatewayConfig config = new GatewayConfig();
     private final Map<String, String> unread = new TreeMap<>();
@@ -75,10 +73,10 @@ final class GatewayProperties {
     }
 
     private static InetSocketAddress endpoint(final String key, final String text) {
-        final Matcher endpoint = ENDPOINT.matcher(text);
-        GatewayConfig.require(endpoint.matches() && Integer.parseInt(endpoint.group(2)) <= PORT_MAX,
+        final Matcher endpoint = IpSyntax.ENDPOINT.matcher(text);
+        GatewayConfig.require(endpoint.matches() && Integer.parseInt(endpoint.group("port")) <= IpSyntax.MAX_PORT,
             key + "=" + text + " is not a valid IP address and port, such as 0.0.0.0:9880");
-        return new InetSocketAddress(endpoint.group(1), Integer.parseInt(endpoint.group(2)));
+        return new InetSocketAddress(endpoint.group("host"), Integer.parseInt(endpoint.group("port")));
     }
 
     /** Returns the properties that have a prefix, keyed by the rest of their names. */

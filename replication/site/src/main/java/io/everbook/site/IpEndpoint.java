@@ -2,6 +2,7 @@ package io.everbook.site;
 
 import io.everbook.api.EverbookException;
 import io.everbook.api.internal.Internal;
+import io.everbook.api.internal.IpSyntax;
 
 import java.net.InetSocketAddress;
 import java.util.regex.Matcher;
@@ -12,11 +13,10 @@ import java.util.regex.Pattern;
  * {@code [fd00::1]:9000}. Host names are refused so that neither order entry nor failover depends on DNS. Stateless.
  */
 public final class IpEndpoint {
+    /** Also matches a host name, so that the error can say why it is refused. */
     private static final Pattern ENDPOINT = Pattern.compile("(?<host>[^\\[\\]:]+|\\[[^\\[\\]]+]):(?<port>[0-9]{1,5})");
-    private static final Pattern IPV4 = Pattern.compile("[0-9]{1,3}(\\.[0-9]{1,3}){3}");
     private static final Pattern IPV6 = Pattern.compile("[0-9a-fA-F]*:[0-9a-fA-F:.]*");
     private static final int MAX_OCTET = 255;
-    private static final int MAX_PORT = 65_535;
 
     private IpEndpoint() {
     }
@@ -34,8 +34,8 @@ public final class IpEndpoint {
             throw new EverbookException(key + ": '" + endpoint + "' names a host; only IP addresses are accepted, so"
                 + " that sites do not depend on DNS");
         }
-        if (Integer.parseInt(matcher.group("port")) > MAX_PORT) {
-            throw new EverbookException(key + ": the port of '" + endpoint + "' is above " + MAX_PORT);
+        if (Integer.parseInt(matcher.group("port")) > IpSyntax.MAX_PORT) {
+            throw new EverbookException(key + ": the port of '" + endpoint + "' is above " + IpSyntax.MAX_PORT);
         }
     }
 
@@ -49,7 +49,7 @@ public final class IpEndpoint {
         final Matcher matcher = ENDPOINT.matcher(endpoint);
         return matcher.matches()
             && isAddress(matcher.group("host"))
-            && Integer.parseInt(matcher.group("port")) <= MAX_PORT;
+            && Integer.parseInt(matcher.group("port")) <= IpSyntax.MAX_PORT;
     }
 
     /**
@@ -82,7 +82,7 @@ public final class IpEndpoint {
     }
 
     private static boolean isIpv4(final String host) {
-        if (!IPV4.matcher(host).matches()) {
+        if (!IpSyntax.IPV4.matcher(host).matches()) {
             return false;
         }
         for (final String octet : host.split("\\.")) {

@@ -5,6 +5,7 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonNull;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
+import io.everbook.api.internal.JsonNumbers;
 
 import java.math.BigDecimal;
 import java.util.Arrays;
@@ -16,8 +17,6 @@ import java.util.stream.Stream;
  * lose precision. This class is stateless.
  */
 final class Json {
-    private static final long EXACT_MAX = (1L << 53) - 1;
-
     private Json() {
     }
 
@@ -66,7 +65,7 @@ final class Json {
             return new JsonPrimitive(decimal.toPlainString());
         }
         if (value instanceof Number number) {
-            return number.longValue() >= -EXACT_MAX && number.longValue() <= EXACT_MAX
+            return JsonNumbers.isExact(number.longValue())
                 ? new JsonPrimitive(number) : new JsonPrimitive(number.toString());
         }
         if (value instanceof Boolean truth) {

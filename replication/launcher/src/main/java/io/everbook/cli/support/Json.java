@@ -4,6 +4,7 @@ import com.google.gson.Gson;
 import com.google.gson.GsonBuilder;
 import com.google.gson.JsonPrimitive;
 import com.google.gson.JsonSerializer;
+import io.everbook.api.internal.JsonNumbers;
 import io.everbook.site.validation.PlainText;
 
 /**
@@ -11,9 +12,8 @@ import io.everbook.site.validation.PlainText;
  * doubles. Terminal control characters are escaped.
  */
 public final class Json {
-    private static final long EXACT_MAX = (1L << 53) - 1;
     private static final JsonSerializer<Long> EXACT = (number, type, context) ->
-        number >= -EXACT_MAX && number <= EXACT_MAX ? new JsonPrimitive(number) : new JsonPrimitive(number.toString());
+        JsonNumbers.isExact(number) ? new JsonPrimitive(number) : new JsonPrimitive(number.toString());
     private static final Gson WITHOUT_NULLS = new GsonBuilder().disableHtmlEscaping()
         .registerTypeAdapter(Long.class, EXACT).registerTypeAdapter(long.class, EXACT).create();
     private static final Gson WITH_NULLS = WITHOUT_NULLS.newBuilder().serializeNulls().create();

@@ -1,0 +1,21 @@
+package io.everbook.api.internal;
+
+import java.util.regex.Pattern;
+
+/**
+ * The syntax of literal IP addresses in the settings of clients, gateways and sites. The patterns exclude host names,
+ * but do not check the ranges of the numbers. Any thread may use them.
+ */
+public final class IpSyntax {
+    /** The highest TCP or UDP port. */
+    public static final int MAX_PORT = 65_535;
+    /** An IPv4 address in dotted decimal notation. */
+    public static final Pattern IPV4 = Pattern.compile("\\d{1,3}(?:\\.\\d{1,3}){3}");
+    /** An IPv4 address, or an IPv6 address in square brackets. */
+    public static final Pattern ADDRESS = Pattern.compile(IPV4.pattern() + "|\\[[0-9a-fA-F:.]+\\]");
+    /** An address and a port, in the groups {@code host} and {@code port}. */
+    public static final Pattern ENDPOINT = Pattern.compile("(?<host>" + ADDRESS.pattern() + "):(?<port>\\d{1,5})");
+
+    private IpSyntax() {
+    }
+}
