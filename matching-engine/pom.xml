@@ -164,7 +164,7 @@
             <param>io.everbook.engine.*Test</param>
           </targetTests>
           <excludedTestClasses>
-            <param>io.everbook.engine.rules.Reference*</param>
+            <param>io.everbook.engine.rules.reference.*</param>
             <param>io.everbook.engine.rules.RuleTest</param>
             <param>io.everbook.engine.rules.InjectedBugsTest</param>
             <param>io.everbook.engine.reference.ReplicaTest</param>

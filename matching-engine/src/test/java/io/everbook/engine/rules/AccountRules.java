@@ -14,7 +14,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Accounts, and what governs sessions: switches, disconnects, throttles.
  */
-abstract class AccountRules extends Scenario {
+public abstract class AccountRules extends Scenario {
     private static final int TIMEOUT = 3;
 
     private static Special buyFor(final int account, final int clientId) {

@@ -13,7 +13,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * How a price is shared out among those who stand there (CME's algorithms A and C).
  */
-abstract class AllocationRules extends Scenario {
+public abstract class AllocationRules extends Scenario {
     private static final int MANY = 40;
 
     private void standing() {

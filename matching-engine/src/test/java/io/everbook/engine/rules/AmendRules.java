@@ -18,7 +18,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Amends of what a plain amend doesn't reach.
  */
-abstract class AmendRules extends Scenario {
+public abstract class AmendRules extends Scenario {
     private static final int PRICE = 88;
     private static final int STOP = 104;
     private static final int DISPLAY = 112;

@@ -25,7 +25,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Assets, amounts near 2^63, the removal of instruments and the bust window.
  */
-abstract class AssetRules extends AmountVenue {
+public abstract class AssetRules extends AmountVenue {
     private static final long FIVE = 5_000_000_000_000_000_000L;
     private static final String LISTED = "InstrumentRulesChanged";
     private static final String DIFFERS = "ASSET_UNITS_DIFFER";

@@ -34,7 +34,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 /**
  * Calls and their uncross, one step of the price's choice after the other.
  */
-abstract class AuctionRules extends Scenario {
+public abstract class AuctionRules extends Scenario {
     private String uncross() {
         return state(CONTINUOUS).get(1);
     }

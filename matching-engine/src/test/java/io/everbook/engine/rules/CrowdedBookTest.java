@@ -60,7 +60,7 @@ class CrowdedBookTest {
     private static String play(final Function<Limits, Exchange> engine, final List<Long> steps) {
         final Venue venue = new Venue() {
             @Override
-            Exchange exchange(final Limits limits) {
+            protected Exchange exchange(final Limits limits) {
                 return engine.apply(limits);
             }
         };

@@ -14,7 +14,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Orders that show a part of themselves, or nothing.
  */
-abstract class IcebergRules extends Scenario {
+public abstract class IcebergRules extends Scenario {
     @Test
     @Rule("ICE-1")
     void shouldShowTheNextPartBehindOthersOfItsPrice() {

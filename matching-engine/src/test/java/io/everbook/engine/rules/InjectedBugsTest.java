@@ -35,7 +35,7 @@ class InjectedBugsTest {
     @FieldSource("BUGS")
     void shouldSee(final InjectedBug bug) throws IOException, ClassNotFoundException {
         bug.compileInto(directory);
-        final String suite = InjectedBugsTest.class.getPackageName() + ".FastEngine" + bug.suite() + "RulesTest";
+        final String suite = InjectedBugsTest.class.getPackageName() + ".fast.FastEngine" + bug.suite() + "RulesTest";
         final LauncherDiscoveryRequest request = LauncherDiscoveryRequestBuilder.request()
             .selectors(selectClass(new PatchedClasses(directory).loadClass(suite))).build();
         final SummaryGeneratingListener listener = new SummaryGeneratingListener();

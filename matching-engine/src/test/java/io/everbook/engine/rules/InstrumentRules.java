@@ -19,7 +19,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Instruments changed and removed, and what that does to orders.
  */
-abstract class InstrumentRules extends Scenario {
+public abstract class InstrumentRules extends Scenario {
     private static CommandBytes filters(final long... filters) {
         final CommandBytes command = CommandBytes.of(CommandBytes.CHANGE_INSTRUMENT, 0, INSTRUMENT, 0);
         for (int i = 0; i < filters.length; i++) {

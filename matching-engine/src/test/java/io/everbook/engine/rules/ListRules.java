@@ -19,7 +19,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Orders that depend on each other.
  */
-abstract class ListRules extends Scenario {
+public abstract class ListRules extends Scenario {
     private static final int OCO = 1;
     private static final int OTO = 2;
     private static final int OTOCO = 3;

@@ -15,7 +15,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * How far new orders go into the book, and at which price some of them stand.
  */
-abstract class MarketRules extends Scenario {
+public abstract class MarketRules extends Scenario {
     @Test
     @Rule("MKT-2")
     void shouldExpireBehindItsProtection() {

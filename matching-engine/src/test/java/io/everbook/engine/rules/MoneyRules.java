@@ -21,7 +21,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Accounts that trade what they own and no more: 5 of session 21 has 10,000 of the asset that is paid, 6 of session 31
  * has 100 of the asset that is traded.
  */
-abstract class MoneyRules extends Scenario {
+public abstract class MoneyRules extends Scenario {
     private static final int TRADED = 1;
     private static final int PAID = 2;
 

@@ -24,10 +24,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * What orders do, case by case, for whichever engine the subclass gives.
  */
-abstract class OrderRules {
+public abstract class OrderRules {
     private Exchange exchange;
 
-    abstract Exchange exchange(Limits limits);
+    protected abstract Exchange exchange(Limits limits);
 
     @BeforeEach
     void open() {

@@ -18,7 +18,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Pegged orders that follow the market.
  */
-abstract class PegRules extends Venue {
+public abstract class PegRules extends Venue {
     private static NewSpecialOrder follows(final NewSpecialOrder order, final PegPrice price, final long offset) {
         return order.pegged(price, offset).following();
     }

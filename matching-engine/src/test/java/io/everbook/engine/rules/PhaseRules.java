@@ -28,7 +28,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * The states of an instrument, what moves it between them, and what time does to orders.
  */
-abstract class PhaseRules extends Scenario {
+public abstract class PhaseRules extends Scenario {
     private static CommandBytes schedule(final long atNs, final InstrumentState state) {
         return CommandBytes.of(CommandBytes.SCHEDULE_INSTRUMENT_STATE, 0, INSTRUMENT, 0)
             .putI64(48, atNs).putU8(56, state.value());

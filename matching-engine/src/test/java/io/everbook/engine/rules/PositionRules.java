@@ -19,7 +19,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Positions, and orders that may only reduce them.
  */
-abstract class PositionRules extends Venue {
+public abstract class PositionRules extends Venue {
     @BeforeEach
     void buy134() {
         openVenue(Limits.ORDINARY.withPositions());

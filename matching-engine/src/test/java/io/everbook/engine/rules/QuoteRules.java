@@ -9,7 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Mass quotes and what protects those who make them.
  */
-abstract class QuoteRules extends Scenario {
+public abstract class QuoteRules extends Scenario {
     @Test
     @Rule("MMP-1")
     void shouldReplaceTheQuoteBefore() {

@@ -18,7 +18,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Orders that come again under their client order id, and those that replace another.
  */
-abstract class RetryRules extends Venue {
+public abstract class RetryRules extends Venue {
     @BeforeEach
     void keepTwoIds() {
         assertThat(window(2)).isEqualTo("CommandAccepted");

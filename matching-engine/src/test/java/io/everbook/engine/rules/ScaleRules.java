@@ -21,7 +21,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Money in the assets' own units.
  */
-abstract class ScaleRules extends Venue {
+public abstract class ScaleRules extends Venue {
     private static final int BTC = 1;
     private static final int ETH = 2;
     private static final int USDT = 3;

@@ -21,7 +21,7 @@ import static io.everbook.engine.reference.Exchange.OPERATOR;
 abstract class Scenario {
     Exchange exchange;
 
-    abstract Exchange exchange(Limits limits);
+    protected abstract Exchange exchange(Limits limits);
 
     @BeforeEach
     void open() {

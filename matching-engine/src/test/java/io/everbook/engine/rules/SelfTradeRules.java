@@ -13,7 +13,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Orders of one participant that would trade with each other; its sessions are 21 and 22.
  */
-abstract class SelfTradeRules extends Scenario {
+public abstract class SelfTradeRules extends Scenario {
     private void standing() {
         sells(21, 1, 30, 100);
         sells(31, 2, 30, 100);

@@ -21,10 +21,10 @@ import static org.assertj.core.api.Assertions.assertThat;
  * What sessions, numbers and connections do (design rules 12 to 15), case by case, for whichever engine the subclass
  * gives.
  */
-abstract class SessionRules {
+public abstract class SessionRules {
     private Exchange exchange;
 
-    abstract Exchange exchange(Limits limits);
+    protected abstract Exchange exchange(Limits limits);
 
     @BeforeEach
     void open() {

@@ -18,7 +18,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Order limits for every order type. Quantities go from 5 to 100, and the minimum notional is 1,000.
  */
-abstract class SizeRules extends AmountVenue {
+public abstract class SizeRules extends AmountVenue {
     private static final String TOO_CHEAP = "NOTIONAL_BELOW_MINIMUM";
     private static final String TOO_FEW = "QUANTITY_BELOW_MINIMUM";
 

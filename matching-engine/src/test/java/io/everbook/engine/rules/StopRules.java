@@ -11,7 +11,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Stops, take-profits and trailing stops.
  */
-abstract class StopRules extends Scenario {
+public abstract class StopRules extends Scenario {
     @Test
     @Rule("STP-1")
     void shouldRefuseAStopThatTheLastTradeWouldElect() {

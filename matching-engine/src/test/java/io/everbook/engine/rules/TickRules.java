@@ -22,7 +22,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 /**
  * Tick tables, and calls that consider every tick.
  */
-abstract class TickRules extends Venue {
+public abstract class TickRules extends Venue {
     /**
      * Bids and offers as quantity@price. Three of Euronext's examples, CME's for its rules 1 to 3, then prices that
      * only ticks between or beyond the limits give, and ASX's order of ties.

@@ -11,7 +11,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * The TOP order of CME's algorithm A.
  */
-abstract class TopRules extends Venue {
+public abstract class TopRules extends Venue {
     @BeforeEach
     void betterTheMarket() {
         operator(new ChangeInstrumentRules().allocation(Allocation.TOP_PRO_RATA, 2));

@@ -19,7 +19,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Trailing stops as Binance publishes them, and stops with protection as CME does.
  */
-abstract class TrailingRules extends Venue {
+public abstract class TrailingRules extends Venue {
     /** The first five are Binance's scenarios A to E, the fourth times 10. The last price alone elects. */
     @ParameterizedTest
     @CsvSource({

@@ -1,7 +1,6 @@
 /**
- * The engine's rules as cases written by hand, each with its rule's id. Every {@code *Rules} is run on the fast engine
- * and on the naive one by its two {@code *RulesTest}s. {@code Scenario}, {@code Special}, {@code Market} and
- * {@code Policies} are the few words that the cases are written in; {@code InjectedBug}s are rules misread on purpose,
- * which they must see.
+ * Hand-written test cases for the matching rules, each annotated with its rule id. The sub-packages run every
+ * {@code *Rules} class on both engines. {@code Scenario}, {@code Special}, {@code Market} and {@code Policies} build
+ * the commands. Each {@code InjectedBug} is a deliberate fault that the cases must detect.
  */
 package io.everbook.engine.rules;
