@@ -1,6 +1,7 @@
 package io.everbook;
 
 import com.tngtech.archunit.base.DescribedPredicate;
+import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
@@ -21,14 +22,17 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+import static java.util.stream.Collectors.counting;
+import static java.util.stream.Collectors.groupingBy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Which package may know which, over all modules.
+ * Checks the dependencies and the sizes of the packages of all modules.
  */
 @AnalyzeClasses(packages = "io.everbook", importOptions = ProductClasses.class)
 class ModulesTest {
     private static final String TEST_KIT = "io.everbook.testkit.*..";
+    private static final int MAX_FILES_PER_PACKAGE = 60;
     /** From the top down. The root package holds both entry points and value types, so it has no place here. */
     private static final List<String> SITE_LAYERS = List.of(
         "lifecycle", "promotion", "health", "service", "recovery", "inquiry", "consensus", "log", "driver", "state",
@@ -115,6 +119,22 @@ class ModulesTest {
     @ArchTest
     static final ArchRule NO_PACKAGES_KNOW_EACH_OTHER_IN_A_CIRCLE =
         slices().matching("io.everbook.(*)..").should().beFreeOfCycles();
+
+    /** The root packages are left out, because they hold the entry points. */
+    @ArchTest
+    void shouldHaveNoCyclesBetweenSubPackages(final JavaClasses all) {
+        for (final String root : List.of("io.everbook.gateway", "io.everbook.cli", "io.everbook.testkit")) {
+            slices().matching(root + ".(**)").should().beFreeOfCycles().check(all);
+        }
+    }
+
+    /** The types of the API are released and cannot move, and those of the protocol are generated. */
+    @ArchTest
+    void shouldKeepPackagesSmall(final JavaClasses all) {
+        assertThat(all.that(not(resideInAnyPackage("io.everbook.api", "io.everbook.protocol"))).stream()
+            .filter(JavaClass::isTopLevelClass).collect(groupingBy(JavaClass::getPackageName, counting())))
+            .allSatisfy((name, files) -> assertThat(files).as(name).isLessThanOrEqualTo(MAX_FILES_PER_PACKAGE));
+    }
 
     @ArchTest
     void shouldLetSitePackagesDependOnlyOnLowerLayers(final JavaClasses all) {
