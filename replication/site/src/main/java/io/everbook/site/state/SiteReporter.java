@@ -41,7 +41,7 @@ public final class SiteReporter {
     /** Prints changes of role and readiness, and returns the amount of work done. */
     public int update(final int newRole, final boolean settled, final SiteState state) {
         final SiteState.Moment moment = state.read();
-        final String reason = state.notReady();
+        final String reason = whyNotReady(newRole, state.notReady());
         final boolean same = newRole == role && (moment.epoch() == epoch || !settled) && reason.equals(notReady);
         if (!same) {
             role = newRole;
@@ -59,6 +59,11 @@ public final class SiteReporter {
             once("CAUGHT_UP", moment);
         }
         return same ? 0 : 1;
+    }
+
+    /** Another thread publishes the readiness, which is therefore out of date when a site has just stopped voting. */
+    private static String whyNotReady(final int role, final String published) {
+        return role == RoleProbe.STARTING && published.isEmpty() ? "stopping or changing its role" : published;
     }
 
     private void once(final String what, final SiteState.Moment moment) {

@@ -1,0 +1,28 @@
+package io.everbook.site.state;
+
+import io.everbook.logging.Log;
+import io.everbook.site.SiteConfig;
+import org.junit.jupiter.api.Test;
+
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+class SiteReporterTest {
+    @Test
+    void shouldNotReportReadinessAfterTheSiteHasLostItsRole() {
+        final ByteArrayOutputStream out = new ByteArrayOutputStream();
+        final SiteReporter reporter =
+            new SiteReporter(new SiteConfig().name("a").member(0), Log.to(new PrintStream(out, true)), () -> { });
+        final SiteState state = new SiteState();
+        state.notReady("");
+        reporter.update(RoleProbe.LEADER, true, state);
+        assertThat(out.toString()).contains("role=LEADER", "ready=true");
+
+        out.reset();
+        reporter.update(RoleProbe.STARTING, false, state);
+        reporter.update(RoleProbe.STARTING, false, state);
+        assertThat(out.toString().lines()).singleElement().asString().contains("role=STARTING", "ready=false why: ");
+    }
+}
