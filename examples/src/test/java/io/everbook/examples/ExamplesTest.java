@@ -86,7 +86,7 @@ class ExamplesTest {
     @Test
     void shouldTradeThroughAGatewayByFixAndJson() throws Exception {
         try (SandboxExchange exchange = new SandboxExchange(
-            directory, SandboxMarket.doors(directory.resolve("gateway"), 0, 0), System.err::println)) {
+            directory, SandboxMarket.gatewayConfig(directory.resolve("gateway"), 0, 0), System.err::println)) {
             final Path key = Files.writeString(directory.resolve("2.pem"), exchange.addTrader(2).pem());
             final NewKey password = NewKey.secret();
             exchange.administer(SandboxMarket.key(2, SandboxMarket.PASSWORD, password));

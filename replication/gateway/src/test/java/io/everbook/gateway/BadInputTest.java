@@ -74,7 +74,7 @@ class BadInputTest extends GatewayFixture {
 
     @Test
     void shouldNotWaitForWhoSendsByHalvesOrDoesNotRead() {
-        restart(doors().jsonLimits(0, 0));
+        restart(gatewayConfig().jsonLimits(0, 0));
         final FixClient silent = line(ANN, "EVERBOOK");
         silent.write("8=FIX.4.4\u00019=80\u000135=A".getBytes(ISO_8859_1), true);
         final SocketClient halfHttp = http("POST /api/v3/order HTTP/1.1\r\nContent-Length: 100\r\n\r\nsymbol=");
@@ -92,7 +92,7 @@ class BadInputTest extends GatewayFixture {
 
     @Test
     void shouldLetOneAddressHaveItsShareOfConnections() {
-        restart(doors().maxConnections(10, 2));
+        restart(gatewayConfig().maxConnections(10, 2));
         final FixClient ann = trader(ANN);
         trader(BOB);
 
@@ -131,7 +131,7 @@ class BadInputTest extends GatewayFixture {
         final Path certificate = directory.resolve("certificate.pem");
         Tools.run("openssl", "req", "-x509", "-newkey", "rsa:2048", "-nodes", "-subj", "/CN=gateway", "-addext",
             "subjectAltName=IP:127.0.0.1", "-keyout", key.toString(), "-out", certificate.toString());
-        restart(doors().tls(certificate, key));
+        restart(gatewayConfig().tls(certificate, key));
         final SSLContext trusting = ((JdkSslContext) SslContextBuilder.forClient().trustManager(certificate.toFile())
             .build()).context();
 

@@ -59,7 +59,7 @@ class CheckpointTest extends GatewayFixture {
                 final byte[] bytes = Files.readAllBytes(newest);
                 Files.write(newest, Arrays.copyOf(bytes, bytes.length / divisor));
             }
-            restart(doors());
+            restart(gatewayConfig());
 
             assertThat(status()).isEqualTo(status);
         }
@@ -70,7 +70,7 @@ class CheckpointTest extends GatewayFixture {
     void shouldKeepTheNumbersAndReportMissingMessagesWhenOnlyCheckpointsWereCopied() throws IOException {
         served.close();
         Files.delete(directory.resolve("gateway/spool"));
-        restart(doors());
+        restart(gatewayConfig());
         final FixClient ann = resend();
 
         expect(ann, "35=4|34=2");
@@ -79,14 +79,14 @@ class CheckpointTest extends GatewayFixture {
 
     @Test
     void shouldUseANewSymbolNameForSavedOrders() {
-        restart(doors().symbol(1, "XBT/USDT"));
+        restart(gatewayConfig().symbol(1, "XBT/USDT"));
 
         assertThat(call(ANN, "GET", "openOrders", "symbol=XBTUSDT")).contains("'XBTUSDT'", NAME);
     }
 
     @Test
     void shouldRepeatFillsThatWereMissedAcrossAReset() {
-        restart(doors());
+        restart(gatewayConfig());
         order(BOB, "side=BUY&type=MARKET&quantity=0.001");
         for (int day = 0; day < 2; day++) {
             final FixClient ann =
@@ -97,7 +97,7 @@ class CheckpointTest extends GatewayFixture {
             expect(ann, "34=3|97=Y|150=F|14=0.00200000");
             expect(ann.send("1", "112=end"), "35=0|34=4");
         }
-        restart(doors().directory(directory.resolve("other")));
+        restart(gatewayConfig().directory(directory.resolve("other")));
         expect(resend(), "34=2|43=Y|97=Y|150=F|14=0.00100000");
     }
 
@@ -119,6 +119,6 @@ class CheckpointTest extends GatewayFixture {
         served.exchange().snapshot().join();
         served.close();
         JournalCuts.removeBefore(directory, first);
-        restart(doors());
+        restart(gatewayConfig());
     }
 }

@@ -36,7 +36,8 @@ class HostedGatewayTest {
         }).conclude();
         try (EmbeddedExchange exchange = EmbeddedExchange.open(config);
             Gateway gateway = Gateway.launch(
-                SandboxMarket.doors(directory.resolve("gateway"), 0, 0).onFatalError(reported::complete), exchange)) {
+                SandboxMarket.gatewayConfig(directory.resolve("gateway"), 0, 0).onFatalError(reported::complete),
+                exchange)) {
             gateway.awaitReady();
             final Submitter operator = exchange.submitter(1);
 

@@ -38,8 +38,8 @@ class LostRecordsTest extends GatewayFixture {
 
     @Test
     void shouldTakeBackVoidReportsNewestFirstAndRejectTheResentOrder() {
-        restart(doors());
-        restart(doors());
+        restart(gatewayConfig());
+        restart(gatewayConfig());
         final FixClient ann = resume(6);
 
         expect(ann, "35=4|34=6|36=1000000");
@@ -59,7 +59,7 @@ class LostRecordsTest extends GatewayFixture {
 
     @Test
     void shouldNotTakeBackReportsThatTheClientNeverReceived() {
-        restart(doors());
+        restart(gatewayConfig());
         final FixClient ann = resume(4);
 
         expect(ann, "35=4|34=4|36=1000002");
@@ -69,7 +69,7 @@ class LostRecordsTest extends GatewayFixture {
 
     @Test
     void shouldUseTheSameNumbersAtAGatewayThatNeverReadTheLostRecords() {
-        restart(doors().directory(directory.resolve("other")));
+        restart(gatewayConfig().directory(directory.resolve("other")));
         final FixClient ann = resume(6);
 
         expect(ann, "35=4|34=6|36=1000003");
@@ -81,7 +81,7 @@ class LostRecordsTest extends GatewayFixture {
 
     @Test
     void shouldReportTheLossToAClientThatResetsItsNumbers() {
-        restart(doors());
+        restart(gatewayConfig());
         final FixClient ann = line(ANN, "EVERBOOK").logOn(signers.get(ANN), "|141=Y");
 
         expect(ann, "35=A|34=1");

@@ -40,6 +40,7 @@ public final class SandboxMarket {
     public static final long LOT = 1_000;
 
     private static final int USDT = 3;
+    private static final int LAST_FULLY_FUNDED = 40;
     private static final long COIN = 100_000_000;
     private static final long DOLLAR = 1_000_000;
 
@@ -66,14 +67,18 @@ public final class SandboxMarket {
         return commands;
     }
 
-    /** Returns the commands that define a trader with a million of each coin and a hundred billion dollars. */
+    /**
+     * Returns the commands that define a trader with a million of each coin and a hundred billion dollars. The engine
+     * limits the deposits of an asset to 2^62 units, so ids above 40 get one billion, which allows over 700 traders.
+     */
     public static List<Command<?>> trader(final int id) {
+        final long dollars = id <= LAST_FULLY_FUNDED ? 100_000_000_000L : 1_000_000_000L;
         return List.of(new DefineParticipant().participant(id),
             new DefineSession().newSession(id).participant(id), new DefineAccount().account(id).participant(id),
             new ChangeSession().targetSession(id).account(id),
             new AdjustBalance().account(id).asset(1).deposit(1_000_000 * COIN),
             new AdjustBalance().account(id).asset(2).deposit(1_000_000 * COIN),
-            new AdjustBalance().account(id).asset(USDT).deposit(100_000_000_000L * DOLLAR));
+            new AdjustBalance().account(id).asset(USDT).deposit(dollars * DOLLAR));
     }
 
     /** Returns the command that gives a participant a key for trading and drop copy. */
@@ -83,7 +88,7 @@ public final class SandboxMarket {
     }
 
     /** Returns a gateway configuration on loopback. Port 0 selects a free port. */
-    public static GatewayConfig doors(final Path directory, final int fixPort, final int jsonPort) {
+    public static GatewayConfig gatewayConfig(final Path directory, final int fixPort, final int jsonPort) {
         final InetAddress loopback = InetAddress.getLoopbackAddress();
         final GatewayConfig config = new GatewayConfig().directory(directory)
             .fix(new InetSocketAddress(loopback, fixPort)).json(new InetSocketAddress(loopback, jsonPort));

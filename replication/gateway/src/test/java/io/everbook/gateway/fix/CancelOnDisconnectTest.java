@@ -60,7 +60,7 @@ class CancelOnDisconnectTest extends GatewayFixture {
         }
         served.close();
         served = new SandboxExchange(
-            older, engine, SandboxMarket.doors(older.resolve("gateway"), 0, 0), GatewayFixture::warn);
+            older, engine, SandboxMarket.gatewayConfig(older.resolve("gateway"), 0, 0), GatewayFixture::warn);
         IntStream.of(ANN, BOB).forEach(id -> signers.put(id, served.addTrader(id)));
         expectEnd(line(ANN, "EVERBOOK-DC").logOn(signers.get(ANN), ""), "set ResetSeqNumFlag");
         final FixClient copy = dropCopy();

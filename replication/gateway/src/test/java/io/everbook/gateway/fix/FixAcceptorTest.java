@@ -95,7 +95,7 @@ class FixAcceptorTest extends GatewayFixture {
         final FixClient first = trader(ANN);
         final String accepted = expect(first.send("D", FixClient.order(LONG, 2, "100")), "34=2|150=0");
         expect(first.send("1", "112=t"), "35=0|34=3");
-        restart(doors());
+        restart(gatewayConfig());
         order(BOB, "side=BUY&type=MARKET&quantity=0.001");
 
         final FixClient again = line(ANN, "EVERBOOK").next(5).logOn(signers.get(ANN), "");
@@ -119,7 +119,7 @@ class FixAcceptorTest extends GatewayFixture {
 
     @Test
     void shouldSayWhichMessagesItNoLongerKeeps() {
-        restart(doors().spoolMb(1));
+        restart(gatewayConfig().spoolMb(1));
         final FixClient ann = trader(ANN);
         for (int i = 0; i < 9_000; i++) {
             ann.send("H", "11=none|55=BTC/USDT|54=1").receive();

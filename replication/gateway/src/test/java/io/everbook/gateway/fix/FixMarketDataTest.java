@@ -53,7 +53,7 @@ class FixMarketDataTest extends GatewayFixture {
     @Test
     void shouldReportStatusOnOrderEntryWithLastingNumbers() {
         requestStatuses(trader(ANN));
-        restart(doors());
+        restart(gatewayConfig());
 
         final FixClient again = line(ANN, "EVERBOOK").next(11).logOn(signers.get(ANN), "");
         expect(again, "35=A|34=13");

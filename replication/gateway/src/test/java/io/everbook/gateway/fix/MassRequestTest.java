@@ -41,7 +41,7 @@ class MassRequestTest extends GatewayFixture {
         expect(first.send("D", FixClient.order("sell", 2, "60")), "150=0");
         submit(ANN, Stream.of(new MassCancel().side(Side.BUY).memo(new Memo().add(Memo.PART_OF, "5 all").bytes())));
         expect(first, "11=buy|150=4");
-        restart(doors());
+        restart(gatewayConfig());
 
         final FixClient again = line(ANN, "EVERBOOK").next(5).logOn(signers.get(ANN), "");
         expect(again, "35=A");

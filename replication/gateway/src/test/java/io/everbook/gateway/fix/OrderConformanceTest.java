@@ -32,7 +32,7 @@ class OrderConformanceTest {
 
     @BeforeAll
     static void open(@TempDir final Path directory) {
-        final GatewayConfig config = SandboxMarket.doors(directory.resolve("gateway"), 0, 0);
+        final GatewayConfig config = SandboxMarket.gatewayConfig(directory.resolve("gateway"), 0, 0);
         IntStream.range(FIRST_CASE, CASES_MAX).forEach(id -> config.symbol(id, OrderScript.symbol(id)));
         served = new SandboxExchange(directory, config, System.err::println);
         served.addTrader(OrderScript.COUNTERPARTY);

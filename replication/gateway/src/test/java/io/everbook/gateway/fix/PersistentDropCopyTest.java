@@ -22,11 +22,11 @@ class PersistentDropCopyTest extends GatewayFixture {
         expect(first.send("1", "112=ping"), "35=0|34=3|112=ping");
         first.close();
         buy(BOB, "foreign");
-        restart(doors());
+        restart(gatewayConfig());
         buy(ANN, "missed");
         expect(logOn(3, "", 5).send("2", "7=4|16=4"), "34=4|43=Y|11=missed");
 
-        restart(SandboxMarket.doors(directory.resolve("other"), 0, 0));
+        restart(SandboxMarket.gatewayConfig(directory.resolve("other"), 0, 0));
         final FixClient last = logOn(4, "", 6).send("2", "7=2|16=0");
         expect(last, "34=2|43=Y|11=seen");
         expect(last, "35=4|34=3|36=4");

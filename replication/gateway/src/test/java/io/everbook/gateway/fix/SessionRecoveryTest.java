@@ -24,7 +24,7 @@ class SessionRecoveryTest extends GatewayFixture {
         served.gateway().close();
         expectClosed(first);
 
-        restart(doors().fixSession("ACME", ANN).fixDropCopy("ACME-RISK", ANN).fixMicroseconds(true)
+        restart(gatewayConfig().fixSession("ACME", ANN).fixDropCopy("ACME-RISK", ANN).fixMicroseconds(true)
             .fixMaxResendAgeSeconds(7_200));
         final FixClient named = line("ACME", "EVERBOOK").next(3).logOn(signers.get(ANN), "");
         expect(named, "35=A|34=3|56=ACME");
@@ -41,7 +41,7 @@ class SessionRecoveryTest extends GatewayFixture {
         expect(copy, "11=b|56=ACME-RISK");
         expectEnd(line("ACME-RISK", "EVERBOOK").logOn(signers.get(ANN), ""), "SenderCompID (49) is unknown");
         expectEnd(line("ACME", "EVERBOOK").logOn(signers.get(BOB), ""), "wrong credentials");
-        assertThatThrownBy(() -> doors().fixSession("3", ANN)).hasMessageContaining("must not be a number");
+        assertThatThrownBy(() -> gatewayConfig().fixSession("3", ANN)).hasMessageContaining("must not be a number");
     }
 
     @Test

@@ -25,7 +25,7 @@ class JsonOrdersTest extends JsonRig {
         assertThat(responses.subList(4, 7)).allMatch(each -> each.contains("Duplicate order sent."));
         assertThat(responses.get(4)).contains(orderId(responses.get(0)), "'status':'FILLED'");
 
-        restart(doors());
+        restart(gatewayConfig());
         assertThat(pipeline(loggedOn(ANN), buy, replace, list)).allMatch(each -> each.contains("Duplicate order"));
         assertThat(get("depth?symbol=BTCUSDT")).contains("'asks':[['105.00','7.00000000']]");
         assertThat(call(ANN, "GET", "order", BTC + "origClientOrderId=r")).contains("-2026", "'status':'FILLED'");
@@ -80,7 +80,7 @@ class JsonOrdersTest extends JsonRig {
         assertThat(order(ANN, trailing + 50)).contains("would trigger immediately");
         order(ANN, trailing + 300);
 
-        restart(doors());
+        restart(gatewayConfig());
         assertThat(call(ANN, "GET", "order", BTC + "origClientOrderId=thin")).contains("'status':'EXPIRED'");
         assertThat(call(ANN, "GET", "openOrders", "symbol=BTCUSDT"))
             .contains("'type':'TAKE_PROFIT'", "'trailingDelta':100");
@@ -92,7 +92,7 @@ class JsonOrdersTest extends JsonRig {
             + "&workingPrice=100&workingQuantity=2&pendingSide=BUY&pendingQuantity=2&pendingAboveType=STOP_LOSS"
             + "&pendingAboveStopPrice=110&pendingBelowType=LIMIT_MAKER&pendingBelowPrice=90"))
             .containsSubsequence("'NEW'", "'PENDING_NEW'", "'PENDING_NEW'");
-        restart(doors());
+        restart(gatewayConfig());
         final JsonClient ann = loggedOn(ANN);
         assertThat(ask(ann, "openOrderLists.status")).contains("'EXECUTING','listClientOrderId':'all'");
         assertThat(call(BOB, "GET", "orderList", "origClientOrderId=all")).contains("-2013");

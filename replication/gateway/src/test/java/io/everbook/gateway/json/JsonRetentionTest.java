@@ -33,7 +33,7 @@ class JsonRetentionTest extends JsonRig {
         served.close();
         directory = old;
         tradeThreeDaysAgo();
-        served = new SandboxExchange(directory, doors(), System.err::println);
+        served = new SandboxExchange(directory, gatewayConfig(), System.err::println);
         for (final int id : List.of(ANN, BOB)) {
             final NewKey key = NewKey.pair();
             served.administer(SandboxMarket.key(id, SandboxMarket.KEY, key));
@@ -44,11 +44,11 @@ class JsonRetentionTest extends JsonRig {
             .engine(SandboxMarket.engine()).retention(new Retention(TimeUnit.HOURS.toNanos(1), 1, true)).conclude())) {
             exchange.snapshot().join();
         }
-        served = new SandboxExchange(directory, doors(), System.err::println);
+        served = new SandboxExchange(directory, gatewayConfig(), System.err::println);
         assertThat(call(ANN, "GET", "openOrders", "symbol=BTCUSDT"))
             .contains(NAME, "LIMIT_MAKER").doesNotContain("'time':0");
 
-        restart(doors().directory(directory.resolve("without-checkpoint")));
+        restart(gatewayConfig().directory(directory.resolve("without-checkpoint")));
         assertThat(call(ANN, "GET", "order", BTC + "origClientOrderId=" + NAME)).contains(NAME, "'NEW'");
         assertThat(order(ANN, BID + "&newClientOrderId=new")).startsWith("200");
         assertThat(order(BOB, BID + "&newClientOrderId=n0")).contains("-1001");

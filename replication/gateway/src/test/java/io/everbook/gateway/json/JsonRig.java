@@ -17,8 +17,8 @@ abstract class JsonRig extends GatewayFixture {
         + "&belowStopPrice=90&listClientOrderId=exit";
 
     @Override
-    protected GatewayConfig doors() {
-        return super.doors().jsonLimits(0, 0);
+    protected GatewayConfig gatewayConfig() {
+        return super.gatewayConfig().jsonLimits(0, 0);
     }
 
     JsonClient loggedOn(final int session) {

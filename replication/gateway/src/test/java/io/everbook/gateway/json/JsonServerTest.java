@@ -86,7 +86,7 @@ class JsonServerTest extends GatewayFixture {
         final String buy = "side=BUY&type=MARKET&quantity=1&newClientOrderId=retried-after-a-long-silence";
         order(ANN, OFFER);
         order(BOB, buy);
-        restart(doors());
+        restart(gatewayConfig());
 
         assertThat(order(BOB, buy)).contains("400 {'code':-2010,'msg':'Duplicate order sent.'", "'status':'FILLED'");
         assertThat(get("depth?symbol=BTCUSDT")).contains("[['100.00','1.00000000']]");
@@ -116,7 +116,7 @@ class JsonServerTest extends GatewayFixture {
 
     @Test
     void shouldHoldEachToItsLimitsAndTellThem() {
-        restart(doors().jsonLimits(100, 2));
+        restart(gatewayConfig().jsonLimits(100, 2));
         assertThat(Stream.generate(() -> order(ANN, OFFER)).limit(5))
             .anyMatch(each -> each.contains("429 {'code':-1015"));
         assertThat(order(BOB, OFFER)).startsWith("200");

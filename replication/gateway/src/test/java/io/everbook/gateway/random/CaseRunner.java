@@ -82,7 +82,7 @@ final class CaseRunner extends GatewayFixture {
     }
 
     private void start() {
-        served = new SandboxExchange(directory, doors().jsonLimits(0, 0), System.err::println);
+        served = new SandboxExchange(directory, gatewayConfig().jsonLimits(0, 0), System.err::println);
         traders.keySet().forEach(id -> signers.computeIfAbsent(id, this::addTrader));
         journal = Journals.open(directory.resolve("journal"));
         traders.forEach((id, trader) -> connections.put(id, trader.connect(served.gateway(), signers.get(id))));

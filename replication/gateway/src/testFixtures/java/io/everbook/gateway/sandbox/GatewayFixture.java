@@ -70,7 +70,7 @@ public abstract class GatewayFixture {
     @BeforeEach
     void open() {
         WARNINGS.clear();
-        served = new SandboxExchange(directory, doors(), GatewayFixture::warn);
+        served = new SandboxExchange(directory, gatewayConfig(), GatewayFixture::warn);
         IntStream.of(ANN, BOB).forEach(id -> signers.put(id, served.addTrader(id)));
     }
 
@@ -80,14 +80,14 @@ public abstract class GatewayFixture {
         served.close();
     }
 
-    protected GatewayConfig doors() {
-        return SandboxMarket.doors(directory.resolve("gateway"), 0, 0);
+    protected GatewayConfig gatewayConfig() {
+        return SandboxMarket.gatewayConfig(directory.resolve("gateway"), 0, 0);
     }
 
     /** Another gateway, which knows nothing but the journal. */
-    protected void restart(final GatewayConfig doors) {
+    protected void restart(final GatewayConfig config) {
         close();
-        served = new SandboxExchange(directory, doors, GatewayFixture::warn);
+        served = new SandboxExchange(directory, config, GatewayFixture::warn);
     }
 
     protected <T extends SocketClient> T closedLater(final T line) {

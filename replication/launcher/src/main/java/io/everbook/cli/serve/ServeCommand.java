@@ -78,7 +78,7 @@ public final class ServeCommand implements Callable<Integer> {
         OptionRange.positive(spec, "--rate");
         final List<OrderRow> rows = recorded == null ? List.of() : OrderRow.read(recorded);
         try (SandboxExchange served = new SandboxExchange(directory, engine(),
-            SandboxMarket.doors(directory.resolve("gateway"), fixPort, jsonPort), ServeCommand::warn)) {
+            SandboxMarket.gatewayConfig(directory.resolve("gateway"), fixPort, jsonPort), ServeCommand::warn)) {
             Runtime.getRuntime().addShutdownHook(new Thread(served::close, "serve-close"));
             if (Files.notExists(keys())) {
                 addTraders(served);

@@ -40,7 +40,8 @@ final class GatewayLoad {
 
     static void measure(final Path directory, final int orders, final Report report) {
         try (SandboxExchange served = new SandboxExchange(directory.resolve("exchange"),
-            SandboxMarket.doors(directory.resolve("gateway"), 0, 0).jsonLimits(0, 0).maxConnections(4_096, 4_096),
+            SandboxMarket.gatewayConfig(directory.resolve("gateway"), 0, 0).jsonLimits(0, 0)
+                .maxConnections(4_096, 4_096),
             message -> System.err.println("WARN " + message))) {
             final GatewayLoad load = new GatewayLoad(served, report);
             load.fix(orders / BURST * BURST);

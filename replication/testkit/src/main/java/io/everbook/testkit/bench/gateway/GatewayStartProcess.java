@@ -44,7 +44,8 @@ public final class GatewayStartProcess {
             BufferedReader input = new BufferedReader(new InputStreamReader(System.in, US_ASCII))) {
             final long records = exchange.sequence();
             final long startNs = System.nanoTime();
-            try (Gateway gateway = Gateway.launch(SandboxMarket.doors(directory.resolve("gateway"), 0, 0), exchange)) {
+            try (Gateway gateway =
+                Gateway.launch(SandboxMarket.gatewayConfig(directory.resolve("gateway"), 0, 0), exchange)) {
                 gateway.awaitReady();
                 GatewayLoad.require(
                     gateway.status().sequence() >= records, "the gateway was ready before it caught up");

@@ -36,7 +36,7 @@ final class LogonBenchmark {
         final List<NewKey> keys = IntStream.range(0, SESSIONS).parallel().mapToObj(passwords).toList();
         final Path own = directory.resolve("logons-" + kind);
         try (SandboxExchange served =
-            new SandboxExchange(own, SandboxMarket.doors(own.resolve("gateway"), 0, 0),
+            new SandboxExchange(own, SandboxMarket.gatewayConfig(own.resolve("gateway"), 0, 0),
                 message -> System.err.println("WARN " + message))) {
             for (int i = 0; i < SESSIONS; i++) {
                 served.addUnfundedTrader(SandboxMarket.FIRST_TRADER + i, SandboxMarket.PASSWORD, keys.get(i));

@@ -45,7 +45,7 @@ class ServedBecomesSitesTest extends GatewayFixture {
             Providers.NAMES.forEach(
                 name -> SiteBeginning.prepare(SiteConfig.load(workspace.configuration(name)), directory));
             sites.start();
-            try (Gateway gateway = Gateway.launch(doors().engine(SandboxMarket.engine())
+            try (Gateway gateway = Gateway.launch(gatewayConfig().engine(SandboxMarket.engine())
                 .sites(new ClientConfig().members(sites.members()).participant(1).secret(key.own())))) {
                 assertThat(Waiting.holds(() -> gateway.status().isReady(), 30_000)).as("%s", gateway.status()).isTrue();
                 goOn(gateway);
