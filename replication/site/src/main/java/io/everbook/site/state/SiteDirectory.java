@@ -229,7 +229,10 @@ public final class SiteDirectory implements AutoCloseable {
     public void markStopped() {
         try (Stream<Path> files = Files.walk(root)) {
             for (final Path file : (Iterable<Path>) files::iterator) {
-                AtomicFiles.force(file);
+                // Closing any handle of a lock file would release its lock.
+                if (file.equals(root) || !OsLock.isHeldByThisProcess(file)) {
+                    AtomicFiles.force(file);
+                }
             }
             Files.deleteIfExists(root.resolve("running"));
             AtomicFiles.force(root);

@@ -37,6 +37,16 @@ class SiteDirectoryTest {
     }
 
     @Test
+    void shouldStayLockedWhileItRecordsACleanStop() throws IOException {
+        try (SiteDirectory directory = SiteDirectory.open(root)) {
+            directory.markStopped();
+
+            assertThat(Files.readString(Path.of("/proc/locks")))
+                .contains(":" + Files.getAttribute(root.resolve("site.lock"), "unix:ino") + " ");
+        }
+    }
+
+    @Test
     void shouldKeepANewDirectoryToItsOwner() throws IOException {
         final Path site = root.resolve("new/site");
 
