@@ -177,7 +177,8 @@ class StandbyCommandsTest {
     private void aColdStartWaitsForTheStandbys() {
         Stream.of(0, 1, EPSILON).forEach(site -> sites.process(site).kill());
         Stream.of(0, EPSILON).forEach(sites::start);
-        await("an outage", () -> at(0, "status --timeout 700").split("OUTAGE: waiting for word from gamma").length > 2);
+        await("an outage", () -> at(0, "status --timeout 700")
+            .split("OUTAGE: waiting for confirmation from gamma").length > 2);
         assertThat(at(DELTA, "promote --reason impatient")).contains("exit 1");
         assertThat(at(0, "standby override --reason scrapped")).contains("accepted by alpha, epsilon", "exit 0");
         assertThat(order()).isEqualTo(Reason.WRONG_STATE);

@@ -132,8 +132,8 @@ class SweepOnSitesTest {
             json.send(JsonClient.order("big", 1, "100").replace("0.001", Integer.toString(ICEBERGS / 100)), false);
             json.send(JsonClient.order("late", 1, "1"), true);
             assertThat(json.receive()).contains("\"id\":\"late\"", "\"status\":503", "-1008", "BUSY");
-            fix.send("q", "11=all|530=1|55=BTC/USDT|60=" + FixClient.now());
-            assertThat(fix.receive()).contains("|35=r|", "|531=0|", "|58=BUSY|").doesNotContain("|532=");
+            fix.send("F", "11=cancel|41=rests|54=1|55=BTC/USDT|60=" + FixClient.now());
+            assertThat(fix.receive()).contains("|35=9|", "|39=0|", "|58=BUSY|");
 
             assertThat(json.receive().substring(0, 600)).contains("\"id\":\"big\"", "\"FILLED\"");
             json.send(JsonClient.order("late", 1, "1"), true);
