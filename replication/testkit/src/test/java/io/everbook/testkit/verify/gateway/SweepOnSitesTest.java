@@ -128,12 +128,14 @@ class SweepOnSitesTest {
             FixClient fix = new FixClient(SocketClient.connect(providers.fixPort(0)), BYSTANDER, "EVERBOOK")) {
             assertThat(fix.logOn(providers.signer(BYSTANDER), "|9013=2000").receive()).contains("|35=A|");
             assertThat(fix.send("D", FixClient.order("rests", 1, "1")).receive()).contains("|150=0|");
+            assertThat(fix.send("D", FixClient.order("offer", 2, "200")).receive()).contains("|150=0|");
 
             json.send(JsonClient.order("big", 1, "100").replace("0.001", Integer.toString(ICEBERGS / 100)), false);
             json.send(JsonClient.order("late", 1, "1"), true);
             assertThat(json.receive()).contains("\"id\":\"late\"", "\"status\":503", "-1008", "BUSY");
-            fix.send("F", "11=cancel|41=rests|54=1|55=BTC/USDT|60=" + FixClient.now());
-            assertThat(fix.receive()).contains("|35=9|", "|39=0|", "|58=BUSY|");
+            fix.send("q", "11=offers|530=1|54=2|55=BTC/USDT|60=" + FixClient.now());
+            assertThat(fix.receive()).as("waits for the sweep").contains("|11=offer|", "|150=4|", "|58=MASS_CANCEL|");
+            assertThat(fix.receive()).contains("|35=r|", "|531=1|", "|533=1|");
 
             assertThat(json.receive().substring(0, 600)).contains("\"id\":\"big\"", "\"FILLED\"");
             json.send(JsonClient.order("late", 1, "1"), true);
