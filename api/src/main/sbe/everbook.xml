@@ -40,7 +40,7 @@
       <type name="commandNumber" primitiveType="int64" description="The command's number within its session, from 1; 0 for an unnumbered command."/>
       <type name="session" primitiveType="int32"/>
       <type name="partition" primitiveType="uint16"/>
-      <type name="reserved" primitiveType="uint16"/>
+      <type name="reserved" primitiveType="uint16" description="On a Logon, 338 if the client decodes CompactBatch; otherwise 0."/>
       <type name="instrument" primitiveType="int32" description="The instrument; 0 if the command concerns no instrument or all instruments."/>
       <type name="reserved2" primitiveType="int32" description="On a Logon, the newest generation that the client knows; otherwise 0."/>
       <type name="validUntilNs" primitiveType="int64" description="The last engine time at which the command is valid; 0 for no limit."/>
@@ -1663,6 +1663,8 @@
     <field name="refusal" id="3" type="count32" description="0: none. 1: those records are deleted. 2: the chain differs."/>
     <field name="pad1" id="4" type="pad32"/>
   </sbe:message>
+  <sbe:message name="CompactBatch" id="338" sinceVersion="2" description="Carries delta-encoded commands or events after its empty block, from logic version 7. It is unpacked on receipt and is not journaled."/>
+
   <sbe:message name="LiveRecords" id="334" sinceVersion="2" description="Records that the leader sends to a connection whose key has the right 'journal'. Whole records with their checksums follow the block.">
     <field name="lastSequence" id="1" type="id64" description="The newest sequence. A record that is too long for a message is omitted."/>
   </sbe:message>

@@ -42,7 +42,8 @@ public final class ClientConfig {
     private String aeronDirectory;
     private String localAddress = "127.0.0.1";
     private int window = 64;
-    private boolean batching;
+    boolean batching;
+    boolean isBatchingAutomatic = true;
     private InDoubt inDoubt = InDoubt.ASK_BY_REPLAY;
     private long resumeFromEvent = ALL_EVENTS;
     private long epoch = -1;
@@ -296,25 +297,23 @@ public final class ClientConfig {
     }
 
     /**
-     * Sets whether commands are sent in batches, which increases throughput. By default each is sent immediately.
-     *
+     * Sets whether commands are sent in batches, which increases throughput. Unless this is set, the client
+     * batches only under load: while it receives more than 6,400 responses per second, is polled at least every 200
+     * microseconds, and has another command in flight.
      *
      * <p>A batch is sent when it fills a packet, or else at the end of the next {@link ExchangeClient#poll()},
      * including any commands that the listener has submitted. Poll as soon as there is nothing more to submit, so that
      * a single command is not delayed. During back pressure or a switchover, commands wait in the window, so
      * {@link ExchangeClient#submit} never returns {@link ExchangeClient#BACK_PRESSURED}.
      *
-     * @param batching true to enable batching.
+     * @param batching true to batch always, or false to send each command immediately.
      * @return this.
      */
     public ClientConfig batching(final boolean batching) {
         checkOpen();
         this.batching = batching;
+        isBatchingAutomatic = false;
         return this;
-    }
-
-    boolean batching() {
-        return batching;
     }
 
     /**

@@ -49,6 +49,7 @@ public final class ExchangeClient implements TradingSession {
     private final PendingCommands pending;
     private final SessionAgent agent;
     private final OverdueWatch overdue;
+    private final LoadDetector load;
     private final OutcomeInquiries outcomes;
     private boolean polling;
     private boolean closeAsked;
@@ -100,6 +101,7 @@ public final class ExchangeClient implements TradingSession {
         listener = new GuardedListener(config.listener());
         publisher = new SessionPublisher(link, config);
         pending = new PendingCommands(config.window());
+        load = new LoadDetector(pending);
         overdue = new OverdueWatch(config, pending);
         outcomes = new OutcomeInquiries(config, outcomeLinks);
         agent = new SessionAgent(config, policy, link, inquiries, pending, publisher, listener, counters);
@@ -242,15 +244,16 @@ public final class ExchangeClient implements TradingSession {
         if (pending.isFull()) {
             return notTaken(WINDOW_FULL);
         }
-        if (config.batching()) {
+        if (config.batching || config.isBatchingAutomatic && load.isBatching() && !agent.isHolding()) {
             return queue(command);
         }
         return pending.hasToSend() || agent.isHolding() ? notTaken(BACK_PRESSURED) : send(command);
     }
 
     private long queue(final Command<?> command) {
-        final long number = pending.queued(publisher.encode(command, pending), clock.nanoTime());
-        agent.queued();
+        final long nowNs = clock.nanoTime();
+        final long number = pending.queued(publisher.encode(command, pending), nowNs);
+        agent.queued(!config.batching && !polling && load.isPollOverdue(nowNs));
         return number;
     }
 
@@ -279,6 +282,7 @@ public final class ExchangeClient implements TradingSession {
         try {
             final long nowNs = clock.nanoTime();
             work = agent.state().isFinal() ? 0 : agent.doWork(nowNs) + overdue.poll(nowNs);
+            load.onPoll(nowNs);
             work += outcomes.poll(nowNs, agent.logon().generation());
         } finally {
             polling = false;

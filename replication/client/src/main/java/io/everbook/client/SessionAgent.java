@@ -1,5 +1,6 @@
 package io.everbook.client;
 
+import io.everbook.client.compact.CompactBatch;
 import io.everbook.client.history.Lineage;
 import io.everbook.client.link.ClusterLink;
 import io.everbook.client.link.InquiryLink;
@@ -20,7 +21,6 @@ final class SessionAgent implements ClusterLink.Listener, EgressAdapter.Handler 
     private static final long HOLD_NS = 1_000_000_000L;
     /** The delay before reconnecting after a planned migration, by which the old members have stopped listening. */
     private static final long MOVED_NS = 100_000_000L;
-    private static final int PACKET = 13;
 
     private final ClientConfig config;
     private final ClientTimeouts timeouts;
@@ -34,6 +34,7 @@ final class SessionAgent implements ClusterLink.Listener, EgressAdapter.Handler 
     private final EventStream events;
     private final GapFiller gapFiller;
     private final EgressAdapter egress = new EgressAdapter(this);
+    private final CompactBatch received = new CompactBatch();
     private final SessionLogon logon;
     private final LogonTimer logonTimer;
     private final LivenessMonitor watch;
@@ -198,9 +199,9 @@ final class SessionAgent implements ClusterLink.Listener, EgressAdapter.Handler 
         }
     }
 
-    /** Sends the queued commands once they fill about one packet. */
-    void queued() {
-        if (pending.waiting() >= PACKET) {
+    /** Sends the queued commands if they are urgent or fill about one packet. */
+    void queued(final boolean isUrgent) {
+        if (isUrgent || pending.waiting() >= publisher.ordersPerMessage()) {
             send();
         }
     }
@@ -290,6 +291,7 @@ final class SessionAgent implements ClusterLink.Listener, EgressAdapter.Handler 
     public void onConnected(final long id, final int member, final long term) {
         counters.increment(ClientCounter.CONNECTS);
         connection = id;
+        publisher.compact(false);
         isGenerationKnown = false;
         logon.ancestry().onConnected();
         leader = member;
@@ -328,7 +330,14 @@ final class SessionAgent implements ClusterLink.Listener, EgressAdapter.Handler 
     @Override
     public void onMessage(final DirectBuffer buffer, final int offset, final int length) {
         watch.received(nowNs);
-        egress.onMessages(buffer, offset, length);
+        if (received.decode(buffer, offset, length)) {
+            publisher.compact(true);
+            for (int i = 0; i < received.count(); i++) {
+                egress.onMessages(received.messages(), received.offset(i), received.length(i));
+            }
+        } else {
+            egress.onMessages(buffer, offset, length);
+        }
     }
 
     @Override

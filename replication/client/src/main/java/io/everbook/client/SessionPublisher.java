@@ -1,7 +1,8 @@
 package io.everbook.client;
 
 import io.everbook.api.Command;
-import io.everbook.api.CommandBatchWriter;
+import io.everbook.client.compact.CommandPacker;
+import io.everbook.client.compact.CompactBatch;
 import io.everbook.client.link.ClusterLink;
 import io.everbook.protocol.CommandHeaderEncoder;
 import io.everbook.protocol.LogonEncoder;
@@ -16,29 +17,42 @@ import org.agrona.concurrent.UnsafeBuffer;
  * thread.
  */
 final class SessionPublisher {
+    private static final int ORDERS_PER_PLAIN_BATCH = 13;
+
     private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[Command.MAX_ENCODED_LENGTH]);
     private final MessageHeaderEncoder messageHeader = new MessageHeaderEncoder();
     private final LogonEncoder logon = new LogonEncoder();
     private final TestRequestEncoder testRequest = new TestRequestEncoder();
     private final LostCommandEncoder lost = new LostCommandEncoder();
-    private final CommandBatchWriter batch;
+    private final CommandPacker batch;
     private final ClusterLink link;
     private final EpochNanoClock epochClock;
     private final int session;
     private final int partition;
+    private boolean isCompact;
 
     SessionPublisher(final ClusterLink link, final ClientConfig config) {
         this.link = link;
         epochClock = config.epochClock();
         session = config.session();
         partition = config.partition();
-        batch = new CommandBatchWriter(partition);
+        batch = new CommandPacker(partition, () -> isCompact);
+    }
+
+    /** Sets whether the sites decode compact batches on the current connection. */
+    void compact(final boolean isDecoded) {
+        isCompact = isDecoded;
+    }
+
+    /** Returns how many orders usually fill a message. */
+    int ordersPerMessage() {
+        return isCompact ? CompactBatch.MAX_COUNT : ORDERS_PER_PLAIN_BATCH;
     }
 
     boolean logon(final int generation) {
         buffer.setMemory(0, buffer.capacity(), (byte) 0);
         logon.wrapAndApplyHeader(buffer, 0, messageHeader);
-        return offer(logon.header().reserved2(generation), LogonEncoder.BLOCK_LENGTH);
+        return offer(logon.header().reserved(CompactBatch.REQUEST).reserved2(generation), LogonEncoder.BLOCK_LENGTH);
     }
 
     /** Sends a placeholder for each lost command. Returns false if some could not be sent yet. */

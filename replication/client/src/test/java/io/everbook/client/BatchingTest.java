@@ -1,22 +1,24 @@
 package io.everbook.client;
 
+import io.everbook.api.CommandBatchWriter;
+import io.everbook.api.TradingSession;
+import io.everbook.client.compact.CompactBatch;
+import io.everbook.protocol.LeaderMovingEncoder;
+import io.everbook.protocol.MessageHeaderEncoder;
+import io.everbook.protocol.OrderAcceptedDecoder;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Test;
+
+import java.util.ArrayList;
+import java.util.List;
+
 import static io.everbook.client.ScriptedClient.config;
 import static io.everbook.client.ScriptedClient.loggedOn;
 import static io.everbook.client.ScriptedClient.numbers;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.everbook.api.CommandBatchWriter;
-import io.everbook.api.TradingSession;
-import io.everbook.protocol.LeaderMovingEncoder;
-import io.everbook.protocol.MessageHeaderEncoder;
-import io.everbook.protocol.OrderAcceptedDecoder;
-import java.util.ArrayList;
-import java.util.List;
-import org.agrona.concurrent.UnsafeBuffer;
-import org.junit.jupiter.api.Test;
-
 /**
- * Commands leave together where the client was told so, or where they are sent again; and alone else.
+ * Commands are batched on request, under load and when they are resent.
  */
 class BatchingTest {
     private static final int ORDER_LENGTH = 88;
@@ -129,6 +131,48 @@ class BatchingTest {
         assertThat(c.link.ingress).hasSize(1);
         assertThat(c.client.counter(ClientCounter.RESENDS)).isEqualTo(10);
         assertThat(c.run(5).listener.answered).isEqualTo(numbers(1, 10));
+    }
+
+    @Test
+    void shouldSendCompactBatchesOnlyAfterReceivingOneOnTheSameConnection() {
+        final ScriptedClient c = batching(new RecordingListener());
+        c.link.logicVersion = CompactBatch.SINCE_LOGIC_VERSION;
+        assertThat(c.submit(10).poll(1).link.ingress.getFirst()).hasSizeGreaterThan(10 * ORDER_LENGTH);
+        assertThat(c.run(1).submit(10).poll(1).link.ingress.getFirst()).hasSizeLessThan(2 * ORDER_LENGTH);
+
+        c.link.lose("a promotion has lost the upgrade");
+        c.link.logicVersion = CompactBatch.SINCE_LOGIC_VERSION - 1;
+
+        assertThat(c.run(500).listener.answered).isEqualTo(numbers(1, 20));
+    }
+
+    @Test
+    void shouldBatchUnderLoadButSendTheFirstCommandImmediately() {
+        final ScriptedClient c = underLoad(config()).submit(10);
+
+        assertThat(c.link.ingress).hasSize(1);
+        assertThat(c.poll(1).link.ingress).hasSize(2);
+        assertThat(c.run(1).client.unanswered()).isZero();
+    }
+
+    @Test
+    void shouldSendImmediatelyOnceTheLoadOrThePollingHasStopped() {
+        assertThat(underLoad(config()).tick(20).submit(10).link.ingress).hasSize(10);
+        assertThat(underLoad(config()).pause(1).submit(10).link.ingress).hasSize(10);
+    }
+
+    @Test
+    void shouldNeverBatchIfBatchingIsSwitchedOff() {
+        assertThat(underLoad(config().batching(false)).submit(10).link.ingress).hasSize(10);
+    }
+
+    private static ScriptedClient underLoad(final ClientConfig config) {
+        final ScriptedClient c =
+            new ScriptedClient(new ScriptedExchange(), config, RecoveryPolicy.FULL, new RecordingListener()).logOn();
+        for (int millis = 0; millis < 15; millis++) {
+            c.submit(10).run(1);
+        }
+        return c;
     }
 
     private static ScriptedClient batching(final RecordingListener listener) {

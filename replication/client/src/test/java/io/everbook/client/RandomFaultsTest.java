@@ -1,13 +1,15 @@
 package io.everbook.client;
 
-import static io.everbook.client.ScriptedClient.numbers;
-import static org.assertj.core.api.Assertions.assertThat;
-
 import io.everbook.client.ScriptedInquiries.Behaviour;
-import java.util.Arrays;
-import java.util.Random;
+import io.everbook.client.compact.CompactBatch;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+
+import java.util.Arrays;
+import java.util.Random;
+
+import static io.everbook.client.ScriptedClient.numbers;
+import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Faults at random, then none: whatever happened, each command is decided once and each event delivered once.
@@ -23,6 +25,7 @@ class RandomFaultsTest {
             ScriptedClient.config().inDoubt(0 == seed % 2 ? InDoubt.ASK_BY_RESEND : InDoubt.ASK_BY_REPLAY)
                 .batching(seed % 4 < 2),
             RecoveryPolicy.FULL, new RecordingListener());
+        c.link.logicVersion = seed > 10 ? CompactBatch.SINCE_LOGIC_VERSION : 1;
         long last = 0;
         for (int step = 0; step < STEPS; step++) {
             for (int burst = random.nextInt(4); burst > 0; burst--) {

@@ -2,6 +2,7 @@ package io.everbook.client;
 
 import io.everbook.api.NewOrder;
 import io.everbook.protocol.Side;
+
 import java.util.List;
 import java.util.stream.LongStream;
 
@@ -83,8 +84,12 @@ final class ScriptedClient implements AutoCloseable {
     }
 
     ScriptedClient tick(final long millis) {
+        return pause(millis).poll(1);
+    }
+
+    ScriptedClient pause(final long millis) {
         nowNs += millis * MILLI;
-        return poll(1);
+        return this;
     }
 
     long submit() {

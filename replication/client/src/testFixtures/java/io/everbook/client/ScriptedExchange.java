@@ -1,7 +1,7 @@
 package io.everbook.client;
 
-import io.everbook.api.CommandBatchReader;
 import io.everbook.api.Epoch;
+import io.everbook.client.compact.CommandUnpacker;
 import io.everbook.protocol.AlreadyDecidedEncoder;
 import io.everbook.protocol.CommandHeaderDecoder;
 import io.everbook.protocol.CommandRefusedEncoder;
@@ -43,6 +43,7 @@ final class ScriptedExchange {
     int testRequests;
     int repeats;
     int gaps;
+    private final CommandUnpacker reader = new CommandUnpacker();
     private final MessageHeaderDecoder messageHeader = new MessageHeaderDecoder();
     private final CommandHeaderDecoder commandHeader = new CommandHeaderDecoder();
     private final MessageHeaderEncoder headerEncoder = new MessageHeaderEncoder();
@@ -56,9 +57,11 @@ final class ScriptedExchange {
 
     /** Takes a message, be it one command or a batch. */
     void take(final ScriptedLink link, final long connection, final byte[] message) {
-        final CommandBatchReader reader = new CommandBatchReader().wrap(new UnsafeBuffer(message), 0, message.length);
+        reader.wrap(new UnsafeBuffer(message), 0, message.length, link.logicVersion);
         while (reader.next()) {
-            apply(link, connection, Arrays.copyOfRange(message, reader.offset(), reader.offset() + reader.length()));
+            final byte[] command = new byte[reader.length()];
+            reader.buffer().getBytes(reader.offset(), command);
+            apply(link, connection, command);
         }
     }
 

@@ -1,6 +1,7 @@
 package io.everbook.client;
 
 import io.aeron.Publication;
+import io.everbook.client.compact.CompactBatch;
 import io.everbook.client.link.ClusterLink;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -20,10 +21,12 @@ final class ScriptedLink implements ClusterLink {
     boolean reachable = true;
     boolean backPressured;
     boolean egressOpen = true;
+    int logicVersion = 1;
     int connects;
     int keepAlives;
     long connection;
     private final ScriptedExchange exchange;
+    private final CompactBatch compact = new CompactBatch();
     private boolean wanted;
     private boolean leaderLost;
     private String lost;
@@ -93,7 +96,13 @@ final class ScriptedLink implements ClusterLink {
         int work = 0;
         while (!egress.isEmpty() && 0 != connection) {
             final byte[] message = egress.poll();
-            listener.onMessage(new UnsafeBuffer(message), 0, message.length);
+            compact.clear();
+            if (logicVersion >= CompactBatch.SINCE_LOGIC_VERSION
+                && compact.add(new UnsafeBuffer(message), 0, message.length)) {
+                listener.onMessage(compact.encoded(), 0, compact.encodedLength());
+            } else {
+                listener.onMessage(new UnsafeBuffer(message), 0, message.length);
+            }
             work++;
         }
         return work;

@@ -8,12 +8,12 @@ import io.aeron.cluster.service.Cluster;
 import io.aeron.cluster.service.ClusteredService;
 import io.aeron.logbuffer.Header;
 import io.aeron.logbuffer.LogBufferDescriptor;
-import io.everbook.api.CommandBatchReader;
 import io.everbook.api.Epoch;
 import io.everbook.api.EverbookException;
 import io.everbook.api.EverbookException.Category;
 import io.everbook.api.KeyRight;
 import io.everbook.api.internal.Internal;
+import io.everbook.client.compact.CommandUnpacker;
 import io.everbook.embedded.StopPoint;
 import io.everbook.embedded.StopPoints;
 import io.everbook.engine.EventBuffer;
@@ -90,7 +90,7 @@ public final class SiteService implements ClusteredService {
     private final Halt halt;
     private final MessageHeaderDecoder messageHeader = new MessageHeaderDecoder();
     private final SiteReportDecoder report = new SiteReportDecoder();
-    private final CommandBatchReader commands = new CommandBatchReader();
+    private final CommandUnpacker commands = new CommandUnpacker();
     private final DueTimer timer = new DueTimer();
     private final CommandTimes times;
     private final Terms terms;
@@ -158,7 +158,7 @@ public final class SiteService implements ClusteredService {
             committed = side.committed().apply(cluster);
             streams = side.egress().apply(cluster);
             followers = new RecordEgress(streams);
-            egress = new EgressPublisher(streams, this::listenerOf);
+            egress = new EgressPublisher(streams, this::listenerOf, records.engine()::logicVersion);
             cluster.clientSessions().forEach(this::lookAtRights);
             bouncer = new ConnectionEnforcer(cluster, records, state, this::silence);
             noteHash(cluster.time());
@@ -189,6 +189,7 @@ public final class SiteService implements ClusteredService {
             tellClients();
             followers.follows(session.id(), false);
             process(timestamp, records.commands().closed(session.id(), reason(closeReason)));
+            egress.onClosed(session.id());
             streams.close(session.id());
             bouncer.closed(session);
         } catch (final Throwable ex) {
@@ -208,12 +209,12 @@ public final class SiteService implements ClusteredService {
             final long connection = session == null ? UNKNOWN_CONNECTION : session.id();
             final long before = records.sequence();
             final boolean leads = cluster.role() == Cluster.Role.LEADER;
-            commands.wrap(buffer, offset, length);
+            commands.wrap(buffer, offset, length, records.engine().logicVersion());
             while (commands.next()) {
                 if (leads) {
-                    times.onCommand(timestamp, buffer, commands.offset(), commands.length());
+                    times.onCommand(timestamp, commands.buffer(), commands.offset(), commands.length());
                 }
-                process(timestamp, connection, buffer, commands.offset(),
+                process(timestamp, connection, commands.buffer(), commands.offset(),
                     Math.min(commands.length(), SiteConfig.MAX_MESSAGE_LENGTH));
             }
             bouncer.sent(session, (int) (records.sequence() - before), timestamp);
@@ -338,7 +339,7 @@ public final class SiteService implements ClusteredService {
         divergence.applied(records.sequence(), records.chain());
         bouncer.look();
         if (cluster.role() == Cluster.Role.LEADER) {
-            publish(connection, length);
+            publish(connection, buffer, offset, length);
         }
         final int taken = records.engine().templateTaken();
         if (taken == SiteDecreeDecoder.TEMPLATE_ID && records.engine().outage().nextGeneration() != 0) {
@@ -381,11 +382,12 @@ public final class SiteService implements ClusteredService {
     }
 
     /** Most of a site's own commands, such as reports, produce no events for clients. */
-    private void publish(final long connection, final int commandLength) {
+    private void publish(final long connection, final DirectBuffer command, final int offset, final int commandLength) {
         final EventBuffer events = records.events();
         if (events.eventsLength() > 0) {
             stopPoints.reached(StopPoint.AFTER_COMMIT_BEFORE_EGRESS, records.sequence());
             if (records.engine().templateTaken() == LogonDecoder.TEMPLATE_ID) {
+                egress.onLogon(command, offset, connection);
                 egress.begin(state.standing().announcement(), connection);
             }
             egress.publish(events.buffer(), events.eventsOffset(), events.eventsLength(), connection);

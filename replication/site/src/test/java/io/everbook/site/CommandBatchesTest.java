@@ -15,7 +15,6 @@ import io.everbook.protocol.CommandRefusedDecoder;
 import io.everbook.protocol.LogonEncoder;
 import io.everbook.protocol.MessageHeaderEncoder;
 import io.everbook.protocol.Reason;
-import io.everbook.site.service.EgressPublisher;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -40,11 +39,6 @@ class CommandBatchesTest {
     private final UnsafeBuffer command = new UnsafeBuffer(new byte[Command.MAX_ENCODED_LENGTH]);
     @TempDir
     private Path directory;
-
-    @Test
-    void shouldHoldSitesToWhatAPacketOfTheLogTakes() {
-        assertThat(CommandBatchWriter.MAX_LENGTH).isEqualTo(EgressPublisher.MAX_LENGTH);
-    }
 
     @Test
     void shouldMakeARecordOfEachCommandWithTheMessagesPosition() {

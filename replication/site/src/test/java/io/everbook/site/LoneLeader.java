@@ -2,8 +2,13 @@ package io.everbook.site;
 
 import io.aeron.cluster.service.ClientSession;
 import io.aeron.cluster.service.Cluster;
+import io.everbook.api.Command;
 import io.everbook.embedded.StopPoints;
+import io.everbook.engine.Genesis;
+import io.everbook.engine.MatchingEngine;
 import io.everbook.logging.Log;
+import io.everbook.protocol.MessageHeaderEncoder;
+import io.everbook.protocol.SiteReportEncoder;
 import io.everbook.site.health.DivergenceWatch;
 import io.everbook.site.log.LogSnapshots;
 import io.everbook.site.service.ClusterSide;
@@ -15,6 +20,7 @@ import io.everbook.site.state.SiteDirectory;
 import io.everbook.site.state.SiteParts;
 import io.everbook.site.state.SiteState;
 import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
 
 import java.lang.reflect.Proxy;
 import java.nio.ByteBuffer;
@@ -64,7 +70,7 @@ public final class LoneLeader implements AutoCloseable {
             new LogSnapshots(new SnapshotRule(0, 2), files.cluster(), files.journal()),
             new LeaderMoves(new SiteClock(), () -> { }),
             new ClusterSide(cluster -> () -> position, cluster -> this::sent), halts::add);
-        client = client(participant);
+        client = client(CONNECTION, participant);
         service.onStart(cluster(), null);
         beginTerm();
         service.onSessionOpen(client, ++time);
@@ -103,11 +109,21 @@ public final class LoneLeader implements AutoCloseable {
         files.close();
     }
 
-    private ClientSession client(final int participant) {
+    /** The only site reports that it supports the newest logic version. */
+    public void reportNewestLogicVersion() {
+        final ClientSession site = client(CONNECTION + 1, Genesis.SITES);
+        final SiteReportEncoder report = new SiteReportEncoder()
+            .wrapAndApplyHeader(new UnsafeBuffer(new byte[Command.MAX_ENCODED_LENGTH]), 0, new MessageHeaderEncoder());
+        report.members(1).maxLogicVersion(MatchingEngine.LOGIC_VERSION).header().partition(1);
+        service.onSessionOpen(site, ++time);
+        service.onSessionMessage(site, ++time, report.buffer(), 0, report.limit(), null);
+    }
+
+    private ClientSession client(final long connection, final int participant) {
         final byte[] principal =
             ByteBuffer.allocate(Integer.BYTES).order(ByteOrder.LITTLE_ENDIAN).putInt(participant).array();
         return stub(ClientSession.class, (method, args) -> switch (method) {
-            case "id" -> CONNECTION;
+            case "id" -> connection;
             case "encodedPrincipal" -> principal;
             default -> null;
         });

@@ -1,14 +1,15 @@
 package io.everbook.gateway.upstream;
 
 import io.everbook.api.Command;
-import io.everbook.api.CommandBatchWriter;
 import io.everbook.client.JournalClient;
+import io.everbook.client.compact.CommandPacker;
 import io.everbook.protocol.LogonEncoder;
 import io.everbook.protocol.MessageHeaderEncoder;
 import org.agrona.concurrent.UnsafeBuffer;
 
 import java.security.SecureRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 
 /**
  * Collects commands of any sessions into one cluster message. A message that cannot be sent is kept for the next
@@ -17,14 +18,14 @@ import java.util.concurrent.TimeUnit;
 final class Batch {
     private final UnsafeBuffer command = new UnsafeBuffer(new byte[Command.MAX_ENCODED_LENGTH]);
     private final JournalClient client;
-    private final CommandBatchWriter writer;
+    private final CommandPacker writer;
     private final int partition;
     private long lastMark = new SecureRandom().nextLong();
 
-    Batch(final JournalClient client, final int partition) {
+    Batch(final JournalClient client, final int partition, final BooleanSupplier isCompactAllowed) {
         this.client = client;
         this.partition = partition;
-        writer = new CommandBatchWriter(partition);
+        writer = new CommandPacker(partition, isCompactAllowed);
     }
 
     /** Returns a value that replaces a logon's send time, so that this gateway can recognise its own logons. */

@@ -10,6 +10,7 @@ import io.everbook.client.ClientConfig;
 import io.everbook.client.JournalClient;
 import io.everbook.client.JournalDiscontinuityException;
 import io.everbook.client.ResumingJournalListener;
+import io.everbook.client.compact.CompactBatch;
 import io.everbook.embedded.SnapshotFile;
 import io.everbook.engine.EngineConfig;
 import io.everbook.engine.MatchingEngine;
@@ -112,7 +113,7 @@ public final class ClusterExchangeLink extends ExchangeLink implements ResumingJ
             .useConductorAgentInvoker(true).driverAgentInvoker(driver.sharedAgentInvoker())
             .errorHandler(error -> onTrouble(String.valueOf(error))));
         client = new JournalClient(config.aeron(aeron), directory.resolve("copy" + SnapshotFile.UNFINISHED), this);
-        batch = new Batch(client, engine.partition());
+        batch = new Batch(client, engine.partition(), this::isCompactAllowed);
     }
 
     /** Returns the receive buffer size that the operating system grants to a socket. */
@@ -139,6 +140,10 @@ public final class ClusterExchangeLink extends ExchangeLink implements ResumingJ
         final boolean hasCommands = !busy.isEmpty() || !remarks().isIdle();
         final int sent = hasCommands && (client.isLevel() || isCatchingUp()) ? send(polledNs) : 0;
         return sent + driver.sharedAgentInvoker().invoke() + aeron.conductorAgentInvoker().invoke() + client.poll();
+    }
+
+    private boolean isCompactAllowed() {
+        return exchange.engine().logicVersion() >= CompactBatch.SINCE_LOGIC_VERSION;
     }
 
     /** Serves the sessions' queues round-robin, so that a busy session cannot starve the others. */
@@ -191,7 +196,7 @@ public final class ClusterExchangeLink extends ExchangeLink implements ResumingJ
                 + " are wrong unless engine.* is the same as at the sites");
         } else {
             engine = EngineConfig.ofCanonical(settings).withCodeOf(engine).amongSites();
-            batch = new Batch(client, engine.partition());
+            batch = new Batch(client, engine.partition(), this::isCompactAllowed);
         }
         engine.requirePolicies();
     }

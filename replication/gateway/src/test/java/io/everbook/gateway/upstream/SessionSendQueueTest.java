@@ -13,7 +13,7 @@ class SessionSendQueueTest implements RequestCallback {
     private static final long OWN = 7;
     private static final long OTHER = 8;
 
-    private final Batch batch = new Batch(null, 1);
+    private final Batch batch = new Batch(null, 1, () -> false);
     private final long mark = batch.nextMark();
     private final SessionSendQueue queue = new SessionSendQueue(2, (request, reason) -> onFailed(reason, false));
     private int checks;

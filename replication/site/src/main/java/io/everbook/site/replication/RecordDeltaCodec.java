@@ -1,6 +1,7 @@
 package io.everbook.site.replication;
 
 import io.everbook.api.JournalRecord;
+import io.everbook.client.compact.WordDelta;
 import io.everbook.journal.RecordLayout;
 import org.agrona.BitUtil;
 import org.agrona.DirectBuffer;
@@ -14,21 +15,21 @@ import static java.nio.ByteOrder.LITTLE_ENDIAN;
  * packet also has a fixed cost.
  *
  * <p>A record is the int16 length of its command followed by 64-bit words: time, log position, connection, checksum,
- * and the command padded with zeros to a pair of words. Each word is XORed with the previous word at the same index in
- * this message, and its high zero bytes are dropped. A byte before each pair holds the two remaining lengths, the first
- * in its low four bits. All values are little-endian. Not thread safe.
+ * and the command padded with zeros to a pair of words. The words are encoded as a {@link WordDelta} from the previous
+ * words at the same indexes in this message. Not thread safe.
  */
 final class RecordDeltaCodec {
     private static final int HEAD = 4 * Long.BYTES;
-    private static final int PAIR = 2 * Long.BYTES;
+    private static final int PAIR = WordDelta.PAIR;
     private static final int LONGEST = BitUtil.align(HEAD + RecordLayout.MAX_COMMAND_LENGTH, PAIR);
 
     /** What writing or reading a record may touch from where it begins: words are moved whole. */
-    static final int ROOM = Short.BYTES + LONGEST / PAIR + LONGEST + PAIR;
-    static final int MALFORMED = -1;
+    static final int ROOM = Short.BYTES + WordDelta.room(LONGEST) + PAIR;
+    static final int MALFORMED = WordDelta.MALFORMED;
 
-    private final UnsafeBuffer last = new UnsafeBuffer(new byte[LONGEST]);
-    private final UnsafeBuffer next = new UnsafeBuffer(new byte[LONGEST]);
+    /** Holds the previous record, followed by the one being encoded. */
+    private final UnsafeBuffer last = new UnsafeBuffer(new byte[2 * LONGEST]);
+    private final UnsafeBuffer next = new UnsafeBuffer(last, LONGEST, LONGEST);
     private int used;
     private int commandLength;
 
@@ -49,13 +50,8 @@ final class RecordDeltaCodec {
         next.putLong(24, record.checksum(), LITTLE_ENDIAN);
         next.putBytes(HEAD, record.buffer(), record.commandOffset(), commandLength);
         to.putShort(offset, (short) commandLength, LITTLE_ENDIAN);
-        int at = offset + Short.BYTES;
-        for (int word = 0; word < end; word += PAIR) {
-            final int first = putWord(word, to, at + 1);
-            final int second = putWord(word + Long.BYTES, to, at + 1 + first);
-            to.putByte(at, (byte) (first | second << 4));
-            at += 1 + first + second;
-        }
+        final int at = WordDelta.encode(last, LONGEST, 0, end, to, offset + Short.BYTES);
+        last.putBytes(0, next, 0, end);
         return at;
     }
 
@@ -65,18 +61,7 @@ final class RecordDeltaCodec {
         if (length < 0 || length > RecordLayout.MAX_COMMAND_LENGTH) {
             return MALFORMED;
         }
-        final int end = extend(length);
-        int at = offset + Short.BYTES;
-        for (int word = 0; word < end; word += PAIR) {
-            final int first = from.getByte(at) & 0xF;
-            final int second = from.getByte(at) >> 4 & 0xF;
-            if (first > Long.BYTES || second > Long.BYTES) {
-                return MALFORMED;
-            }
-            takeWord(word, from, at + 1, first);
-            takeWord(word + Long.BYTES, from, at + 1 + first, second);
-            at += 1 + first + second;
-        }
+        final int at = WordDelta.decode(last, 0, 0, extend(length), from, offset + Short.BYTES);
         return at <= limit ? at : MALFORMED;
     }
 
@@ -90,20 +75,6 @@ final class RecordDeltaCodec {
         commandLength = length;
         used = Math.max(used, end);
         return end;
-    }
-
-    private int putWord(final int word, final MutableDirectBuffer to, final int at) {
-        final long difference = word(next, word) ^ word(last, word);
-        last.putLong(word, next.getLong(word));
-        to.putLong(at, difference, LITTLE_ENDIAN);
-        return Long.BYTES - Long.numberOfLeadingZeros(difference) / Byte.SIZE;
-    }
-
-    private void takeWord(final int word, final DirectBuffer from, final int at, final int bytes) {
-        if (bytes > 0) {
-            final long difference = word(from, at) & -1L >>> Long.SIZE - bytes * Byte.SIZE;
-            last.putLong(word, word(last, word) ^ difference, LITTLE_ENDIAN);
-        }
     }
 
     private static long word(final DirectBuffer buffer, final int at) {

@@ -1,30 +1,32 @@
 package io.everbook.site.service;
 
 import io.aeron.Publication;
-import io.aeron.cluster.client.AeronCluster;
-import io.aeron.protocol.DataHeaderFlyweight;
+import io.everbook.api.CommandBatchWriter;
 import io.everbook.api.EventCursor;
-import io.everbook.site.driver.SiteDriver;
+import io.everbook.client.compact.CompactBatch;
+import io.everbook.protocol.CommandHeaderDecoder;
+import io.everbook.protocol.MessageHeaderDecoder;
 import org.agrona.BitUtil;
 import org.agrona.BufferUtil;
 import org.agrona.DirectBuffer;
+import org.agrona.collections.LongHashSet;
 import org.agrona.concurrent.UnsafeBuffer;
 
+import java.util.function.IntSupplier;
 import java.util.function.IntToLongFunction;
 
 /**
  * Sends events from the leader: numbered events to the connection of their session, and signals to the connection that
- * sent the command. Consecutive events for one connection are batched into a packet, also across records. A batch is
- * sent when the next event does not fit, or on {@link #flush}, which the service calls when it has applied everything
- * committed. An event therefore never waits for a future command.
+ * sent the command. The events of a connection are batched, also across records, and are compact if its client has
+ * asked for that. They are sent when the buffer is full, or on {@link #flush}, which the service calls when it has
+ * applied everything committed. An event therefore never waits for a future command.
  *
  * <p>A message that cannot be sent at once is dropped and counted (design rule 16). The client recovers numbered events
  * from the journal, and a signal with a test request. Runs on the service's thread.
  */
 public final class EgressPublisher {
     /** The longest message, in bytes. */
-    public static final int MAX_LENGTH =
-        SiteDriver.MTU_LENGTH - DataHeaderFlyweight.HEADER_LENGTH - AeronCluster.SESSION_HEADER_LENGTH;
+    public static final int MAX_LENGTH = CommandBatchWriter.MAX_LENGTH;
 
     private static final long NOBODY = 0;
 
@@ -33,8 +35,11 @@ public final class EgressPublisher {
     private final IntToLongFunction connections;
     private final UnsafeBuffer message =
         new UnsafeBuffer(BufferUtil.allocateDirectAligned(MAX_LENGTH, BitUtil.CACHE_LINE_LENGTH));
-    private long receiver = NOBODY;
-    private int messageLength;
+    private final PendingEvents pending = new PendingEvents();
+    private final CompactBatch compact = new CompactBatch();
+    private final LongHashSet compactConnections = new LongHashSet();
+    private final CommandHeaderDecoder logonHeader = new CommandHeaderDecoder();
+    private final IntSupplier logicVersion;
     private long dropped;
 
     /**
@@ -42,8 +47,10 @@ public final class EgressPublisher {
      *
      * @param egress      to send by.
      * @param connections the connection that a session is bound to, 0 for none.
+     * @param logicVersion the logic version in force.
      */
-    public EgressPublisher(final Egress egress, final IntToLongFunction connections) {
+    public EgressPublisher(final Egress egress, final IntToLongFunction connections, final IntSupplier logicVersion) {
+        this.logicVersion = logicVersion;
         this.egress = egress;
         this.connections = connections;
     }
@@ -76,32 +83,70 @@ public final class EgressPublisher {
         add(connection, signal, 0, signal.capacity());
     }
 
-    private void add(final long to, final DirectBuffer buffer, final int offset, final int length) {
-        if (to != receiver || messageLength + length > MAX_LENGTH) {
-            flush();
-            receiver = to;
-        }
-        if (to != NOBODY) {
-            message.putBytes(messageLength, buffer, offset, length);
-            messageLength += length;
+    /** Records whether a Logon asks for compact batches. Clients log on to every new leader, so this is local state. */
+    public void onLogon(final DirectBuffer logon, final int offset, final long connection) {
+        if (logonHeader.wrap(logon, offset + MessageHeaderDecoder.ENCODED_LENGTH).reserved() == CompactBatch.REQUEST) {
+            compactConnections.add(connection);
         }
     }
 
-    /**
-     * Sends what was taken and not sent yet.
-     */
-    public void flush() {
-        final int length = messageLength;
-        if (length > 0) {
-            messageLength = 0;
-            send(receiver, length);
+    /** Forgets a closed connection. */
+    public void onClosed(final long connection) {
+        compactConnections.remove(connection);
+    }
+
+    private void add(final long to, final DirectBuffer buffer, final int offset, final int length) {
+        if (to != NOBODY) {
+            if (!pending.hasRoomFor(length)) {
+                flush();
+            }
+            pending.add(to, buffer, offset, length);
         }
+    }
+
+    /** Sends all pending events. A compact batch also shows the client that it may send such batches. */
+    public void flush() {
+        for (int list = 0; list < pending.lists(); list++) {
+            final long connection = pending.connection(list);
+            final boolean isCompact =
+                compactConnections.contains(connection) && logicVersion.getAsInt() >= CompactBatch.SINCE_LOGIC_VERSION;
+            int event = pending.first(list);
+            while (event != PendingEvents.END) {
+                event = isCompact && pending.length(event) <= CompactBatch.MAX_MESSAGE_LENGTH
+                    ? sendCompact(connection, event) : sendPlain(connection, event);
+            }
+        }
+        pending.clear();
+    }
+
+    /** Sends one message, and returns the first event that did not fit into it. */
+    private int sendCompact(final long connection, final int first) {
+        int event = first;
+        compact.clear();
+        while (event != PendingEvents.END
+            && compact.add(pending.bytes(), pending.offset(event), pending.length(event))) {
+            event = pending.next(event);
+        }
+        send(connection, compact.encoded(), compact.encodedLength());
+        return event;
+    }
+
+    private int sendPlain(final long connection, final int first) {
+        int event = first;
+        int length = 0;
+        do {
+            message.putBytes(length, pending.bytes(), pending.offset(event), pending.length(event));
+            length += pending.length(event);
+            event = pending.next(event);
+        } while (event != PendingEvents.END && length + pending.length(event) <= MAX_LENGTH);
+        send(connection, message, length);
+        return event;
     }
 
     /** Drops and counts the unsent events when this site is no longer the leader. */
     public void drop() {
-        dropped += messageLength > 0 ? 1 : 0;
-        messageLength = 0;
+        dropped += pending.lists();
+        pending.clear();
     }
 
     private long receiver(final long connection) {
@@ -110,10 +155,10 @@ public final class EgressPublisher {
     }
 
     /** Offers again where the first offer did no more than move on to the next term buffer: no back-pressure. */
-    private void send(final long connection, final int length) {
-        long result = egress.offer(connection, message, 0, length);
+    private void send(final long connection, final DirectBuffer buffer, final int length) {
+        long result = egress.offer(connection, buffer, 0, length);
         if (result == Publication.ADMIN_ACTION) {
-            result = egress.offer(connection, message, 0, length);
+            result = egress.offer(connection, buffer, 0, length);
         }
         dropped += result > 0 ? 0 : 1;
     }

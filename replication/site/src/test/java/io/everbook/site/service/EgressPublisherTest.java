@@ -12,6 +12,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.stream.LongStream;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -28,7 +29,7 @@ class EgressPublisherTest {
             sent.add(read(connection, buffer, offset, length));
         }
         return refusals.isEmpty() ? 1 : refusals.remove();
-    }, session -> session % 10);
+    }, session -> session % 10, () -> 1);
 
     @Test
     void shouldSendEventsThatFollowOneAnotherForAConnectionTogether() {
@@ -42,7 +43,7 @@ class EgressPublisherTest {
     }
 
     @Test
-    void shouldSendEventsOfDifferentConnectionsApart() {
+    void shouldSendOneMessagePerConnectionWhenTheirEventsAlternate() {
         encode(0, 1, 1);
         encode(1, 2, 7);
         encode(2, 2, 8);
@@ -50,7 +51,7 @@ class EgressPublisherTest {
         publisher.publish(record, 0, 4 * EVENT_LENGTH, SENDER);
         publisher.flush();
 
-        assertThat(sent).containsExactly(List.of(1L, 1L), List.of(2L, 7L, 8L), List.of(1L, 2L));
+        assertThat(sent).containsExactly(List.of(1L, 1L, 2L), List.of(2L, 7L, 8L));
     }
 
     @Test
@@ -75,6 +76,17 @@ class EgressPublisherTest {
 
         assertThat(sent).extracting(List::size).containsExactly(1 + fit, 1 + fit, 2);
         assertThat(sent.get(2).get(1)).isEqualTo(numbers.length);
+    }
+
+    @Test
+    void shouldSendWhenItsBufferIsFullAndKeepEachConnectionsOrder() {
+        LongStream.rangeClosed(1, 3_000).forEach(number -> publish(1 + (int) number % 3, number));
+        assertThat(sent).isNotEmpty();
+        publisher.flush();
+
+        LongStream.rangeClosed(1, 3).forEach(connection -> assertThat(sent.stream()
+            .filter(message -> message.get(0) == connection).flatMap(message -> message.stream().skip(1)))
+            .hasSize(1_000).isSorted().doesNotHaveDuplicates().allMatch(number -> 1 + number % 3 == connection));
     }
 
     @Test

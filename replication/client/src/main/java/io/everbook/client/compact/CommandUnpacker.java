@@ -1,0 +1,49 @@
+package io.everbook.client.compact;
+
+import io.everbook.api.CommandBatchReader;
+import org.agrona.DirectBuffer;
+
+/**
+ * Iterates over the commands in a log entry of any format. A compact batch that is malformed, or that precedes its
+ * logic version, is returned as one command, which the engine refuses. Sites of earlier releases do the same, so all
+ * sites write the same records. This class is not thread safe.
+ */
+public final class CommandUnpacker {
+    private final CompactBatch compact = new CompactBatch();
+    private final CommandBatchReader plain = new CommandBatchReader();
+    private DirectBuffer buffer;
+    private boolean isCompact;
+    private int index;
+
+    /** Creates an iterator. */
+    public CommandUnpacker() {
+    }
+
+    /** Positions the iterator before the first command of an entry. */
+    public void wrap(final DirectBuffer entry, final int offset, final int length, final int logicVersion) {
+        isCompact = logicVersion >= CompactBatch.SINCE_LOGIC_VERSION && compact.decode(entry, offset, length);
+        buffer = isCompact ? compact.messages() : entry;
+        index = -1;
+        plain.wrap(entry, offset, length);
+    }
+
+    /** Moves to the next command. Returns false at the end. */
+    public boolean next() {
+        return isCompact ? ++index < compact.count() : plain.next();
+    }
+
+    /** Returns the buffer that holds the command. */
+    public DirectBuffer buffer() {
+        return buffer;
+    }
+
+    /** Returns the offset of the command. */
+    public int offset() {
+        return isCompact ? compact.offset(index) : plain.offset();
+    }
+
+    /** Returns the length of the command in bytes. */
+    public int length() {
+        return isCompact ? compact.length(index) : plain.length();
+    }
+}
