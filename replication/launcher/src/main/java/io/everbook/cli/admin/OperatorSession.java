@@ -41,8 +41,14 @@ public final class OperatorSession implements AutoCloseable, EventListener, Clie
     private OperatorSession() {
     }
 
-    /** Logs on and sends the reason. An older logic version rejects the reason, but it is still journaled. */
-    static OperatorSession open(final ClientConfig config, final Explain reason) {
+    /**
+     * Logs on and sends the reason. An older logic version rejects the reason, but it is still journaled.
+     *
+     * @param config the sites, the session and the credentials.
+     * @param reason the reason for the commands that follow.
+     * @return the session.
+     */
+    public static OperatorSession open(final ClientConfig config, final Explain reason) {
         final OperatorSession session = new OperatorSession();
         try {
             session.client = new ExchangeClient(config.listener(session).observer(session)

@@ -23,6 +23,7 @@ class BenchOptionsTest {
         "failover, --rate, 0", "failover, --kills, -1", "failover, --default-kills, -1", "failover, --moves, -1",
         "failover, --steady, -1", "failover, --calm, -0.5",
         "replication, --rounds, 0", "replication, --seconds, 0", "replication, --seconds, NaN",
+        "replication, --mtu, 8193", "replication, --against, pom.xml", "replication, --latency-seconds, -1",
         "replication, --window, 0", "replication, --rate, 0", "replication, --warm-up, -1", "replication, --kills, -1"})
     void shouldRefuseWhatCannotBeMeasuredAndNameIt(final String bench, final String option, final String value) {
         assertThat(Everbook.commandLine().setErr(new PrintWriter(err)).execute("bench", bench, option, value))

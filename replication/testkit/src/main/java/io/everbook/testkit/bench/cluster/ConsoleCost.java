@@ -2,7 +2,6 @@ package io.everbook.testkit.bench.cluster;
 
 import io.everbook.cli.support.Report;
 import io.everbook.console.Console;
-import io.everbook.testkit.bench.support.Script;
 import io.everbook.testkit.demo.FailoverRun;
 import io.everbook.testkit.verify.alerts.Consoles;
 
@@ -30,9 +29,9 @@ final class ConsoleCost {
 
     void run() {
         try (LoadDriver driver = new LoadDriver()) {
-            final MeasuredCluster side = MeasuredCluster.exchange(settings, driver.aeron(), Script.block());
+            final MeasuredCluster side = new ExchangeCluster(settings, driver.aeron());
             final double[] ratios = side.started((sites, workspace) -> {
-                try (LoadClient client = side.loaded(sites)) {
+                try (LoadClient client = side.connect(sites, workspace)) {
                     client.together(true);
                     return rounds(side, client, () -> Consoles.launch(sites, workspace, 0));
                 }

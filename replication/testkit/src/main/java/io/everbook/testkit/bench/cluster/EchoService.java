@@ -8,29 +8,34 @@ import io.aeron.cluster.service.ClientSession;
 import io.aeron.cluster.service.Cluster;
 import io.aeron.cluster.service.ClusteredService;
 import io.aeron.logbuffer.Header;
-import io.everbook.testkit.bench.support.EchoMessage;
-import org.agrona.BufferUtil;
+import io.aeron.logbuffer.LogBufferDescriptor;
+import io.everbook.site.state.RoleProbe;
 import org.agrona.DirectBuffer;
-import org.agrona.concurrent.UnsafeBuffer;
+import org.agrona.collections.Long2ObjectHashMap;
 
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 
 /**
- * The baseline clustered service, which responds to each message with the requested number of bytes. Like the exchange,
- * it never waits for a client and drops a response that it cannot send.
+ * The baseline clustered service, which responds to each request with the requested number of bytes. Like the exchange,
+ * it batches each connection's responses while more of the log is committed, and drops a message that it cannot send.
  */
 final class EchoService implements ClusteredService {
-    private final UnsafeBuffer answer =
-        new UnsafeBuffer(BufferUtil.allocateDirectAligned(EchoMessage.MAX_ANSWER_LENGTH, Long.BYTES));
+    private final Long2ObjectHashMap<EchoBatch> batches = new Long2ObjectHashMap<>();
+    private final Consumer<ClientSession> flusher = this::flush;
+    private final int mtu;
     private final Runnable onTerm;
     private Cluster cluster;
+    private RoleProbe probe;
 
     /**
      * Creates the service.
      *
+     * @param mtu the MTU of the responses.
      * @param onTerm called on the service thread for each new leadership term.
      */
-    EchoService(final Runnable onTerm) {
+    EchoService(final int mtu, final Runnable onTerm) {
+        this.mtu = mtu;
         this.onTerm = onTerm;
     }
 
@@ -41,6 +46,7 @@ final class EchoService implements ClusteredService {
     @Override
     public void onStart(final Cluster startedCluster, final Image snapshotImage) {
         cluster = startedCluster;
+        probe = new RoleProbe(cluster.aeron().countersReader());
     }
 
     @Override
@@ -51,16 +57,30 @@ final class EchoService implements ClusteredService {
         final int offset,
         final int length,
         final Header header) {
-        if (isLeader()) {
-            EchoMessage.counter(answer, 0, EchoMessage.counter(buffer, offset));
-            answer(session, EchoMessage.answerLength(buffer, offset));
+        if (!isLeader()) {
+            return;
+        }
+        final EchoBatch batch = batches.get(session.id());
+        for (int at = offset; at < offset + length; at += EchoBatch.entryLength(buffer, at)) {
+            final int responseLength = EchoBatch.responseLength(buffer, at);
+            if (!batch.fits(responseLength)) {
+                flush(session);
+            }
+            batch.add(responseLength, 0, EchoBatch.number(buffer, at));
+        }
+        // At the end of a term buffer, the last committed bytes may be padding instead of a message.
+        final long committed = probe.commitPosition();
+        if (cluster.logPosition() >= committed || committed % LogBufferDescriptor.TERM_MIN_LENGTH == 0) {
+            cluster.forEachClientSession(flusher);
         }
     }
 
-    private void answer(final ClientSession session, final int length) {
-        if (session.offer(answer, 0, length) == Publication.ADMIN_ACTION) {
-            session.offer(answer, 0, length);
+    private void flush(final ClientSession session) {
+        final EchoBatch batch = batches.get(session.id());
+        if (batch.length() > 0 && session.offer(batch.buffer(), 0, batch.length()) == Publication.ADMIN_ACTION) {
+            session.offer(batch.buffer(), 0, batch.length());
         }
+        batch.clear();
     }
 
     @Override
@@ -78,10 +98,12 @@ final class EchoService implements ClusteredService {
 
     @Override
     public void onSessionOpen(final ClientSession session, final long timestamp) {
+        batches.put(session.id(), new EchoBatch(mtu));
     }
 
     @Override
     public void onSessionClose(final ClientSession session, final long timestamp, final CloseReason closeReason) {
+        batches.remove(session.id());
     }
 
     @Override

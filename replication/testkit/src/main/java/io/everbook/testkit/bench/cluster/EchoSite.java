@@ -14,8 +14,10 @@ import java.nio.file.Path;
  * and exits when its standard input closes.
  */
 public final class EchoSite {
+    static final String MTU_PROPERTY = "everbook.echo.mtu";
+
     private final SiteConfig config;
-    private final EchoService service = new EchoService(this::say);
+    private final EchoService service = new EchoService(Integer.getInteger(MTU_PROPERTY), this::say);
     private boolean ready;
 
     private EchoSite(final SiteConfig config) {

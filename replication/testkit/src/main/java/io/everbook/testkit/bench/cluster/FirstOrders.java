@@ -1,7 +1,6 @@
 package io.everbook.testkit.bench.cluster;
 
 import io.everbook.cli.support.Report;
-import io.everbook.testkit.bench.support.Script;
 import io.everbook.testkit.bench.support.Timed;
 import org.HdrHistogram.Histogram;
 
@@ -73,9 +72,8 @@ public final class FirstOrders {
     }
 
     private MeasuredCluster sites(final int warmUpMs) {
-        return MeasuredCluster.exchange(
-            new ReplicationSettings(1, AT_WORK_SECONDS, 0, WINDOW, RATE, Map.of("site.warmUp", "" + warmUpMs)),
-            driver.aeron(), Script.block());
+        return new ExchangeCluster(
+            new ReplicationSettings(AT_WORK_SECONDS, WINDOW, Map.of("site.warmUp", "" + warmUpMs)), driver.aeron());
     }
 
     private static <T> T load(final MeasuredCluster sites, final Function<LoadClient, T> task) {

@@ -1,7 +1,6 @@
 package io.everbook.testkit.bench.cluster;
 
 import io.everbook.cli.support.Report;
-import io.everbook.testkit.bench.support.Script;
 import io.everbook.testkit.process.SiteGroup;
 
 import java.util.Map;
@@ -27,9 +26,8 @@ final class IdleBenchmark {
      */
     void run(final double seconds) {
         try (LoadDriver driver = new LoadDriver()) {
-            final ReplicationSettings settings =
-                new ReplicationSettings(1, WARM_UP_SECONDS, 0, WINDOW, 1, Map.of());
-            final MeasuredCluster exchange = MeasuredCluster.exchange(settings, driver.aeron(), Script.block());
+            final MeasuredCluster exchange =
+                new ExchangeCluster(new ReplicationSettings(WARM_UP_SECONDS, WINDOW, Map.of()), driver.aeron());
             exchange.loaded((client, sites) -> measure(exchange, client, sites, seconds));
         }
     }

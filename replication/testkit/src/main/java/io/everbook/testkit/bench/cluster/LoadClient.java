@@ -1,276 +1,189 @@
 package io.everbook.testkit.bench.cluster;
 
-import io.aeron.Aeron;
-import io.aeron.cluster.client.AeronCluster;
-import io.aeron.cluster.client.EgressListener;
-import io.aeron.logbuffer.Header;
-import io.aeron.security.NullCredentialsSupplier;
-import io.everbook.api.CommandBatchWriter;
 import io.everbook.api.EverbookException;
-import io.everbook.testkit.bench.support.ResponseCounter;
-import io.everbook.testkit.bench.support.Script;
+import io.everbook.client.ClientCounter;
 import org.HdrHistogram.Histogram;
-import org.agrona.DirectBuffer;
-import org.agrona.concurrent.BackoffIdleStrategy;
+import org.agrona.CloseHelper;
 import org.agrona.concurrent.IdleStrategy;
-import org.agrona.concurrent.UnsafeBuffer;
+import org.agrona.concurrent.NanoClock;
 
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
 
 /**
- * A raw cluster connection that sends a load and times the responses, for both the exchange and the echo baseline. It
- * performs no recovery: a dropped message or a leader change ends the measurement with an exception.
- *
- *
- * <p>It sends one message per command unless {@link #together(boolean)} enables batching. Not thread-safe.
+ * The load generator. It gives commands to its sessions in turn and times the responses, in the same way for the
+ * exchange and the echo. It sends one message per command unless {@link #together(boolean)} enables batching. Not
+ * thread-safe.
  */
-final class LoadClient implements EgressListener, AutoCloseable {
+final class LoadClient implements AutoCloseable {
     private static final long STALL_NS = TimeUnit.SECONDS.toNanos(10);
-    private static final long MAX_LATENCY_NS = TimeUnit.MINUTES.toNanos(1);
-    private static final int INTENDED = 1 << 16;
+    private static final long REST_NS = TimeUnit.MILLISECONDS.toNanos(20);
     private static final int DIGITS = 3;
-    private static final long REST_MS = 1_000;
-    private final IdleStrategy idle = new BackoffIdleStrategy(10, 5, 1_000, 50_000);
-    private final long[] intendedNs = new long[INTENDED];
-    private final CommandBatchWriter batch = new CommandBatchWriter(Script.PARTITION);
-    private final AeronCluster cluster;
-    private final ResponseCounter answers;
-    private Histogram histogram = new Histogram(MAX_LATENCY_NS, DIGITS);
-    private Load load;
+    /** A batching load waits until a quarter of its window is free, so that its batches do not shrink over time. */
+    private static final int REFILLS = 4;
+
+    private final LoadSession[] sessions;
+    private final long[] counted;
+    private final NanoClock clock;
+    private final IdleStrategy idle;
+    private Schedule schedule;
     private long sent;
     private long answered;
-    private long idleSinceNs;
-    private boolean timed;
+    private long progressNs;
     private boolean together;
 
-    /**
-     * Connects.
-     *
-     * @param aeron the load generator's Aeron client.
-     * @param endpoints the endpoints of the members' ingress.
-     * @param participant the participant id.
-     * @param secret the secret of the participant.
-     * @param answers counts the responses.
-     */
-    LoadClient(
-        final Aeron aeron, final String endpoints, final int participant, final String secret,
-        final ResponseCounter answers) {
-        this.answers = answers;
-        cluster = AeronCluster.connect(new AeronCluster.Context()
-            .aeron(aeron)
-            .ownsAeronClient(false)
-            .ingressChannel("aeron:udp?term-length=1m")
-            .ingressEndpoints(endpoints)
-            .egressChannel("aeron:udp?endpoint=127.0.0.1:0")
-            .messageTimeoutNs(STALL_NS)
-            .credentialsSupplier(new NullCredentialsSupplier() {
-                @Override
-                public byte[] encodedCredentials() {
-                    return (participant + ":" + secret).getBytes(StandardCharsets.US_ASCII);
-                }
-            })
-            .egressListener(this));
-    }
-
-    /**
-     * Sends messages one at a time, waiting for each response.
-     *
-     * @param messages the messages to send.
-     */
-    void converse(final List<byte[]> messages) {
-        for (final byte[] message : messages) {
-            final UnsafeBuffer buffer = new UnsafeBuffer(message);
-            final long before = answered;
-            while (cluster.offer(buffer, 0, message.length) < 0) {
-                poll();
-            }
-            while (answered == before) {
-                poll();
-            }
+    /** The intended send times of an open loop, and the latencies measured from them. */
+    private record Schedule(long first, long startNs, int rate, Histogram latency) {
+        void record(final long command, final long nowNs) {
+            latency.recordValue(Math.max(0, nowNs - startNs - nanos((double) (command - first) / rate)));
         }
     }
 
-    /**
-     * Sets whether commands that may be sent at the same instant share a message, as those of an {@link
-     * io.everbook.client.ExchangeClient} do with {@link io.everbook.client.ClientConfig#batching(boolean)}.
-     *
-     * @param share whether they do.
-     */
+    /** Takes ownership of the sessions, and waits until they have logged on. */
+    LoadClient(final List<? extends LoadSession> all, final NanoClock clock, final IdleStrategy idle) {
+        this.clock = clock;
+        this.idle = idle;
+        sessions = all.toArray(LoadSession[]::new);
+        counted = new long[sessions.length];
+        try {
+            for (final long startNs = clock.nanoTime(); !all.stream().allMatch(LoadSession::isReady); ) {
+                if (clock.nanoTime() - startNs > STALL_NS) {
+                    throw new EverbookException("no leader accepted the logons within 10 s");
+                }
+                idle.idle(poll());
+            }
+        } catch (final RuntimeException ex) {
+            close();
+            throw ex;
+        }
+    }
+
+    /** Sets whether the commands of a session that are due together share a message. */
     void together(final boolean share) {
         together = share;
     }
 
-    /**
-     * Starts a load and resets the count of responses.
-     *
-     * @param begun the load.
-     */
-    void begin(final Load begun) {
-        load = begun;
-        sent = 0;
-        answered = 0;
-    }
-
-    /**
-     * Sends as fast as the window allows.
-     *
-     * @param seconds the duration.
-     * @param window the maximum number of commands in flight.
-     * @return responses per second.
-     */
+    /** Sends as fast as the window of commands in flight allows, and returns the responses per second. */
     double windowed(final double seconds, final int window) {
         return windowed(seconds, window, Double.MAX_VALUE);
     }
 
-    /**
-     * Sends as fast as the window allows, up to a maximum rate.
-     *
-     * @param seconds the duration.
-     * @param window the maximum number of commands in flight.
-     * @param rate the maximum messages per second.
-     * @return responses per second.
-     */
+    /** Sends as fast as the window allows, up to a rate per second, and returns the responses per second. */
     double windowed(final double seconds, final int window, final double rate) {
+        final int limit = Math.min(window, sessions.length * LoadSession.WINDOW);
+        final int refill = together ? limit / REFILLS : 0;
         final long from = answered;
         final long sentBefore = sent;
-        final long startNs = System.nanoTime();
-        final long lengthNs = nanos(seconds);
-        for (long passedNs = 0; passedNs < lengthNs; passedNs = System.nanoTime() - startNs) {
-            int work = cluster.pollEgress();
+        final long startNs = clock.nanoTime();
+        for (long passedNs = 0; passedNs < nanos(seconds); passedNs = clock.nanoTime() - startNs) {
             final long due = (long) Math.ceil(sentBefore + rate / nanos(1) * passedNs);
-            while (offer(Math.min(answered + window, due) - sent)) {
-                work++;
+            if (answered + limit - sent >= refill) {
+                sendUpTo(Math.min(answered + limit, due));
             }
-            idle(work);
+            idle.idle(poll());
         }
-        return (answered - from) * (double) nanos(1) / (System.nanoTime() - startNs);
+        return (answered - from) * (double) nanos(1) / (clock.nanoTime() - startNs);
     }
 
     /**
-     * Sends open loop at a fixed rate, and times each response from the intended send time.
+     * Sends open loop at a fixed rate, and times each response from the command's intended send time, so that waiting
+     * for a full window counts. Commands that are still unsent after twice the duration are given up, and recorded with
+     * the time that they have waited, which is a lower bound.
      *
      * @param seconds the duration.
-     * @param rate messages per second.
-     * @return the times in nanoseconds.
+     * @param rate commands per second.
+     * @return one time in nanoseconds for each scheduled command.
      */
     Histogram paced(final double seconds, final int rate) {
         drain();
-        histogram = new Histogram(MAX_LATENCY_NS, DIGITS);
-        timed = true;
-        final long intervalNs = nanos(1) / rate;
-        final long deadlineNs = System.nanoTime() + nanos(seconds);
-        long dueNs = System.nanoTime();
-        while (dueNs - deadlineNs < 0) {
-            int work = cluster.pollEgress();
-            while (dueNs - Math.min(System.nanoTime(), deadlineNs - 1) <= 0 && offerDue(dueNs)) {
-                dueNs += intervalNs;
-                work++;
-            }
-            idle(work);
+        final Histogram latency = new Histogram(STALL_NS, DIGITS);
+        latency.setAutoResize(true);
+        schedule = new Schedule(sent, clock.nanoTime(), rate, latency);
+        final long end = sent + (long) Math.ceil(seconds * rate);
+        long passedNs = 0;
+        while (sent < end && passedNs < nanos(2 * seconds)) {
+            passedNs = clock.nanoTime() - schedule.startNs;
+            sendUpTo(Math.min(end, schedule.first + 1 + (long) ((double) passedNs * rate / nanos(1))));
+            idle.idle(poll());
         }
         drain();
-        timed = false;
-        return histogram;
+        final long nowNs = clock.nanoTime();
+        for (long unsent = sent; unsent < end; unsent++) {
+            schedule.record(unsent, nowNs);
+        }
+        schedule = null;
+        return latency;
     }
 
-    /**
-     * Sends only a keep-alive message every second.
-     *
-     * @param seconds the duration.
-     */
+    /** Only keeps the sessions alive. */
     void rest(final double seconds) {
-        for (long leftMs = (long) (seconds * TimeUnit.SECONDS.toMillis(1)); leftMs > 0; leftMs -= REST_MS) {
-            cluster.sendKeepAlive();
-            cluster.pollEgress();
-            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(Math.min(leftMs, REST_MS)));
+        final long endNs = clock.nanoTime() + nanos(seconds);
+        for (long leftNs = nanos(seconds); leftNs > 0; leftNs = endNs - clock.nanoTime()) {
+            poll();
+            LockSupport.parkNanos(Math.min(leftNs, REST_NS));
         }
     }
 
     /** Waits until every sent command has a response. */
     void drain() {
         while (answered < sent) {
-            poll();
+            idle.idle(poll());
         }
     }
 
-    @Override
-    public void onMessage(
-        final long clusterSessionId,
-        final long timestamp,
-        final DirectBuffer buffer,
-        final int offset,
-        final int length,
-        final Header header) {
-        final int completed = answers.completed(buffer, offset, length);
-        if (timed) {
-            record(completed);
-        }
-        answered += completed;
+    /** The number of responses so far. */
+    long answered() {
+        return answered;
     }
 
-    @Override
-    public void onNewLeader(
-        final long clusterSessionId,
-        final long leadershipTermId,
-        final int leaderMemberId,
-        final String ingressEndpoints) {
-        throw new ElectionException("member " + leaderMemberId + " leads");
+    /** The sum of a counter over all sessions. */
+    long counter(final ClientCounter counter) {
+        return Stream.of(sessions).mapToLong(session -> session.counter(counter)).sum();
     }
 
     @Override
     public void close() {
-        cluster.close();
+        CloseHelper.closeAll(sessions);
     }
 
-    /** Sends the next message, which contains at most the allowed number of commands. */
-    private boolean offer(final long most) {
-        batch.clear();
-        fill(together ? most : Math.min(most, 1));
-        if (batch.count() == 0 || cluster.offer(batch.buffer(), batch.offset(), batch.length()) < 0) {
-            return false;
+    private void sendUpTo(final long end) {
+        if (sent == answered) {
+            progressNs = clock.nanoTime();
         }
-        sent += batch.count();
-        return true;
-    }
-
-    private void fill(final long most) {
-        boolean fits = true;
-        while (fits && batch.count() < most) {
-            final int place = load.prepare(sent + batch.count());
-            fits = batch.add(load.buffer(), load.offset(place), load.length(place));
+        for (int i = (int) (sent % sessions.length); sent < end && sessions[i].submit(); ) {
+            sent++;
+            if (!together) {
+                poll(i);
+            }
+            i = i + 1 == sessions.length ? 0 : i + 1;
         }
     }
 
-    private boolean offerDue(final long dueNs) {
-        intendedNs[(int) (sent & (INTENDED - 1))] = dueNs;
-        return offer(Math.min(1, answered + INTENDED - sent));
-    }
-
-    private void record(final int completed) {
-        final long nowNs = System.nanoTime();
-        for (long i = answered; i < answered + completed; i++) {
-            histogram.recordValue(nowNs - intendedNs[(int) (i & (INTENDED - 1))]);
+    private int poll() {
+        int work = 0;
+        for (int i = 0; i < sessions.length; i++) {
+            work += poll(i);
         }
-    }
-
-    private void poll() {
-        idle(cluster.pollEgress());
-    }
-
-    private void idle(final int work) {
-        if (work > 0) {
-            idleSinceNs = 0;
-        } else if (idleSinceNs == 0) {
-            idleSinceNs = System.nanoTime();
-        } else if (cluster.isClosed()) {
-            throw new ElectionException("no leader was elected in time, and the connection is closed");
-        } else if (System.nanoTime() - idleSinceNs > STALL_NS) {
+        if (answered < sent && clock.nanoTime() - progressNs > STALL_NS) {
             throw new EverbookException("no response for 10 s; " + (sent - answered) + " responses are missing");
         }
-        idle.idle(work);
+        return work;
+    }
+
+    private int poll(final int index) {
+        final int work = sessions[index].poll();
+        final long total = sessions[index].answered();
+        if (total > counted[index]) {
+            progressNs = clock.nanoTime();
+            for (long own = counted[index]; schedule != null && own < total; own++) {
+                schedule.record(own * sessions.length + index, progressNs);
+            }
+            answered += total - counted[index];
+            counted[index] = total;
+        }
+        return work;
     }
 
     private static long nanos(final double seconds) {

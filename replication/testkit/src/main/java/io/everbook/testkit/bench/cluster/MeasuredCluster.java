@@ -1,78 +1,46 @@
 package io.everbook.testkit.bench.cluster;
 
 import io.aeron.Aeron;
-import io.aeron.exceptions.TimeoutException;
 import io.everbook.engine.Genesis;
-import io.everbook.testkit.bench.support.ExchangeResponses;
-import io.everbook.testkit.bench.support.ResponseCounter;
 import io.everbook.testkit.bench.support.Script;
 import io.everbook.testkit.process.Cleanup;
 import io.everbook.testkit.process.Hosts;
+import io.everbook.testkit.process.JavaCommand;
 import io.everbook.testkit.process.RunComponents;
 import io.everbook.testkit.process.SiteGroup;
 import io.everbook.testkit.process.SiteProcess;
 import io.everbook.testkit.process.Workspace;
 import org.HdrHistogram.Histogram;
+import org.agrona.concurrent.SystemNanoClock;
 
-import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiFunction;
-import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * A cluster of three processes under load, running either the exchange or the echo baseline. Each round starts a new
  * cluster.
  */
 abstract class MeasuredCluster {
-    private static final String SECRET = "bench";
+    static final String SECRET = "bench";
     private static final List<String> SITES = List.of("alpha", "beta", "gamma");
     private static final Map<Integer, String> SECRETS =
         Map.of(Genesis.OPERATOR_PARTICIPANT, SECRET, Script.TRADERS, SECRET);
     private static final double PACED_PART = 0.8;
     private static final double PACED_RATE = 30_000;
     /** The fraction of the warm-up that is repeated when the kind of load changes. */
-    private static final double ANEW = 0.3;
-    /** Latency is measured for longer than throughput, because one machine stall would otherwise dominate p99. */
-    private static final double LONGER = 4;
-    private final ReplicationSettings settings;
-    private final Aeron aeron;
+    private static final double ANEW = 0.1;
+    final ReplicationSettings settings;
+    final Aeron aeron;
     private final RunComponents parts;
-    private final Load load;
 
-    private MeasuredCluster(
-        final ReplicationSettings settings, final Aeron aeron, final String siteMain, final Load load) {
+    MeasuredCluster(
+        final ReplicationSettings settings, final Aeron aeron, final JavaCommand java, final String siteMain) {
         this.settings = settings;
         this.aeron = aeron;
-        this.load = load;
-        this.parts = new RunComponents(
-            RunComponents.measuredSiteJava(), siteMain, RunComponents.real().opener(), settings.sites());
-    }
-
-    /**
-     * {@return a cluster of real sites}
-     *
-     * @param settings the settings of the comparison.
-     * @param aeron the load generator's Aeron client.
-     * @param block the encoded commands.
-     */
-    static MeasuredCluster exchange(
-        final ReplicationSettings settings, final Aeron aeron, final List<byte[]> block) {
-        return new ExchangeSide(settings, aeron, Load.commands(block));
-    }
-
-    /**
-     * {@return a cluster that runs the echo baseline}
-     *
-     * @param settings the settings of the comparison.
-     * @param aeron the load generator's Aeron client.
-     * @param block the encoded commands.
-     * @param answerLengths the response length for each command in the block.
-     */
-    static MeasuredCluster echo(
-        final ReplicationSettings settings, final Aeron aeron, final List<byte[]> block, final int... answerLengths) {
-        return new EchoSide(settings, aeron, Load.echoes(block, answerLengths));
+        this.parts = new RunComponents(java, siteMain, RunComponents.real().opener(), settings.sites());
     }
 
     /**
@@ -106,7 +74,7 @@ abstract class MeasuredCluster {
      */
     final <T> T loaded(final BiFunction<LoadClient, SiteGroup, T> task) {
         return started((sites, workspace) -> {
-            try (LoadClient client = loaded(sites)) {
+            try (LoadClient client = connect(sites, workspace)) {
                 return task.apply(client, sites);
             }
         });
@@ -136,27 +104,24 @@ abstract class MeasuredCluster {
         }
     }
 
-    abstract ResponseCounter answers();
+    /** Prepares the running sites for the load. */
+    abstract void prepare(SiteGroup sites, Workspace workspace);
 
-    abstract void prepare(SiteGroup sites);
+    abstract LoadSession open(SiteGroup sites, int index);
 
-    /** Whether commands that may be sent at the same instant share a message. */
-    abstract boolean sendsTogether();
-
-    /** Measures the throughput without batching, or returns 0 if this cluster never batches. */
-    abstract double oneByOne(LoadClient client);
-
+    /** Measures the throughput with a reader on each journal, or returns 0 if there are no journals. */
     abstract double withReaders(LoadClient client, SiteGroup sites, Workspace workspace);
 
-    final LoadClient connect(final SiteGroup sites, final int participant) {
-        try {
-            return new LoadClient(aeron, endpoints(sites.members()), participant, SECRET, answers());
-        } catch (final TimeoutException ex) {
-            throw new ElectionException("no leader accepted the logon: " + ex.getMessage());
-        }
-    }
+    /** Describes the work of the round so far. */
+    abstract Map<String, Object> workload(LoadClient client);
 
-    abstract List<byte[]> logons();
+    /** Measures the throughput after the kind of load has changed, for half of the usual time. */
+    final double variant(final LoadClient client) {
+        client.windowed(settings.warmUpSeconds() * ANEW, settings.window());
+        final double throughput = client.windowed(settings.seconds() / 2, settings.window());
+        client.drain();
+        return throughput;
+    }
 
     final double throughput(final LoadClient client) {
         return client.windowed(settings.seconds(), settings.window());
@@ -172,28 +137,32 @@ abstract class MeasuredCluster {
     }
 
     private RoundResult measure(final SiteGroup sites, final Workspace workspace) {
-        try (LoadClient client = loaded(sites)) {
-            client.together(sendsTogether());
+        try (LoadClient client = connect(sites, workspace)) {
+            client.together(true);
             warmUp(client, 1);
             final Map<String, Long> pids = pids(sites);
             final CpuMeter cpu = new CpuMeter(pids);
-            final CpuMeter leader = CpuMeter.ofStages(pids.getOrDefault("leader", 0L));
+            final Map<String, CpuMeter> meters = new LinkedHashMap<>();
+            pids.forEach((name, pid) -> meters.put(name, CpuMeter.ofStages(pid)));
             final double throughput = throughput(client);
-            final Map<String, Double> used = cpu.perCommand(throughput * settings.seconds());
-            final Map<String, Double> stages = leader.perCommand(throughput * settings.seconds());
-            client.paced(settings.warmUpSeconds() * ANEW, settings.rate());
-            final Histogram latency = client.paced(LONGER * settings.seconds(), settings.rate());
-            return new RoundResult(
-                throughput, oneByOne(client), withReaders(client, sites, workspace), latency, used, stages);
+            final double commands = throughput * settings.seconds();
+            final Map<String, Double> used = cpu.perCommand(commands);
+            final Map<String, Map<String, Double>> threads = new LinkedHashMap<>();
+            meters.forEach((name, meter) -> threads.put(name, meter.perCommand(commands)));
+            final Map<String, Object> workload = workload(client);
+            client.paced(Math.min(settings.latencySeconds(), settings.warmUpSeconds() * ANEW), settings.rate());
+            final Histogram latency = client.paced(settings.latencySeconds(), settings.rate());
+            final double withReaders = settings.variants() ? withReaders(client, sites, workspace) : 0;
+            client.together(false);
+            final double oneByOne = settings.variants() ? variant(client) : 0;
+            return new RoundResult(throughput, oneByOne, withReaders, latency, used, threads, workload);
         }
     }
 
-    final LoadClient loaded(final SiteGroup sites) {
-        prepare(sites);
-        final LoadClient client = connect(sites, Script.TRADERS);
-        client.converse(logons());
-        client.begin(load);
-        return client;
+    final LoadClient connect(final SiteGroup sites, final Workspace workspace) {
+        prepare(sites, workspace);
+        return new LoadClient(IntStream.range(0, Script.SESSIONS).mapToObj(index -> open(sites, index)).toList(),
+            SystemNanoClock.INSTANCE, LoadDriver.backoff());
     }
 
     static Map<String, Long> pids(final SiteGroup sites) {
@@ -204,93 +173,5 @@ abstract class MeasuredCluster {
             pids.put(site.name().equals(leader) ? "leader" : "follower " + site.name(), site.pid()));
         pids.put("load", ProcessHandle.current().pid());
         return pids;
-    }
-
-    private static String endpoints(final String members) {
-        return Arrays.stream(members.split(";")).map(member -> member.split(","))
-            .map(fields -> fields[0] + "=" + fields[2]).collect(Collectors.joining(","));
-    }
-
-    private static final class ExchangeSide extends MeasuredCluster {
-        ExchangeSide(final ReplicationSettings settings, final Aeron aeron, final Load load) {
-            super(settings, aeron, io.everbook.testkit.process.ControlledSite.class.getName(), load);
-        }
-
-        @Override
-        ResponseCounter answers() {
-            return new ExchangeResponses();
-        }
-
-        @Override
-        void prepare(final SiteGroup sites) {
-            try (LoadClient operator = connect(sites, Genesis.OPERATOR_PARTICIPANT)) {
-                operator.converse(Script.operator());
-            }
-        }
-
-        @Override
-        List<byte[]> logons() {
-            return Script.logons();
-        }
-
-        @Override
-        boolean sendsTogether() {
-            return true;
-        }
-
-        @Override
-        double oneByOne(final LoadClient client) {
-            client.together(false);
-            warmUp(client, ANEW);
-            final double throughput = throughput(client);
-            client.together(true);
-            return throughput;
-        }
-
-        @Override
-        double withReaders(final LoadClient client, final SiteGroup sites, final Workspace workspace) {
-            try (JournalReaderProcesses followers = new JournalReaderProcesses(sites.sites(), workspace)) {
-                warmUp(client, ANEW);
-                final double throughput = throughput(client);
-                client.drain();
-                followers.awaitCaughtUp();
-                return throughput;
-            }
-        }
-    }
-
-    private static final class EchoSide extends MeasuredCluster {
-        EchoSide(final ReplicationSettings settings, final Aeron aeron, final Load load) {
-            super(settings, aeron, EchoSite.class.getName(), load);
-        }
-
-        @Override
-        ResponseCounter answers() {
-            return new EchoResponses();
-        }
-
-        @Override
-        void prepare(final SiteGroup sites) {
-        }
-
-        @Override
-        List<byte[]> logons() {
-            return List.of();
-        }
-
-        @Override
-        boolean sendsTogether() {
-            return false;
-        }
-
-        @Override
-        double oneByOne(final LoadClient client) {
-            return 0;
-        }
-
-        @Override
-        double withReaders(final LoadClient client, final SiteGroup sites, final Workspace workspace) {
-            return 0;
-        }
     }
 }

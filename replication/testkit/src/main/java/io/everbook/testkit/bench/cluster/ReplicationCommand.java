@@ -10,33 +10,23 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
 import java.io.IOException;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.Callable;
 
 /**
  * Implements {@code everbook bench replication}. In alternating rounds, it compares three sites with a bare Aeron
- * Cluster echo service that has the same settings and payload sizes.
- *
- *
- * <p>Both receive pre-encoded messages over one raw cluster connection. Throughput is measured with a fixed number of
- * commands in flight. Round trips are measured at a fixed rate, from the intended send time to the last event.
- *
- *
- * <p>The exchange batches commands that are due together, as with
- * {@link io.everbook.client.ClientConfig#batching(boolean)}, and batches their events. The echo never batches.
- * {@code throughputRatioOneByOne} is the ratio when the exchange also receives one message per command.
- *
- *
- * <p>Further measurements cover the throughput with a reader process on each journal, the cost and wake-up latency of
- * idle sites, and the failover time as in {@code bench failover}.
+ * Cluster echo service that has the same settings, and optionally with three sites of another build. Further
+ * measurements cover idle sites and the failover time. {@code docs/internals/benchmarks.md} describes the method.
  */
 @Command(
     name = "replication",
-    description = "Compare three sites with a bare Aeron Cluster echo service that has the same settings and payload"
-        + " sizes.")
+    description = "Compare three sites with a bare Aeron Cluster that echoes batches, and with another build.")
 public final class ReplicationCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec;
@@ -44,20 +34,23 @@ public final class ReplicationCommand implements Callable<Integer> {
     @Mixin
     private Report report;
 
-    @Option(names = "--rounds", paramLabel = "N", defaultValue = "5",
-        description = "Number of rounds; each measures the exchange and the echo (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--rounds", paramLabel = "N", defaultValue = "3",
+        description = "Number of rounds; each measures every side once (default: ${DEFAULT-VALUE}).")
     private int rounds;
 
-    @Option(names = "--warm-up", paramLabel = "SECONDS", defaultValue = "30",
+    @Option(names = "--warm-up", paramLabel = "SECONDS", defaultValue = "15",
         description = "Seconds of warm-up load before a measurement (default: ${DEFAULT-VALUE}).")
     private double warmUpSeconds;
 
-    @Option(names = "--seconds", paramLabel = "SECONDS", defaultValue = "6",
-        description = "Seconds per throughput measurement; round trips are measured for four times as long (default:"
-            + " ${DEFAULT-VALUE}).")
+    @Option(names = "--seconds", paramLabel = "SECONDS", defaultValue = "3",
+        description = "Seconds per throughput measurement (default: ${DEFAULT-VALUE}).")
     private double seconds;
 
-    @Option(names = "--window", paramLabel = "N", defaultValue = "256",
+    @Option(names = "--latency-seconds", paramLabel = "SECONDS", defaultValue = "4",
+        description = "Seconds per measurement of round trips; 0 omits it (default: ${DEFAULT-VALUE}).")
+    private double latencySeconds;
+
+    @Option(names = "--window", paramLabel = "N", defaultValue = "2048",
         description = "Commands in flight while throughput is measured (default: ${DEFAULT-VALUE}).")
     private int window;
 
@@ -65,17 +58,36 @@ public final class ReplicationCommand implements Callable<Integer> {
         description = "Commands per second while round trips are measured (default: ${DEFAULT-VALUE}).")
     private int rate;
 
-    @Option(names = "--quiet", paramLabel = "SECONDS", defaultValue = "60",
+    @Option(names = "--quiet", paramLabel = "SECONDS", defaultValue = "5",
         description = "Seconds for which to measure the CPU usage of idle sites (default: ${DEFAULT-VALUE}).")
     private double quietSeconds;
 
-    @Option(names = "--kills", paramLabel = "N", defaultValue = "50",
+    @Option(names = "--kills", paramLabel = "N", defaultValue = "3",
         description = "Number of leader kills for the failover measurement (default: ${DEFAULT-VALUE}).")
     private int kills;
 
     @Option(names = "--default-kills", paramLabel = "N", defaultValue = "1",
         description = "Number of leader kills with Aeron's default timers (default: ${DEFAULT-VALUE}).")
     private int defaultKills;
+
+    @Option(names = "--against", paramLabel = "JAR",
+        description = "Also measure three sites of another build's everbook.jar, at its default MTU.")
+    private Path against;
+
+    @Option(names = "--mtu", paramLabel = "N",
+        description = "MTU in bytes of the log and the clients, for this build and the echo (default: 1408).")
+    private Integer mtu;
+
+    @Option(names = "--set", paramLabel = "KEY=VALUE",
+        description = "Set a configuration property, such as durability, on every side in the rounds.")
+    private Map<String, String> sites = new LinkedHashMap<>();
+
+    @Option(names = "--brief",
+        description = "Omit the measurements without batching, with readers, of idle sites and of failovers.")
+    private boolean brief;
+
+    @Option(names = "--no-echo", description = "Omit the echo.")
+    private boolean noEcho;
 
     @Option(names = "--console", description = "Only compare the throughput with and without a console.")
     private boolean console;
@@ -89,16 +101,24 @@ public final class ReplicationCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         OptionRange.positive(spec, "--rounds", "--seconds", "--window", "--rate");
-        OptionRange.within(spec, 0, Integer.MAX_VALUE, "--warm-up", "--quiet", "--kills", "--default-kills");
+        OptionRange.within(spec, 0, Integer.MAX_VALUE, "--warm-up", "--quiet", "--kills", "--default-kills",
+            "--latency-seconds");
+        if (mtu != null) {
+            OptionRange.within(spec, 1_200, 8_192, "--mtu");
+            sites.put(ReplicationSettings.LOG_MTU, mtu.toString());
+            sites.put(ReplicationSettings.CLIENT_MTU, mtu.toString());
+        }
+        final SiteBuild other = against == null ? null : SiteBuild.of(against).orElseThrow(() ->
+            new ParameterException(spec.commandLine(), "--against must be an everbook.jar, not " + against));
         Machine.describe(report);
         FreshMemory.touch();
         final ReplicationSettings settings =
-            new ReplicationSettings(rounds, warmUpSeconds, seconds, window, rate, Map.of());
+            new ReplicationSettings(rounds, warmUpSeconds, seconds, window, rate, sites, latencySeconds, !brief);
         try (StallReport stalls = new StallReport()) {
             if (console) {
                 new ConsoleCost(settings, report).run();
             } else {
-                compare(settings);
+                compare(settings, other);
             }
             stalls.addTo(report);
         }
@@ -106,11 +126,16 @@ public final class ReplicationCommand implements Callable<Integer> {
         return ExitCode.DONE;
     }
 
-    private void compare(final ReplicationSettings settings) throws IOException {
-        new ReplicationRounds(settings, report).run();
-        if (quietSeconds > 0) {
+    private void compare(final ReplicationSettings settings, final SiteBuild other) {
+        final StepLog progress = new StepLog(spec.commandLine().getErr());
+        new ReplicationRounds(settings, !noEcho, other, report, progress).run();
+        if (!brief && quietSeconds > 0) {
+            progress.accept("idle sites");
             new IdleBenchmark(report).run(quietSeconds);
         }
-        new FailoverTable(report, rate, FailoverTable.STEADY_MS, Map.of(), null).measure(kills, 0, defaultKills);
+        if (!brief && (kills > 0 || defaultKills > 0)) {
+            progress.accept("failovers");
+            new FailoverTable(report, rate, FailoverTable.STEADY_MS, Map.of(), null).measure(kills, 0, defaultKills);
+        }
     }
 }

@@ -1,130 +1,159 @@
 package io.everbook.testkit.bench.cluster;
 
-import io.everbook.cli.support.Progress;
+import io.aeron.Aeron;
 import io.everbook.cli.support.Report;
+import io.everbook.site.SiteDurability;
 import io.everbook.testkit.bench.support.Script;
-import io.everbook.testkit.bench.support.ScriptDryRun;
 import io.everbook.testkit.demo.FailoverRun;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.ToDoubleBiFunction;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.ToDoubleFunction;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
- * Runs and reports the rounds of the replication benchmark. The exchange and the echo take turns to go first.
+ * Runs and reports the rounds of the replication benchmark. Only one cluster runs at a time, and their order is
+ * reversed in every round.
  */
 final class ReplicationRounds {
+    private static final String ECHO = "echo";
+    private static final String EXCHANGE = "exchange";
+    private static final String AGAINST = "against";
+    private static final String ROW = "%5s %-9s %11s %11s %13s %8s %8s";
     private static final double THOUSANDTHS = 1_000;
     private static final int MAX_ELECTIONS = 3;
+    private final MessageSizes sizes = MessageSizes.ofScript();
+    private final Map<String, Function<Aeron, MeasuredCluster>> sides = new LinkedHashMap<>();
+    private final List<Map<String, RoundResult>> rounds = new ArrayList<>();
     private final ReplicationSettings settings;
     private final Report report;
-    private final List<RoundResult> echoes = new ArrayList<>();
-    private final List<RoundResult> exchanges = new ArrayList<>();
+    private final Consumer<String> progress;
     private int elections;
 
-    ReplicationRounds(final ReplicationSettings settings, final Report report) {
+    /** Prepares the rounds. The other build may be null. */
+    ReplicationRounds(
+        final ReplicationSettings settings, final boolean withEcho, final SiteBuild other, final Report report,
+        final Consumer<String> progress) {
         this.settings = settings;
         this.report = report;
+        this.progress = progress;
+        if (withEcho) {
+            sides.put(ECHO, aeron -> new EchoCluster(settings, aeron, sizes));
+        }
+        sides.put(EXCHANGE, aeron -> new ExchangeCluster(settings, aeron));
+        if (other != null) {
+            sides.put(AGAINST, aeron -> new ExchangeCluster(settings.forOtherBuild(), aeron, other));
+        }
     }
 
     /** Runs the rounds and reports the results. */
     void run() {
-        final List<byte[]> block = Script.block();
-        final ScriptDryRun rehearsal = new ScriptDryRun();
-        final int[] answerLengths = rehearsal.answerLengths(block);
-        describe(block, rehearsal.eventCount(), answerLengths);
-        try (LoadDriver driver = new LoadDriver(); Progress progress = Progress.of("rounds", 2L * settings.rounds())) {
-            final MeasuredCluster echo = MeasuredCluster.echo(settings, driver.aeron(), block, answerLengths);
-            final MeasuredCluster exchange = MeasuredCluster.exchange(settings, driver.aeron(), block);
-            for (int round = 0; round < settings.rounds(); round++) {
-                measure(round % 2 == 0, echo, exchange, progress);
-                tell(round);
+        describeFlow();
+        describeStorage();
+        report.line(ROW, "round", "side", "commands/s", "unbatched", "with readers", "p50, µs", "p99, µs");
+        final List<String> order = new ArrayList<>(sides.keySet());
+        for (int round = 1; round <= settings.rounds(); round++) {
+            final Map<String, RoundResult> results = new TreeMap<>();
+            for (final String side : order) {
+                progress.accept("round " + round + " of " + settings.rounds() + ": " + side);
+                final RoundResult result = measure(side);
+                results.put(side, result);
+                report.line(ROW, round, side, cell(result.throughput()), cell(result.oneByOne()),
+                    cell(result.withReaders()), cell(result.p50Us()), cell(result.p99Us()));
             }
+            rounds.add(results);
+            Collections.reverse(order);
         }
         conclude();
     }
 
-    private void measure(
-        final boolean echoFirst, final MeasuredCluster echo, final MeasuredCluster exchange, final Progress progress) {
-        for (final boolean first : new boolean[] {true, false}) {
-            if (first == echoFirst) {
-                echoes.add(measure(echo));
-            } else {
-                exchanges.add(measure(exchange));
-            }
-            progress.at(echoes.size() + (long) exchanges.size());
-        }
-    }
-
     /** Repeats a measurement that an election has interrupted. */
-    private RoundResult measure(final MeasuredCluster side) {
+    private RoundResult measure(final String side) {
         while (true) {
-            try {
-                return side.measure();
+            try (LoadDriver driver = new LoadDriver()) {
+                return sides.get(side).apply(driver.aeron()).measure();
             } catch (final ElectionException ex) {
                 if (++elections > MAX_ELECTIONS * settings.rounds()) {
                     throw ex;
                 }
+                progress.accept(ex.getMessage() + "; repeating it");
             }
         }
     }
 
-    private void describe(final List<byte[]> block, final long events, final int... answerLengths) {
+    private void describeFlow() {
         final Map<String, Object> flow = new LinkedHashMap<>();
-        final double commands = block.size();
-        flow.put("commandBytes", rounded(block.stream().mapToInt(bytes -> bytes.length).sum() / commands));
-        flow.put("answerBytes", rounded(java.util.Arrays.stream(answerLengths).sum() / commands));
-        flow.put("eventsPerCommand", rounded(events / commands));
+        final double commands = sizes.commands().length;
+        flow.put("commandBytes", rounded(IntStream.of(sizes.commands()).sum() / commands));
+        flow.put("answerBytes", rounded(IntStream.of(sizes.responses()).sum() / commands));
+        flow.put("eventsPerCommand", rounded(sizes.events() / commands));
+        flow.put("sessions", Script.SESSIONS);
         flow.put("window", settings.window());
         flow.put("rate", settings.rate());
-        report.field("flow", flow);
-        report.line("Both sides average %s bytes per command and %s bytes per response (%s events)",
+        report.field("flow", flow).field("settings", settings.sites());
+        report.line("Uncompressed, the flow averages %s bytes per command and %s bytes per response (%s events).",
             flow.get("commandBytes"), flow.get("answerBytes"), flow.get("eventsPerCommand"));
-        report.line("The exchange receives commands that are due together in batches, as with ClientConfig.batching,");
-        report.line("except in the column 'unbatched'. The echo always receives one message per command.");
-        report.line("%5s %23s %24s %17s %17s", "", "commands/s, " + settings.window() + " in flight",
-            "p50 at " + settings.rate() + "/s, µs", "unbatched", "with readers");
-        report.line("%5s %8s %8s %6s %9s %8s %6s %10s %6s %10s %6s", "round", "echo", "exchange", "ratio", "echo",
-            "exchange", "ratio", "exchange", "ratio", "exchange", "ratio");
+        report.line("Every side has %d sessions that send batches, with %d commands in flight or, for latency, %d/s.",
+            Script.SESSIONS, settings.window(), settings.rate());
     }
 
-    private void tell(final int round) {
-        final RoundResult echo = echoes.get(round);
-        final RoundResult exchange = exchanges.get(round);
-        report.line("%5d %8.0f %8.0f %6.2f %9.0f %8.0f %6.2f %10.0f %6.2f %10.0f %6.2f", round + 1, echo.throughput(),
-            exchange.throughput(), exchange.throughput() / echo.throughput(), echo.p50Us(), exchange.p50Us(),
-            exchange.p50Us() / echo.p50Us(), exchange.oneByOne(), exchange.oneByOne() / echo.throughput(),
-            exchange.withReaders(), exchange.withReaders() / echo.throughput());
+    private void describeStorage() {
+        final boolean syncs = SiteDurability.DISK_QUORUM.name().equals(settings.sites().get("durability"));
+        final String log = "each member stores the Raft log and " + (syncs ? "syncs" : "does not sync")
+            + " it before a response";
+        final Map<String, String> storage = new LinkedHashMap<>();
+        sides.keySet().forEach(side -> storage.put(side, log + (ECHO.equals(side) ? "; it stores nothing else"
+            : "; it also journals every command with its events, and no response waits for a sync of the journal")));
+        storage.forEach((side, text) -> report.line("%s: %s.", side, text));
+        report.field("storage", storage);
     }
 
     private void conclude() {
-        conclude("throughputRatio", (exchange, echo) -> exchange.throughput() / echo.throughput());
-        conclude("p50Ratio", (exchange, echo) -> exchange.p50Us() / echo.p50Us());
-        conclude("p99Ratio", (exchange, echo) -> exchange.p99Us() / echo.p99Us());
-        conclude("p999Ratio", (exchange, echo) -> exchange.p999Us() / echo.p999Us());
-        conclude("throughputRatioOneByOne", (exchange, echo) -> exchange.oneByOne() / echo.throughput());
-        conclude("throughputRatioWithReaders", (exchange, echo) -> exchange.withReaders() / echo.throughput());
-        report.line("%-28s %s", "leader, µs a command", exchanges.get(exchanges.size() - 1).stages());
-        report.line("%-28s %s", "the echo's leader", echoes.get(echoes.size() - 1).stages());
+        compare(ECHO, "");
+        ratio("throughputRatioOneByOne", RoundResult::oneByOne, ECHO, RoundResult::oneByOne);
+        ratio("throughputRatioWithReaders", RoundResult::withReaders, ECHO, RoundResult::throughput);
+        compare(AGAINST, "Against");
+        report.line("CPU µs per command in the last round:");
+        rounds.get(rounds.size() - 1).forEach((side, result) -> {
+            report.line("%s %s", side, result.workload().isEmpty() ? "" : result.workload());
+            result.threads().forEach((process, threads) ->
+                report.line("  %-14s %5.2f %s", process, result.cpu().get(process), threads));
+        });
         report.field("elections", elections);
         report.line("%-28s %d (measurements repeated)", "elections without a fault", elections);
-        final List<Object> rounds = new ArrayList<>();
-        for (int i = 0; i < echoes.size(); i++) {
-            rounds.add(Map.of("echo", echoes.get(i).described(), "exchange", exchanges.get(i).described()));
-        }
-        report.field("rounds", rounds);
+        report.field("rounds", rounds.stream().map(round -> round.keySet().stream()
+            .collect(Collectors.toMap(side -> side, side -> round.get(side).described()))).toList());
     }
 
-    private void conclude(final String key, final ToDoubleBiFunction<RoundResult, RoundResult> ratio) {
-        final double[] ratios = new double[echoes.size()];
-        for (int i = 0; i < ratios.length; i++) {
-            ratios[i] = ratio.applyAsDouble(exchanges.get(i), echoes.get(i));
+    private void compare(final String side, final String suffix) {
+        ratio("throughputRatio" + suffix, RoundResult::throughput, side, RoundResult::throughput);
+        ratio("p50Ratio" + suffix, RoundResult::p50Us, side, RoundResult::p50Us);
+        ratio("p99Ratio" + suffix, RoundResult::p99Us, side, RoundResult::p99Us);
+        ratio("p999Ratio" + suffix, RoundResult::p999Us, side, RoundResult::p999Us);
+    }
+
+    /** Reports the median ratio of the exchange to another side, if it was measured. */
+    private void ratio(
+        final String key, final ToDoubleFunction<RoundResult> own, final String side,
+        final ToDoubleFunction<RoundResult> other) {
+        if (sides.containsKey(side) && rounds.stream().anyMatch(round -> own.applyAsDouble(round.get(EXCHANGE)) > 0)) {
+            final double median = rounded(FailoverRun.median(rounds.stream()
+                .mapToDouble(round -> own.applyAsDouble(round.get(EXCHANGE)) / other.applyAsDouble(round.get(side)))
+                .toArray()));
+            report.field(key, median);
+            report.line("%-28s %.3f", key, median);
         }
-        final double median = rounded(FailoverRun.median(ratios));
-        report.field(key, median);
-        report.line("%-28s %.3f", key, median);
+    }
+
+    private static String cell(final double value) {
+        return value > 0 ? Long.toString(Math.round(value)) : "-";
     }
 
     private static double rounded(final double value) {

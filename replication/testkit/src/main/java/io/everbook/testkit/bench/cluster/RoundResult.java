@@ -10,11 +10,12 @@ import java.util.concurrent.TimeUnit;
  * The results of the exchange or the echo in one round.
  *
  * @param throughput commands per second, without journal readers.
- * @param oneByOne the throughput without batching, or 0 for the echo.
- * @param withReaders the throughput with a reader on each journal, or 0 for the echo.
+ * @param oneByOne the throughput without batching, or 0 if it was not measured.
+ * @param withReaders the throughput with a reader on each journal, or 0 if it was not measured.
  * @param latency round-trip times at the fixed rate, in nanoseconds.
  * @param cpu CPU microseconds per command, by process.
- * @param stages the leader's CPU microseconds per command, by thread.
+ * @param threads CPU microseconds per command, by process and thread.
+ * @param workload the exchange's logic version and its clients' counters.
  */
 record RoundResult(
     double throughput,
@@ -22,7 +23,8 @@ record RoundResult(
     double withReaders,
     Histogram latency,
     Map<String, Double> cpu,
-    Map<String, Double> stages) {
+    Map<String, Map<String, Double>> threads,
+    Map<String, Object> workload) {
     double p50Us() {
         return us(50);
     }
@@ -39,17 +41,23 @@ record RoundResult(
     Map<String, Object> described() {
         final Map<String, Object> figures = new LinkedHashMap<>();
         figures.put("throughput", Math.round(throughput));
-        if (withReaders > 0) {
+        if (oneByOne > 0) {
             figures.put("throughputOneByOne", Math.round(oneByOne));
+        }
+        if (withReaders > 0) {
             figures.put("throughputWithReaders", Math.round(withReaders));
         }
-        figures.put("p50Us", p50Us());
-        figures.put("p99Us", p99Us());
-        figures.put("p999Us", p999Us());
-        figures.put("maxUs", us(100));
+        if (latency.getTotalCount() > 0) {
+            figures.put("p50Us", p50Us());
+            figures.put("p99Us", p99Us());
+            figures.put("p999Us", p999Us());
+            figures.put("maxUs", us(100));
+        }
         figures.put("timed", latency.getTotalCount());
         figures.put("cpuUsPerCommand", cpu);
-        figures.put("leaderUsPerCommand", stages);
+        figures.put("leaderUsPerCommand", threads.getOrDefault("leader", Map.of()));
+        figures.put("threadUsPerCommand", threads);
+        figures.putAll(workload);
         return figures;
     }
 

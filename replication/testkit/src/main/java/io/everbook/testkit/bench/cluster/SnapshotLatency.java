@@ -1,6 +1,5 @@
 package io.everbook.testkit.bench.cluster;
 
-import io.everbook.testkit.bench.support.Script;
 import io.everbook.testkit.process.SiteGroup;
 import io.everbook.testkit.process.SiteProcess;
 
@@ -8,7 +7,6 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 
 import static io.everbook.testkit.demo.FailoverRun.median;
 
@@ -46,9 +44,7 @@ public final class SnapshotLatency {
         final Map<String, String> sites =
             Map.of("snapshot.interval", Long.toString(INTERVAL_MS), "timers.profile", "WAN");
         try (LoadDriver driver = new LoadDriver()) {
-            MeasuredCluster.exchange(
-                new ReplicationSettings(1, 0, 0, WINDOW, RATE, sites), driver.aeron(), Script.block())
-                .loaded(answers::measure);
+            new ExchangeCluster(new ReplicationSettings(0, WINDOW, sites), driver.aeron()).loaded(answers::measure);
         }
         return answers;
     }
@@ -74,10 +70,10 @@ public final class SnapshotLatency {
         sites.askStates();
         final SiteProcess leader = sites.leader().orElseThrow();
         client.windowed(WARM_UP_SECONDS, WINDOW, WARM_UP_RATE);
-        awaitSnapshot();
+        awaitSnapshot(client);
         client.paced(1, RATE);
         for (int i = 0; i < withMs.length; i++) {
-            awaitSnapshot();
+            awaitSnapshot(client);
             withMs[i] = slowestMs(client);
             withoutMs[i] = slowestMs(client);
             final CompletableFuture<?> stopped = CompletableFuture.supplyAsync(() -> sites.snapshot(leader));
@@ -92,8 +88,8 @@ public final class SnapshotLatency {
     }
 
     /** Sites take snapshots at multiples of the interval. */
-    private static void awaitSnapshot() {
+    private static void awaitSnapshot(final LoadClient client) {
         final long leftMs = INTERVAL_MS - (System.currentTimeMillis() + BEFORE_MS) % INTERVAL_MS;
-        LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(leftMs));
+        client.rest(leftMs / (double) TimeUnit.SECONDS.toMillis(1));
     }
 }

@@ -1,7 +1,6 @@
 package io.everbook.testkit.bench.cluster;
 
 import io.everbook.cli.support.Report;
-import io.everbook.testkit.bench.support.Script;
 
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -39,8 +38,7 @@ final class StabilityBenchmark {
      */
     int run(final double minutes) {
         try (LoadDriver driver = new LoadDriver()) {
-            run(MeasuredCluster.exchange(
-                new ReplicationSettings(1, 0, 0, WINDOW, 0, sites), driver.aeron(), Script.block()), minutes);
+            run(new ExchangeCluster(new ReplicationSettings(0, WINDOW, sites), driver.aeron()), minutes);
         }
         tell(minutes);
         return elections;

@@ -10,17 +10,13 @@ import org.agrona.collections.Int2IntHashMap;
  * Counts the responses of the exchange by the mark on the last event of each record, and checks that no session has a
  * gap in its event numbers.
  */
-public final class ExchangeResponses implements ResponseCounter {
+final class ExchangeResponses {
     private final EventCursor events = new EventCursor();
     private final Int2IntHashMap places = new Int2IntHashMap(-1);
     private final long[] lastNumbers = new long[Script.SESSIONS + 1];
 
-    /** Creates a counter that has received no events. */
-    public ExchangeResponses() {
-    }
-
-    @Override
-    public int completed(final DirectBuffer buffer, final int offset, final int length) {
+    /** Returns the number of responses that these events complete. */
+    int completed(final DirectBuffer buffer, final int offset, final int length) {
         int completed = 0;
         events.wrap(buffer, offset, length);
         while (events.next()) {

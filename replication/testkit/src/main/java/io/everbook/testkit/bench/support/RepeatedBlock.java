@@ -39,7 +39,7 @@ public final class RepeatedBlock {
     public UnsafeBuffer next() {
         final int place = (int) (played % block.length);
         final UnsafeBuffer command = block[place];
-        EchoMessage.counter(command, 0, Script.number(played));
+        Script.renumber(command, played);
         rename(command, names[place]);
         played++;
         return command;

@@ -13,6 +13,7 @@ import io.everbook.testkit.flow.FlowInstruments;
 import io.everbook.testkit.flow.GeneratedFlow;
 import org.agrona.concurrent.UnsafeBuffer;
 
+import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -71,8 +72,8 @@ public final class Script {
         void take(long connection, byte... command);
     }
 
-    /** {@return the operator's encoded logon and definitions, in order} */
-    public static List<byte[]> operator() {
+    /** {@return the operator's definitions, in order} */
+    public static List<Command<?>> definitions() {
         final List<Command<?>> commands = new ArrayList<>();
         commands.add(new DefineParticipant().participant(TRADERS));
         for (int i = 0; i < SESSIONS; i++) {
@@ -81,6 +82,12 @@ public final class Script {
         for (int i = 0; i < FlowInstruments.GENERATED; i++) {
             commands.add(FlowInstruments.generated(FlowInstruments.GENERATED_FIRST + i));
         }
+        return commands;
+    }
+
+    /** {@return the operator's encoded logon and definitions, in order} */
+    public static List<byte[]> operator() {
+        final List<Command<?>> commands = definitions();
         final List<byte[]> encoded = new ArrayList<>(List.of(logon(Genesis.OPERATOR_SESSION)));
         for (int i = 0; i < commands.size(); i++) {
             encoded.add(encode(commands.get(i), Genesis.OPERATOR_SESSION, i + 1));
@@ -101,7 +108,7 @@ public final class Script {
     public static List<byte[]> block() {
         final List<GeneratedFlow> flows = new ArrayList<>();
         for (int i = 0; i < SESSIONS; i++) {
-            flows.add(new GeneratedFlow(SEED, FIRST_SESSION + i));
+            flows.add(flow(i));
         }
         final List<byte[]> encoded = new ArrayList<>();
         for (int i = 0; i < BLOCK; i++) {
@@ -127,6 +134,21 @@ public final class Script {
      */
     public static long number(final long count) {
         return count / SESSIONS + 1;
+    }
+
+    /**
+     * {@return the endless flow of a session, from whose start the block is taken}
+     *
+     * @param index the index of the session, from 0.
+     */
+    public static GeneratedFlow flow(final int index) {
+        return new GeneratedFlow(SEED, FIRST_SESSION + index);
+    }
+
+    /** Gives an encoded command the number that it has after so many commands of all sessions. */
+    static void renumber(final UnsafeBuffer command, final long count) {
+        command.putLong(MessageHeaderEncoder.ENCODED_LENGTH + CommandHeaderEncoder.commandNumberEncodingOffset(),
+            number(count), ByteOrder.LITTLE_ENDIAN);
     }
 
     private static byte[] encode(final Command<?> command, final int session, final long number) {

@@ -19,7 +19,7 @@ public final class ScriptDryRun {
     private final MatchingEngine engine = new MatchingEngine(EngineConfig.defaults());
     private final EventBuffer events = new EventBuffer();
     private final UnsafeBuffer command = new UnsafeBuffer(new byte[0]);
-    private final ResponseCounter answers = new ExchangeResponses();
+    private final ExchangeResponses answers = new ExchangeResponses();
     private long eventCount;
 
     /** Creates a dry run with an empty engine. */
@@ -53,8 +53,7 @@ public final class ScriptDryRun {
         eventCount = 0;
         for (int i = 0; i < lengths.length; i++) {
             final byte[] bytes = block.get(i);
-            EchoMessage.counter(
-                new UnsafeBuffer(bytes), 0, Script.number((long) repetition * lengths.length + i));
+            Script.renumber(new UnsafeBuffer(bytes), (long) repetition * lengths.length + i);
             lengths[i] = apply(Script.TRADER_CONNECTION, bytes);
             requireOneAnswer(bytes);
             eventCount += events.count();

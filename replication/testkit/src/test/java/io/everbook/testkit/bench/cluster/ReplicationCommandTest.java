@@ -4,6 +4,7 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import io.everbook.cli.Everbook;
 import io.everbook.cli.support.ExitCode;
+import io.everbook.engine.MatchingEngine;
 import io.everbook.testing.Suite;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -37,11 +38,16 @@ class ReplicationCommandTest {
             "throughputRatioOneByOne", "throughputRatioWithReaders")) {
             assertThat(report.get(key).getAsDouble()).as(key).isPositive();
         }
-        assertThat(report.keySet()).contains("machine", "jdk", "commit", "flow", "standstills");
+        assertThat(report.keySet()).contains("machine", "jdk", "commit", "flow", "standstills", "storage");
+        assertThat(err.toString()).contains("round 1 of 1: echo", "round 1 of 1: exchange");
         final JsonObject quiet = report.getAsJsonObject("quiet");
         assertThat(quiet.get("firstAnswerMs").getAsDouble()).isPositive();
         assertThat(quiet.getAsJsonObject("cpuPercent").get("leader").getAsDouble()).isPositive();
         final JsonObject round = report.get("rounds").getAsJsonArray().get(0).getAsJsonObject();
+        final JsonObject exchange = round.getAsJsonObject("exchange");
+        assertThat(exchange.get("logicVersion").getAsInt()).isEqualTo(MatchingEngine.LOGIC_VERSION);
+        assertThat(exchange.getAsJsonObject("threadUsPerCommand").asMap().values())
+            .anyMatch(threads -> threads.getAsJsonObject().get("snapshots").getAsDouble() > 0);
         for (final String side : List.of("echo", "exchange")) {
             assertThat(round.getAsJsonObject(side).get("timed").getAsInt()).as(side).isEqualTo(4 * 1_000);
             assertThat(round.getAsJsonObject(side).get("throughput").getAsLong()).as(side).isPositive();
