@@ -5,6 +5,7 @@ import io.aeron.Publication;
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.client.AeronCluster;
 import io.everbook.client.connection.ConnectionToken;
+import io.everbook.client.connection.Mtu;
 import io.everbook.client.link.ClusterLink;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
@@ -104,10 +105,10 @@ final class AeronClusterLink implements ClusterLink {
         return new AeronCluster.Context()
             .aeron(aeron)
             .newLeaderTimeoutNs(config.timeouts().newLeaderTimeoutNs())
-            .ingressChannel(IngressStream.CHANNEL)
+            .ingressChannel(IngressStream.CHANNEL + "|mtu=" + Mtu.aligned(config.mtu))
             .ingressEndpoints(endpoints)
             .egressChannel("aeron:udp?endpoint=" + config.localAddress() + ":0|alias=" + token.alias()
-                + (config.hasStandbys() ? FAR : ""))
+                + Mtu.request(config.mtu) + (config.hasStandbys() ? FAR : ""))
             .credentialsSupplier(credentials);
     }
 

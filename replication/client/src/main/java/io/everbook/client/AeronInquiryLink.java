@@ -5,6 +5,7 @@ import io.aeron.ExclusivePublication;
 import io.aeron.FragmentAssembler;
 import io.aeron.Subscription;
 import io.aeron.exceptions.RegistrationException;
+import io.everbook.client.connection.Mtu;
 import io.everbook.client.link.InquiryLink;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
@@ -24,7 +25,8 @@ final class AeronInquiryLink implements InquiryLink {
     /** The stream id for queries about the outcomes of commands, orders and trades. */
     static final int OUTCOMES = 22;
 
-    private static final String CHANNEL = "aeron:udp?term-length=64k|alias=everbook-inquiries|endpoint=";
+    private static final String CHANNEL =
+        "aeron:udp?term-length=64k|alias=everbook-inquiries" + Mtu.SMALL_PARAMETER + "|endpoint=";
     private static final int FRAGMENT_LIMIT = 64;
 
     private final AeronHolder holder;
@@ -151,7 +153,8 @@ final class AeronInquiryLink implements InquiryLink {
         aeron = holder.aeron();
         if (null != aeron) {
             subscriptionId = aeron.asyncAddSubscription(
-                "aeron:udp?endpoint=" + config.localAddress() + ":0|alias=everbook-answers", responseStream());
+                "aeron:udp?endpoint=" + config.localAddress() + ":0|alias=everbook-answers" + Mtu.request(config.mtu),
+                responseStream());
             routes.forEach(Route::open);
         }
     }

@@ -4,6 +4,7 @@ import io.aeron.Aeron;
 import io.everbook.api.EventListener;
 import io.everbook.api.EverbookException;
 import io.everbook.api.internal.IpSyntax;
+import io.everbook.client.connection.Mtu;
 import org.agrona.concurrent.EpochNanoClock;
 import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.OffsetEpochNanoClock;
@@ -42,6 +43,7 @@ public final class ClientConfig {
     private String aeronDirectory;
     private String localAddress = "127.0.0.1";
     private int window = 64;
+    int mtu = Mtu.DEFAULT;
     boolean batching;
     boolean isBatchingAutomatic = true;
     private InDoubt inDoubt = InDoubt.ASK_BY_REPLAY;
@@ -67,8 +69,7 @@ public final class ClientConfig {
      * @return this.
      */
     public ClientConfig member(final int id, final String ingressEndpoint, final String inquiryEndpoint) {
-        checkOpen();
-        members.add(new SiteAddress(id, ingressEndpoint, inquiryEndpoint));
+        open(members).add(new SiteAddress(id, ingressEndpoint, inquiryEndpoint));
         return this;
     }
 
@@ -80,8 +81,7 @@ public final class ClientConfig {
      * @return this.
      */
     public ClientConfig members(final String clusterMembers) {
-        checkOpen();
-        members.addAll(SiteAddress.parseAll("cluster.members", clusterMembers));
+        open(members).addAll(SiteAddress.parseAll("cluster.members", clusterMembers));
         return this;
     }
 
@@ -92,8 +92,7 @@ public final class ClientConfig {
      * @return this.
      */
     public ClientConfig standbys(final String clusterStandbys) {
-        checkOpen();
-        members.addAll(SiteAddress.parseAll("cluster.standbys", clusterStandbys));
+        open(members).addAll(SiteAddress.parseAll("cluster.standbys", clusterStandbys));
         hasStandbys = true;
         return this;
     }
@@ -110,8 +109,7 @@ public final class ClientConfig {
      * @return this.
      */
     public ClientConfig lossListener(final LossListener lossListener) {
-        checkOpen();
-        this.lossListener = lossListener;
+        this.lossListener = open(lossListener);
         return this;
     }
 
@@ -126,8 +124,7 @@ public final class ClientConfig {
      * @return this.
      */
     public ClientConfig session(final int session) {
-        checkOpen();
-        this.session = session;
+        this.session = open(session);
         return this;
     }
 
@@ -142,8 +139,7 @@ public final class ClientConfig {
      * @return this.
      */
     public ClientConfig participant(final int participant) {
-        checkOpen();
-        this.participant = participant;
+        this.participant = open(participant);
         return this;
     }
 
@@ -158,8 +154,7 @@ public final class ClientConfig {
      * @return this.
      */
     public ClientConfig secret(final String secret) {
-        checkOpen();
-        this.secret = secret;
+        this.secret = open(secret);
         return this;
     }
 
@@ -174,8 +169,7 @@ public final class ClientConfig {
      * @return this.
      */
     public ClientConfig partition(final int partition) {
-        checkOpen();
-        this.partition = partition;
+        this.partition = open(partition);
         return this;
     }
 
@@ -190,8 +184,7 @@ public final class ClientConfig {
      * @return this.
      */
     public ClientConfig listener(final EventListener listener) {
-        checkOpen();
-        this.listener = listener;
+        this.listener = open(listener);
         return this;
     }
 
@@ -206,8 +199,7 @@ public final class ClientConfig {
      * @return this.
      */
     public ClientConfig observer(final ClientObserver observer) {
-        checkOpen();
-        this.observer = observer;
+        this.observer = open(observer);
         return this;
     }
 
@@ -222,8 +214,7 @@ public final class ClientConfig {
      * @return this.
      */
     public ClientConfig outcomeListener(final OutcomeListener outcomeListener) {
-        checkOpen();
-        this.outcomeListener = outcomeListener;
+        this.outcomeListener = open(outcomeListener);
         return this;
     }
 
@@ -239,8 +230,7 @@ public final class ClientConfig {
      * @return this.
      */
     public ClientConfig aeron(final Aeron aeron) {
-        checkOpen();
-        this.aeron = aeron;
+        this.aeron = open(aeron);
         return this;
     }
 
@@ -255,8 +245,7 @@ public final class ClientConfig {
      * @return this.
      */
     public ClientConfig aeronDirectory(final String aeronDirectory) {
-        checkOpen();
-        this.aeronDirectory = aeronDirectory;
+        this.aeronDirectory = open(aeronDirectory);
         return this;
     }
 
@@ -271,13 +260,23 @@ public final class ClientConfig {
      * @return this.
      */
     public ClientConfig localAddress(final String localAddress) {
-        checkOpen();
-        this.localAddress = localAddress;
+        this.localAddress = open(localAddress);
         return this;
     }
 
     String localAddress() {
         return localAddress;
+    }
+
+    /**
+     * Sets the longest UDP payload that the client sends. Below the default of 1,376 it also asks for small responses.
+     *
+     * @param mtu from 1,200 to 8,192 bytes; it is rounded down to a multiple of 32.
+     * @return this.
+     */
+    public ClientConfig mtu(final int mtu) {
+        this.mtu = open(Mtu.checked("client settings: mtu", mtu));
+        return this;
     }
 
     /**
@@ -287,8 +286,7 @@ public final class ClientConfig {
      * @return this.
      */
     public ClientConfig window(final int window) {
-        checkOpen();
-        this.window = window;
+        this.window = open(window);
         return this;
     }
 
@@ -310,8 +308,7 @@ public final class ClientConfig {
      * @return this.
      */
     public ClientConfig batching(final boolean batching) {
-        checkOpen();
-        this.batching = batching;
+        this.batching = open(batching);
         isBatchingAutomatic = false;
         return this;
     }
@@ -323,8 +320,7 @@ public final class ClientConfig {
      * @return this.
      */
     public ClientConfig inDoubt(final InDoubt inDoubt) {
-        checkOpen();
-        this.inDoubt = inDoubt;
+        this.inDoubt = open(inDoubt);
         return this;
     }
 
@@ -341,8 +337,7 @@ public final class ClientConfig {
      * @return this.
      */
     public ClientConfig resumeFromEvent(final long resumeFromEvent) {
-        checkOpen();
-        this.resumeFromEvent = resumeFromEvent;
+        this.resumeFromEvent = open(resumeFromEvent);
         return this;
     }
 
@@ -358,8 +353,7 @@ public final class ClientConfig {
      * @return this.
      */
     public ClientConfig epoch(final long epoch) {
-        checkOpen();
-        this.epoch = epoch;
+        this.epoch = open(epoch);
         return this;
     }
 
@@ -374,8 +368,7 @@ public final class ClientConfig {
      * @return this.
      */
     public ClientConfig timeouts(final ClientTimeouts timeouts) {
-        checkOpen();
-        this.timeouts = timeouts;
+        this.timeouts = open(timeouts);
         return this;
     }
 
@@ -390,8 +383,7 @@ public final class ClientConfig {
      * @return this.
      */
     public ClientConfig heldEventsLength(final int heldEventsLength) {
-        checkOpen();
-        this.heldEventsLength = heldEventsLength;
+        this.heldEventsLength = open(heldEventsLength);
         return this;
     }
 
@@ -406,8 +398,7 @@ public final class ClientConfig {
      * @return this.
      */
     public ClientConfig nanoClock(final NanoClock nanoClock) {
-        checkOpen();
-        this.nanoClock = nanoClock;
+        this.nanoClock = open(nanoClock);
         return this;
     }
 
@@ -422,8 +413,7 @@ public final class ClientConfig {
      * @return this.
      */
     public ClientConfig epochClock(final EpochNanoClock epochClock) {
-        checkOpen();
-        this.epochClock = epochClock;
+        this.epochClock = open(epochClock);
         return this;
     }
 
@@ -484,6 +474,11 @@ public final class ClientConfig {
         check(heldEventsLength >= MIN_HELD_EVENTS_LENGTH,
             "heldEventsLength must be at least " + MIN_HELD_EVENTS_LENGTH + ", but is " + heldEventsLength);
         timeouts.check();
+    }
+
+    private <T> T open(final T value) {
+        checkOpen();
+        return value;
     }
 
     private void checkOpen() {

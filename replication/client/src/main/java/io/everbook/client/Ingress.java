@@ -29,6 +29,7 @@ final class Ingress implements AutoCloseable {
     private final Aeron aeron;
     private final ConnectionToken token;
     private final long connection;
+    private final String channel;
     private final int stream;
     private IngressStream current;
     private Invitation invitation;
@@ -43,6 +44,7 @@ final class Ingress implements AutoCloseable {
         this.token = token;
         aeron = cluster.context().aeron();
         connection = cluster.clusterSessionId();
+        channel = cluster.context().ingressChannel();
         stream = cluster.context().ingressStreamId();
         current = new IngressStream(aeron, cluster.ingressPublication());
         encodeHeaders(cluster.leadershipTermId());
@@ -55,7 +57,7 @@ final class Ingress implements AutoCloseable {
     /** Opens the stream to a site before a switchover makes that site the leader. */
     void onInvited(final String endpoint) {
         forgetInvitation();
-        invitation = new Invitation(endpoint, new IngressStream(aeron, endpoint, stream), nowNs());
+        invitation = new Invitation(endpoint, new IngressStream(aeron, channel, endpoint, stream), nowNs());
     }
 
     void turnTo(final String endpoint, final long term) {
@@ -66,7 +68,7 @@ final class Ingress implements AutoCloseable {
             current = invitation.stream();
             invitation = null;
         } else {
-            current = new IngressStream(aeron, endpoint, stream);
+            current = new IngressStream(aeron, channel, endpoint, stream);
         }
     }
 

@@ -20,9 +20,9 @@ final class IngressStream implements AutoCloseable {
         registration = publication.registrationId();
     }
 
-    IngressStream(final Aeron aeron, final String endpoint, final int stream) {
+    IngressStream(final Aeron aeron, final String channel, final String endpoint, final int stream) {
         this.aeron = aeron;
-        registration = aeron.asyncAddExclusivePublication(CHANNEL + "|endpoint=" + endpoint, stream);
+        registration = aeron.asyncAddExclusivePublication(channel + "|endpoint=" + endpoint, stream);
     }
 
     /** Obtains the publication once it exists. Throws an exception if the driver has refused it. */

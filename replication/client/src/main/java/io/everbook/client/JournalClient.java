@@ -139,6 +139,7 @@ public final class JournalClient implements AutoCloseable {
             .partition(config.partition()).localAddress(config.localAddress()).timeouts(config.timeouts())
             .nanoClock(config.nanoClock()).epochClock(config.epochClock()).observer(config.observer());
         next.members().addAll(holder.sites().all());
+        next.mtu = config.mtu;
         next.hasStandbys = config.hasStandbys;
         return next;
     }

@@ -3,6 +3,7 @@ package io.everbook.gateway;
 import io.everbook.api.internal.IpSyntax;
 import io.everbook.client.ClientConfig;
 import io.everbook.client.Credentials;
+import io.everbook.client.connection.Mtu;
 import io.everbook.engine.EngineConfig;
 import io.everbook.site.access.SavedText;
 
@@ -64,7 +65,7 @@ final class GatewayProperties {
         final ClientConfig client = new ClientConfig().members(required("cluster.members"))
             .localAddress(required("gateway.host")).participant(Integer.parseInt(key.group(1))).secret(key.group(2));
         optional("cluster.standbys", client::standbys);
-        return client;
+        return client.mtu(Mtu.checked("gateway.mtu", number("gateway.mtu", Mtu.DEFAULT)));
     }
 
     private EngineConfig engine() {

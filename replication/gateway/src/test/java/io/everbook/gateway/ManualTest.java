@@ -49,6 +49,7 @@ class ManualTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = ';', value = {
+        "gateway.mtu=9000; gateway.mtu=9000 must be from 1200 to 8192",
         "fix.port=1; unknown keys: [fix.port]", "symbol.2=btc; expected BASE/QUOTE", "symbol.2=BTCU/SDT; the same name",
         "json.listen=localhost:80; not a valid IP address", "json.weight=many; 'many' is not an integer",
         "tls.key=k; tls.certificate is required", "engine.maxOrder=3; not a setting of the engine"})

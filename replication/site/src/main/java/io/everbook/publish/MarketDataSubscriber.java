@@ -22,8 +22,9 @@ import org.agrona.DirectBuffer;
 public final class MarketDataSubscriber implements AutoCloseable {
     private static final int FRAGMENT_LIMIT = 256;
 
-    private final FragmentHandler onLive = (buffer, offset, length, header) -> receive(buffer, offset, length);
-    private final FragmentAssembler onAnswer = new FragmentAssembler(onLive);
+    private final FragmentHandler onMessage = (buffer, offset, length, header) -> receive(buffer, offset, length);
+    private final FragmentAssembler onLive = new FragmentAssembler(onMessage);
+    private final FragmentAssembler onAnswer = new FragmentAssembler(onMessage);
     private final Aeron aeron;
     private final RequestLink link;
     private final Subscription live;

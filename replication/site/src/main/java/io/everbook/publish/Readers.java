@@ -3,12 +3,14 @@ package io.everbook.publish;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
 import io.everbook.api.EverbookException;
+import io.everbook.client.connection.Mtu;
 import io.everbook.outcome.OutcomeConfig;
 import io.everbook.outcome.OutcomeStore;
 import io.everbook.site.IpOnlyResolver;
 import io.everbook.site.OutcomeLimits;
 import io.everbook.site.ReaderKind;
 import io.everbook.site.aeron.AeronRelease;
+import io.everbook.site.driver.DatagramSender;
 import io.everbook.site.driver.DriverDirectory;
 import io.everbook.site.validation.GuardedEndpoint;
 import org.agrona.CloseHelper;
@@ -174,7 +176,10 @@ public final class Readers implements AutoCloseable {
             .termBufferSparseFile(true)
             .publicationTermBufferLength(TERM_LENGTH)
             .ipcTermBufferLength(TERM_LENGTH)
-            .mtuLength(Streams.MTU_LENGTH)
+            .ipcMtuLength(Mtu.MAX_FRAME)
+            .mtuLength(Mtu.frameLength(config.mtu()))
+            .sendChannelEndpointSupplier((channel, status, context) ->
+                new DatagramSender(channel, status, context).mtu(config.mtu(), config.mtu()))
             .timerIntervalNs(TIMER_INTERVAL_NS)
             .nameResolver(new IpOnlyResolver())
             .receiveChannelEndpointSupplier(GuardedEndpoint::new)

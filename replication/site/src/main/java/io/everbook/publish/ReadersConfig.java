@@ -1,6 +1,7 @@
 package io.everbook.publish;
 
 import io.everbook.api.EverbookException;
+import io.everbook.client.connection.Mtu;
 import io.everbook.site.OutcomeLimits;
 import io.everbook.site.ReaderKind;
 import io.everbook.site.ReaderSettings;
@@ -50,6 +51,7 @@ public final class ReadersConfig {
             .directory(site.directory().resolveSibling(site.directory().getFileName() + "-readers"))
             .partition(site.engine().partition())
             .aeronDirectory(readers.aeronDirectory(site))
+            .mtu(site.clientMtu())
             .live(readers.live())
             .requests(readers.requests())
             .outcomes(readers.outcomes())
@@ -80,6 +82,10 @@ public final class ReadersConfig {
 
     OutcomeLimits outcomeLimits() {
         return settings.outcomes;
+    }
+
+    int mtu() {
+        return settings.mtu;
     }
 
     int partition() {
@@ -132,6 +138,7 @@ public final class ReadersConfig {
         private Path journal;
         private Path directory;
         private int partition = 1;
+        private int mtu = Mtu.DEFAULT;
         private String aeronDirectory;
         private String live;
         private String requests;
@@ -237,6 +244,17 @@ public final class ReadersConfig {
         }
 
         /**
+         * Sets the longest UDP payload that the readers send. The default is 1,376.
+         *
+         * @param mtu from 1,200 to 8,192 bytes; it is rounded down to a multiple of 32.
+         * @return this.
+         */
+        public Builder mtu(final int mtu) {
+            this.mtu = Mtu.checked("mtu", mtu);
+            return this;
+        }
+
+        /**
          * Sets the capacity of the outcome store.
          *
          * @param outcomes the limits.
@@ -295,7 +313,7 @@ public final class ReadersConfig {
                 throw new EverbookException("no readers are selected; choose from " + EnumSet.allOf(ReaderKind.class));
             }
             return new ReadersConfig(new Builder().kinds(Set.copyOf(kinds)).journal(journal).directory(directory)
-                .partition(partition).aeronDirectory(aeronDirectory).live(live).requests(requests)
+                .partition(partition).aeronDirectory(aeronDirectory).live(live).requests(requests).mtu(mtu)
                 .saveIntervalNs(saveIntervalNs).authenticator(authenticator).messages(messages)
                 .outcomes(outcomes).queries(queryAeronDirectory, queryEndpoint));
         }

@@ -6,6 +6,7 @@ import io.aeron.CommonContext;
 import io.aeron.ExclusivePublication;
 import io.aeron.Publication;
 import io.everbook.api.EverbookException;
+import io.everbook.client.connection.Mtu;
 import io.everbook.site.validation.ResponseChannels;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
@@ -16,7 +17,7 @@ import org.agrona.DirectBuffer;
  */
 final class ResponsePublication implements AutoCloseable {
     private static final int TRIES = 3;
-    private static final String PARAMETERS = "term-length=256k|mtu=" + Streams.MTU_LENGTH;
+    private static final String PARAMETERS = "term-length=256k";
 
     private final Aeron aeron;
     private final long registrationId;
@@ -36,7 +37,8 @@ final class ResponsePublication implements AutoCloseable {
         final boolean isLocal = CommonContext.IPC_CHANNEL.equals(source) && ChannelUri.parse(address.channel()).isIpc()
             && Streams.ipcAnswers(address.stream()) == address.stream();
         return isLocal ? "aeron:ipc?" + PARAMETERS
-            : ResponseChannels.reduce(address.channel(), address.stream()) + "|" + PARAMETERS;
+            : ResponseChannels.reduce(address.channel(), address.stream()) + "|" + PARAMETERS
+                + Mtu.requestedBy(address.channel());
     }
 
     boolean isConnected() {

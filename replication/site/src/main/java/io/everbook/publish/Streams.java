@@ -20,13 +20,10 @@ final class Streams {
     /** Queries of outcomes, orders and trades. */
     static final int OUTCOME_QUERIES = 22;
 
-    /** The maximum datagram length, which fits into an Ethernet frame together with all headers. */
-    static final int MTU_LENGTH = 1_408;
-
     private static final int LIVE = 30;
     private static final int IPC_ANSWERS = 1 << 24;
 
-    private static final String LIVE_PARAMETERS = "mtu=" + MTU_LENGTH + "|term-length=16m";
+    private static final String LIVE_PARAMETERS = "term-length=16m";
 
     private Streams() {
     }

@@ -1,5 +1,6 @@
 package io.everbook.publish;
 
+import io.everbook.client.connection.Mtu;
 import io.everbook.site.IpEndpoint;
 
 /**
@@ -67,7 +68,8 @@ public record SubscriberConfig(
     }
 
     String requestChannel() {
-        return isIpc() ? "aeron:ipc?term-length=64k" : "aeron:udp?endpoint=" + requests + "|term-length=64k";
+        return isIpc() ? "aeron:ipc?term-length=64k"
+            : "aeron:udp?endpoint=" + requests + "|term-length=64k" + Mtu.SMALL_PARAMETER;
     }
 
     String answerChannel() {

@@ -2,6 +2,7 @@ package io.everbook.site;
 
 import io.everbook.api.EverbookException;
 import io.everbook.api.internal.Internal;
+import io.everbook.client.connection.Mtu;
 import io.everbook.embedded.Retention;
 import io.everbook.engine.EngineConfig;
 import io.everbook.journal.JournalCycle;
@@ -32,6 +33,8 @@ public final class SiteConfig {
     private JournalCycle journalCycle = JournalCycle.DAILY;
     private long retentionMinutes;
     private int logTermLength = 1 << 24;
+    private int logMtu = Mtu.DEFAULT;
+    private int clientMtu = Mtu.DEFAULT;
     private SiteTimers timers = SiteTimers.of(Map.of());
     private final Map<Integer, String> secretDigests = new HashMap<>();
     private Participants participants;
@@ -51,7 +54,6 @@ public final class SiteConfig {
 
     /**
      * Reads a configuration from a properties file and concludes it.
-     *
      * @param file the site's properties file; the manual's configuration reference lists the keys.
      * @return the configuration.
      */
@@ -61,7 +63,6 @@ public final class SiteConfig {
 
     /**
      * Reads a configuration whose engine has policies that the caller supplies in code.
-     *
      * @param file the site's properties file.
      * @param engine registers the policies, after the file's settings have been applied.
      * @return the configuration, concluded.
@@ -72,13 +73,11 @@ public final class SiteConfig {
 
     /**
      * Sets the site's name.
-     *
      * @param name the name under which the site is listed, such as that of its provider.
      * @return this.
      */
     public SiteConfig name(final String name) {
-        this.name = open(name);
-        return this;
+        return set(() -> this.name = name);
     }
 
     /** {@return the site's name} */
@@ -88,13 +87,11 @@ public final class SiteConfig {
 
     /**
      * Sets this site's id.
-     *
      * @param member the id under which the site is listed as a member or standby.
      * @return this.
      */
     public SiteConfig member(final int member) {
-        this.member = open(member);
-        return this;
+        return set(() -> this.member = member);
     }
 
     /** {@return this site's id} */
@@ -104,13 +101,11 @@ public final class SiteConfig {
 
     /**
      * Sets the directory that keeps the site's state: journal, snapshots, archive, cluster.
-     *
      * @param directory a directory for this site only; it is created if it does not exist.
      * @return this.
      */
     public SiteConfig directory(final Path directory) {
-        this.directory = open(directory);
-        return this;
+        return set(() -> this.directory = directory);
     }
 
     /** {@return the directory that keeps the site's state} */
@@ -120,13 +115,11 @@ public final class SiteConfig {
 
     /**
      * Sets the media driver's directory, which is emptied at every start.
-     *
      * @param aeronDirectory a directory that is used for nothing else, preferably on /dev/shm.
      * @return this.
      */
     public SiteConfig aeronDirectory(final String aeronDirectory) {
-        this.aeronDirectory = open(aeronDirectory);
-        return this;
+        return set(() -> this.aeronDirectory = aeronDirectory);
     }
 
     /** {@return the media driver's directory} */
@@ -136,13 +129,11 @@ public final class SiteConfig {
 
     /**
      * Sets the members of the cluster.
-     *
      * @param members the initial voting members, including this site unless it is a standby.
      * @return this.
      */
     public SiteConfig members(final List<SiteMember> members) {
-        this.members = List.copyOf(open(members));
-        return this;
+        return set(() -> this.members = List.copyOf(members));
     }
 
     /** {@return the configured voting members} */
@@ -152,13 +143,11 @@ public final class SiteConfig {
 
     /**
      * Sets the standbys, which replicate the journal without voting.
-     *
      * @param standbys the settings.
      * @return this.
      */
     public SiteConfig standbys(final StandbySettings standbys) {
-        this.standbys = open(standbys);
-        return this;
+        return set(() -> this.standbys = standbys);
     }
 
     /** {@return the standby settings} */
@@ -184,13 +173,11 @@ public final class SiteConfig {
 
     /**
      * Sets the engine's limits and policies.
-     *
      * @param engine the engine's configuration.
      * @return this.
      */
     public SiteConfig engine(final EngineConfig engine) {
-        this.engine = open(engine);
-        return this;
+        return set(() -> this.engine = engine);
     }
 
     /** {@return the engine's configuration} */
@@ -200,24 +187,20 @@ public final class SiteConfig {
 
     /**
      * Sets the timeouts for heartbeats, elections and sessions.
-     *
      * @param timers the timeouts.
      * @return this.
      */
     public SiteConfig timers(final SiteTimers timers) {
-        this.timers = open(timers);
-        return this;
+        return set(() -> this.timers = timers);
     }
 
     /**
      * Sets the thresholds at which this site, as a slow leader, starts a switchover.
-     *
      * @param gray the limits.
      * @return this.
      */
     public SiteConfig gray(final GrayLimits gray) {
-        this.gray = open(gray);
-        return this;
+        return set(() -> this.gray = gray);
     }
 
     /** {@return the thresholds at which a slow leader starts a switchover} */
@@ -227,13 +210,11 @@ public final class SiteConfig {
 
     /**
      * Sets the readers that run in the site's process, and their endpoints.
-     *
      * @param readers the settings.
      * @return this.
      */
     public SiteConfig readers(final ReaderSettings readers) {
-        this.readers = open(readers);
-        return this;
+        return set(() -> this.readers = readers);
     }
 
     /** {@return the settings of the journal readers} */
@@ -248,14 +229,12 @@ public final class SiteConfig {
 
     /**
      * Allows a participant to authenticate with a secret.
-     *
      * @param participant the participant.
      * @param hexSecretDigest the SHA-256 of its secret, in hexadecimal.
      * @return this.
      */
     public SiteConfig participant(final int participant, final String hexSecretDigest) {
-        secretDigests.put(participant, open(hexSecretDigest));
-        return this;
+        return set(() -> secretDigests.put(participant, hexSecretDigest));
     }
 
     /** {@return the participants that may connect; null before {@link #conclude()}} */
@@ -265,7 +244,6 @@ public final class SiteConfig {
 
     /**
      * Sets the secret that the sites share.
-     *
      * @param secret a non-empty ASCII text.
      * @return this.
      */
@@ -275,14 +253,12 @@ public final class SiteConfig {
 
     /**
      * Sets the cluster secret during a rotation.
-     *
      * @param secret the secret that this site presents and accepts.
      * @param also a second secret that it accepts, or an empty string.
      * @return this.
      */
     public SiteConfig clusterSecret(final String secret, final String also) {
-        this.clusterSecret = open(secret).isEmpty() ? null : new ClusterSecret(secret, also);
-        return this;
+        return set(() -> this.clusterSecret = secret.isEmpty() ? null : new ClusterSecret(secret, also));
     }
 
     /** {@return the secret that the sites share} */
@@ -293,13 +269,11 @@ public final class SiteConfig {
 
     /**
      * Sets how durable a command must be before it is acknowledged.
-     *
      * @param durability the durability level.
      * @return this.
      */
     public SiteConfig durability(final SiteDurability durability) {
-        this.durability = open(durability);
-        return this;
+        return set(() -> this.durability = durability);
     }
 
     /** {@return the durability level} */
@@ -313,8 +287,7 @@ public final class SiteConfig {
      * @return this.
      */
     public SiteConfig acceptsLostTail(final boolean acceptsLostTail) {
-        this.acceptsLostTail = open(acceptsLostTail);
-        return this;
+        return set(() -> this.acceptsLostTail = acceptsLostTail);
     }
 
     /** {@return whether this site may vote although it may have lost its tail} */
@@ -324,13 +297,11 @@ public final class SiteConfig {
 
     /**
      * Sets how often the site reports its checksums through the log, so that divergence is detected.
-     *
      * @param milliseconds the interval, or 0 to report only once per connection to a leader.
      * @return this.
      */
     public SiteConfig divergenceIntervalMs(final long milliseconds) {
-        divergenceIntervalNs = open(SiteChecks.nanos("divergence.interval", milliseconds));
-        return this;
+        return set(() -> divergenceIntervalNs = SiteChecks.nanos("divergence.interval", milliseconds));
     }
 
     /**
@@ -352,14 +323,12 @@ public final class SiteConfig {
     /**
      * Sets the maximum idle sleep of the threads that send heartbeats. Other threads sleep up to three times as long.
      * New work wakes a thread early. A lower value makes an idle site use more CPU.
-     *
      * @param microseconds from 1 to 10,000.
      * @return this.
      */
     public SiteConfig idleUs(final int microseconds) {
         SiteChecks.must("site.idleUs", microseconds, microseconds >= 1 && microseconds <= 10_000, "from 1 to 10000");
-        idleNs = TimeUnit.MICROSECONDS.toNanos(open(microseconds));
-        return this;
+        return set(() -> idleNs = TimeUnit.MICROSECONDS.toNanos(microseconds));
     }
 
     /**
@@ -375,13 +344,11 @@ public final class SiteConfig {
 
     /**
      * Sets how long the site warms up the JIT on a temporary exchange before it joins. It is skipped after a crash.
-     *
      * @param milliseconds the duration, or 0 for no warm-up; the default is 3,000.
      * @return this.
      */
     public SiteConfig warmUpMs(final long milliseconds) {
-        warmUpNs = open(SiteChecks.nanos("site.warmUp", milliseconds));
-        return this;
+        return set(() -> warmUpNs = SiteChecks.nanos("site.warmUp", milliseconds));
     }
 
     /** {@return the maximum idle sleep of the threads that send heartbeats, in nanoseconds} */
@@ -397,13 +364,11 @@ public final class SiteConfig {
 
     /**
      * Sets when snapshots are taken and how many are kept.
-     *
      * @param rule this site's snapshot interval and the number of snapshots to keep.
      * @return this.
      */
     public SiteConfig snapshots(final SnapshotRule rule) {
-        snapshots = open(rule);
-        return this;
+        return set(() -> snapshots = rule);
     }
 
     /** {@return when snapshots are taken and how many are kept} */
@@ -413,14 +378,12 @@ public final class SiteConfig {
 
     /**
      * Sets the period that one journal file covers. The default is a day. An existing journal keeps its cycle.
-     *
      * @param cycle use HOURLY above a sustained 40,000 commands per second, since a file holds at most 4.29 billion
      *     records; use MINUTELY with a short {@link #retention}.
      * @return this.
      */
     public SiteConfig journalCycle(final JournalCycle cycle) {
-        journalCycle = open(cycle);
-        return this;
+        return set(() -> journalCycle = cycle);
     }
 
     /** {@return how much time a file of a new journal spans} */
@@ -431,13 +394,11 @@ public final class SiteConfig {
     /**
      * Sets the journal's retention period. A file is deleted when all its records are older, the retained snapshots
      * cover it, and no registered reader needs it. Clients cannot recover events from deleted files.
-     *
      * @param minutes the period, by both record time and the machine's clock; 0, the default, keeps everything.
      * @return this.
      */
     public SiteConfig retention(final long minutes) {
-        retentionMinutes = open(SiteChecks.must("retention.minutes", minutes, minutes >= 0, "0 or more"));
-        return this;
+        return set(() -> retentionMinutes = SiteChecks.must("retention.minutes", minutes, minutes >= 0, "0 or more"));
     }
 
     /** {@return the journal's retention policy, or null if nothing is deleted} */
@@ -448,18 +409,44 @@ public final class SiteConfig {
 
     /**
      * Sets the length of the log's Aeron term buffers.
-     *
      * @param length in bytes, a power of two from 64 KiB to 1 GiB.
      * @return this.
      */
     public SiteConfig logTermLength(final int length) {
-        logTermLength = open(SiteChecks.termLength(length));
-        return this;
+        return set(() -> logTermLength = SiteChecks.termLength(length));
     }
 
     /** {@return the length of the log's Aeron term buffers, in bytes} */
     public int logTermLength() {
         return logTermLength;
+    }
+
+    /**
+     * Sets the longest UDP payload that this site sends to other sites. The default is 1,376.
+     * @param mtu from 1,200 to 8,192 bytes; it is rounded down to a multiple of 32.
+     * @return this.
+     */
+    public SiteConfig logMtu(final int mtu) {
+        return set(() -> logMtu = Mtu.checked("site.logMtu", mtu));
+    }
+
+    /** {@return the MTU towards other sites, in bytes, as it was set} */
+    public int logMtu() {
+        return logMtu;
+    }
+
+    /**
+     * Sets the longest UDP payload that this site sends to clients, gateways and subscribers. The default is 1,376.
+     * @param mtu from 1,200 to 8,192 bytes; it is rounded down to a multiple of 32.
+     * @return this.
+     */
+    public SiteConfig clientMtu(final int mtu) {
+        return set(() -> clientMtu = Mtu.checked("site.clientMtu", mtu));
+    }
+
+    /** {@return the MTU towards clients, gateways and subscribers, in bytes, as it was set} */
+    public int clientMtu() {
+        return clientMtu;
     }
 
     /** {@return the quarantine list from the site's directory, or null before {@link #conclude()}} */
@@ -469,7 +456,6 @@ public final class SiteConfig {
 
     /**
      * Validates the settings and makes them read-only.
-     *
      * @return this.
      * @throws EverbookException if a setting is missing or invalid; the message names its key.
      */
@@ -493,8 +479,9 @@ public final class SiteConfig {
         return self().inquiryHost();
     }
 
-    private <T> T open(final T value) {
+    private SiteConfig set(final Runnable change) {
         SiteChecks.require(agreement == null, "the site's configuration is concluded and cannot be changed");
-        return value;
+        change.run();
+        return this;
     }
 }

@@ -135,6 +135,8 @@ public final class SiteProperties {
             case "site.dir" -> config.directory(Path.of(value));
             case "site.aeronDir" -> config.aeronDirectory(value);
             case "site.acceptLostTail" -> config.acceptsLostTail(flag(key, value));
+            case "site.logMtu" -> config.logMtu(number(key, value));
+            case "site.clientMtu" -> config.clientMtu(number(key, value));
             case "site.warmUp" -> config.warmUpMs(number(key, value));
             case "site.idleUs" -> config.idleUs(number(key, value));
             case "site.role", "cluster.standbys", "standby.sources", "standby.catchUp", "site.coldStart" ->

@@ -15,7 +15,7 @@ import java.util.List;
  * @hidden
  */
 public final class SiteRules {
-    /** The largest UDP payload that sites send, in bytes. */
+    /** The longest frame that sites send, in bytes. {@link SiteConfig#logMtu()} limits their datagrams. */
     public static final int PACKET_LENGTH = SiteDriver.MTU_LENGTH;
     /** The socket buffer size that a site requests, in bytes. */
     public static final int SOCKET_BUFFER = SiteDriver.SOCKET_BUFFER;

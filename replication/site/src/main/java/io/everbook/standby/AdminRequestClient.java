@@ -8,6 +8,7 @@ import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
 import io.aeron.logbuffer.Header;
 import io.everbook.client.Credentials;
+import io.everbook.client.connection.Mtu;
 import io.everbook.logging.Log;
 import io.everbook.protocol.MessageHeaderDecoder;
 import io.everbook.protocol.MessageHeaderEncoder;
@@ -19,6 +20,7 @@ import io.everbook.site.IpOnlyResolver;
 import io.everbook.site.SiteConfig;
 import io.everbook.site.SiteList;
 import io.everbook.site.SiteMember;
+import io.everbook.site.driver.DatagramSender;
 import io.everbook.site.driver.PrivateDrivers;
 import io.everbook.site.generation.AdminRequest;
 import io.everbook.site.generation.Attribution;
@@ -58,6 +60,8 @@ final class AdminRequestClient implements AutoCloseable {
     private final MediaDriver driver = PrivateDrivers.launchEmbedded(new MediaDriver.Context()
         .threadingMode(ThreadingMode.SHARED).sharedIdleStrategy(new SleepingMillisIdleStrategy(POLL_MS))
         .dirDeleteOnShutdown(true).termBufferSparseFile(true).publicationTermBufferLength(1 << 16)
+        .sendChannelEndpointSupplier((channel, status, context) ->
+            new DatagramSender(channel, status, context).mtu(Mtu.MIN, Mtu.MIN))
         .asyncExecutorEnabled(false).nameResolver(new IpOnlyResolver()));
     private final Aeron aeron = Aeron.connect(new Aeron.Context().aeronDirectoryName(driver.aeronDirectoryName())
         .errorHandler(error -> Log.of(AdminRequestClient.class).warn("admin request: " + error)));

@@ -1,5 +1,6 @@
 package io.everbook.publish;
 
+import io.everbook.client.connection.Mtu;
 import io.everbook.feed.MarketDataListener;
 import io.everbook.feed.ReceiverState;
 import io.everbook.journal.RegisteredReaders;
@@ -86,6 +87,20 @@ class MarketDataOverAeronTest {
             final int depth = subscribers.length > 1 && i < 2 ? 1 : DEEP;
             assertThat(PublishRig.book(subscribers[i], depth)).hasSizeGreaterThan(1).isEqualTo(rig.book(depth));
         }
+    }
+
+    @Test
+    void shouldAssembleLivePacketsThatExceedTheMtu() {
+        rig.run(100);
+        rig.startReaders(config().mtu(Mtu.MIN).conclude());
+        final MarketDataSubscriber subscriber = rig.subscribe(rig.udp(rig.driver(seed, 0)), FeedChannel.ORDERS, NOBODY);
+        rig.settle(subscriber);
+
+        rig.run(2_000);
+        rig.settle(subscriber);
+
+        requireTheEnginesBook(subscriber);
+        assertThat(subscriber.receiver().counts().snapshots()).isEqualTo(1);
     }
 
     @Test

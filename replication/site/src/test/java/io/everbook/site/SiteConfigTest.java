@@ -110,6 +110,8 @@ public class SiteConfigTest {
         "timers.profile, MAN, timers.profile=MAN",
         "site.name, gamma, member 1 in cluster.members is beta",
         "site.member, 3, site.member=3",
+        "site.logMtu, 1199, site.logMtu=1199 must be from 1200 to 8192",
+        "site.clientMtu, 9000, site.clientMtu=9000 must be from 1200 to 8192",
         "site.idleUs, 0, site.idleUs=0",
         "engine.maxOrders, many, 'many'",
         "durability, NONE, durability=NONE",

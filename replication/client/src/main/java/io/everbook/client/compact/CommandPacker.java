@@ -1,6 +1,7 @@
 package io.everbook.client.compact;
 
 import io.everbook.api.CommandBatchWriter;
+import io.everbook.client.connection.Mtu;
 import org.agrona.DirectBuffer;
 
 import java.util.function.BooleanSupplier;
@@ -29,7 +30,12 @@ public final class CommandPacker {
         if (count() == 0) {
             isCompact = length <= CompactBatch.MAX_MESSAGE_LENGTH && isCompactAllowed.getAsBoolean();
         }
-        return isCompact ? compact.add(command, offset, length) : plain.add(command, offset, length);
+        return isCompact ? compact.add(command, offset, length)
+            : hasPlainRoom(length) && plain.add(command, offset, length);
+    }
+
+    private boolean hasPlainRoom(final int length) {
+        return plain.count() == 0 || plain.offset() + plain.length() + Long.BYTES + length <= Mtu.BATCH_LENGTH;
     }
 
     /** Returns the number of commands. */

@@ -63,7 +63,8 @@ public final class SiteOptions {
      * @return a new configuration.
      */
     public static ClientConfig client(final SiteConfig site, final String host) {
-        return client(site.sites(), host == null ? site.host() : host).partition(site.engine().partition());
+        return client(site.sites(), host == null ? site.host() : host).partition(site.engine().partition())
+            .mtu(site.clientMtu());
     }
 
     private static ClientConfig client(final List<SiteMember> sites, final String host) {

@@ -7,6 +7,9 @@ import io.everbook.site.SiteMember;
 import io.everbook.site.SiteRules;
 import io.everbook.site.SiteSurvey;
 import io.everbook.site.TimerProfile;
+import io.everbook.site.driver.PathMtu;
+import io.everbook.site.driver.PathProbe;
+import org.agrona.CloseHelper;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -15,6 +18,7 @@ import java.time.Instant;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -28,6 +32,7 @@ import java.util.stream.Stream;
  */
 final class NetworkChecks {
     private static final long ASK_NS = TimeUnit.MILLISECONDS.toNanos(1_500);
+    private static final long PATHS_NS = TimeUnit.SECONDS.toNanos(3);
     private static final long REST_NS = TimeUnit.MICROSECONDS.toNanos(100);
     private static final String FIREWALL =
         "allow UDP in both directions; ./everbook network --config FILE generates the rules";
@@ -54,7 +59,9 @@ final class NetworkChecks {
             ask();
             ownPorts(probes);
             tunnel();
+            PathMtu.ofInterfaces(config).forEach(this::mtu);
             probe(probes, waitNs);
+            probePaths();
         } catch (final IOException ex) {
             findings.wrong("address", "cannot bind to " + config.host() + ": " + ex.getMessage(),
                 "bring up the tunnel or interface with that address, or correct site.member or cluster.members");
@@ -159,19 +166,48 @@ final class NetworkChecks {
             "start that site, or run doctor with --wait 60 on both hosts at the same time; otherwise " + FIREWALL)) {
             return;
         }
-        final List<String> shut = shut(routes, Probe.LENGTH);
+        final List<String> shut = shut(routes);
         findings.add("firewall", shut.isEmpty(),
             shut.isEmpty() ? "all ports of " + peer.name() + " respond" : "no response from " + shut, FIREWALL);
-        final boolean passes = shut.containsAll(shut(routes, SiteRules.PACKET_LENGTH));
-        findings.add("mtu", passes, "packets of " + SiteRules.PACKET_LENGTH + " bytes " + (passes ? "" : "do not ")
-            + "reach " + peer.name(), "raise the MTU (ip link set INTERFACE mtu 1440, or more), or allow IP fragments");
+        if (!shut.contains(peer.consensus())) {
+            mtu(PathMtu.to(config, peer,
+                routes.stream().filter(Probes.Route::isOpen).mapToInt(route -> route.length).max().orElseThrow()));
+        }
         roundTrip(peer, best.roundTripNs);
         clock(peer, best.aheadNs);
         settings(peer, best.isAgreed ? null : "a setting or the cluster secret differs on " + peer.name());
     }
 
-    private static List<String> shut(final List<Probes.Route> routes, final int length) {
-        return routes.stream().filter(route -> route.length == length && !route.isOpen())
+    /** Probes the paths to the running sites. Those of earlier releases do not respond, and get no finding. */
+    private void probePaths() throws IOException {
+        final Map<SiteMember, PathProbe> paths = new LinkedHashMap<>();
+        try {
+            for (final SiteMember peer : peers) {
+                if (running.containsKey(peer.id())) {
+                    paths.put(peer, new PathProbe(config, peer));
+                }
+            }
+            final long endNs = System.nanoTime() + PATHS_NS;
+            while (ended(paths).size() < paths.size() && System.nanoTime() - endNs < 0) {
+                LockSupport.parkNanos(REST_NS);
+            }
+            ended(paths).forEach(this::mtu);
+        } finally {
+            CloseHelper.quietCloseAll(paths.values());
+        }
+    }
+
+    private List<PathMtu> ended(final Map<SiteMember, PathProbe> paths) {
+        return paths.entrySet().stream().filter(path -> path.getValue().poll(System.nanoTime()))
+            .map(path -> PathMtu.to(config, path.getKey(), path.getValue().longest())).toList();
+    }
+
+    private void mtu(final PathMtu path) {
+        findings.add("mtu", path.fits(), path.finding(), path.fix());
+    }
+
+    private static List<String> shut(final List<Probes.Route> routes) {
+        return routes.stream().filter(route -> route.length == Probe.LENGTH && !route.isOpen())
             .map(route -> route.endpoint).toList();
     }
 

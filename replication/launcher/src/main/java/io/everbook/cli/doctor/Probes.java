@@ -1,10 +1,10 @@
 package io.everbook.cli.doctor;
 
+import io.everbook.client.connection.Mtu;
 import io.everbook.site.IpEndpoint;
 import io.everbook.site.SiteConfig;
 import io.everbook.site.SiteList;
 import io.everbook.site.SiteMember;
-import io.everbook.site.SiteRules;
 import org.agrona.CloseHelper;
 
 import java.io.IOException;
@@ -28,14 +28,17 @@ final class Probes implements AutoCloseable {
     private static final long INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(200);
 
     private static final int OF_MEMBERS = 0xFFFF;
+    /** The payloads that fit common tunnels and links. */
+    private static final List<Integer> LENGTHS = List.of(Mtu.SMALL, 1_248, 1_312, 1_344, 1_376, 1_408, 1_472, 4_096);
 
     private final List<DatagramChannel> channels = new ArrayList<>();
     private final List<Route> routes = new ArrayList<>();
-    private final ByteBuffer packet = ByteBuffer.allocate(SiteRules.PACKET_LENGTH);
+    private final ByteBuffer packet = ByteBuffer.allocate(Mtu.MAX);
     private final Set<InetAddress> ofSites;
     private final Machine machine;
     private final int settings;
     private final int compared;
+    private final int mtu;
     private long nextNs = System.nanoTime();
 
     /** One port probed with one packet length, and the measurements of its fastest response. */
@@ -61,6 +64,7 @@ final class Probes implements AutoCloseable {
     /** Throws if this host does not have the site's address. */
     Probes(final SiteConfig config, final Machine machine) throws IOException {
         this.machine = machine;
+        mtu = Mtu.aligned(config.logMtu());
         settings = hash(config.agreement());
         compared = SiteList.newest(config, List.of()).number() == 0 ? -1 : ~OF_MEMBERS;
         ofSites = config.sites().stream().flatMap(Probes::endpoints).map(IpEndpoint::address)
@@ -96,10 +100,9 @@ final class Probes implements AutoCloseable {
     }
 
     void aimAt(final SiteMember site) {
-        endpoints(site).forEach(endpoint -> {
-            routes.add(new Route(site, endpoint, Probe.LENGTH));
-            routes.add(new Route(site, endpoint, SiteRules.PACKET_LENGTH));
-        });
+        endpoints(site).forEach(endpoint -> routes.add(new Route(site, endpoint, Probe.LENGTH)));
+        Stream.concat(Stream.of(mtu), LENGTHS.stream().filter(length -> length < mtu))
+            .forEach(length -> routes.add(new Route(site, site.consensus(), length)));
     }
 
     List<Route> to(final SiteMember site) {

@@ -71,7 +71,7 @@ public final class NetworkCommand implements Callable<Integer> {
             plan.hosts(name -> files.publicKey(name, keys.get(name), isWanted(name)));
         final Map<TunnelHost, Map<String, String>> texts = new LinkedHashMap<>();
         hosts.stream().filter(host -> isWanted(host.name()))
-            .forEach(host -> texts.put(host, texts(host, hosts, firewall)));
+            .forEach(host -> texts.put(host, texts(host, hosts, firewall, plan.mtu(host))));
         if (directory == null) {
             texts.forEach(this::print);
         } else {
@@ -87,9 +87,9 @@ public final class NetworkCommand implements Callable<Integer> {
     }
 
     private static Map<String, String> texts(
-        final TunnelHost host, final List<TunnelHost> hosts, final Firewall firewall) {
+        final TunnelHost host, final List<TunnelHost> hosts, final Firewall firewall, final int mtu) {
         final Map<String, String> texts = new LinkedHashMap<>();
-        texts.put("conf", WireGuardFile.render(host, hosts));
+        texts.put("conf", WireGuardFile.render(host, hosts, mtu));
         if (host.isSite()) {
             texts.put("nft", firewall.render(host, hosts));
         }

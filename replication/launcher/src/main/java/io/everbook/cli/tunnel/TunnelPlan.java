@@ -1,9 +1,11 @@
 package io.everbook.cli.tunnel;
 
 import io.everbook.api.EverbookException;
+import io.everbook.client.connection.Mtu;
 import io.everbook.site.IpEndpoint;
 import io.everbook.site.SiteConfig;
 import io.everbook.site.SiteMember;
+import io.everbook.site.driver.PathMtu;
 
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -23,6 +25,7 @@ import java.util.stream.Stream;
  * The hosts of the tunnel and their addresses, validated before any file is written.
  */
 final class TunnelPlan {
+    private static final int MIN_IPV6_MTU = 1_280;
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]*");
     private final SiteConfig config;
     private final Map<String, String> addresses = new LinkedHashMap<>();
@@ -87,6 +90,13 @@ final class TunnelPlan {
             ports.add(TunnelHost.port(member.inquiry()));
         });
         return new Firewall(ports, networks);
+    }
+
+    /** Returns the MTU at which a host's interface carries the configured datagrams without IP fragments. */
+    int mtu(final TunnelHost host) {
+        final int payload = host.isSite() ? Math.max(config.logMtu(), config.clientMtu()) : config.clientMtu();
+        final int packet = Mtu.aligned(payload) + PathMtu.headers(config.self().consensus());
+        return isIpv6(host.address()) ? Math.max(packet, MIN_IPV6_MTU) : packet;
     }
 
     private void add(final String name, final String address) {

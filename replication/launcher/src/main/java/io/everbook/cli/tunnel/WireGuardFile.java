@@ -13,6 +13,8 @@ final class WireGuardFile {
         # After a change, restart wg-quick@%2$s. A reload would remove the key from the interface.
         [Interface]
         Address = %3$s
+        # Fits site.logMtu and site.clientMtu. The network must carry 60 bytes more, or 80 over IPv6.
+        MTU = %4$s
         """;
     private static final String LISTENS = """
         ListenPort = %d
@@ -24,8 +26,8 @@ final class WireGuardFile {
     }
 
     /** Renders the file of one host, given all hosts in the tunnel. Clients peer only with sites. */
-    static String render(final TunnelHost host, final List<TunnelHost> hosts) {
-        return HEAD.formatted(host.name(), TunnelFiles.INTERFACE, host.network())
+    static String render(final TunnelHost host, final List<TunnelHost> hosts, final int mtu) {
+        return HEAD.formatted(host.name(), TunnelFiles.INTERFACE, host.network(), mtu)
             + (host.isSite() ? LISTENS.formatted(host.port()) : "")
             + KEY
             + hosts.stream().filter(peer -> peer != host && (peer.isSite() || host.isSite()))

@@ -46,6 +46,17 @@ class NetworkCommandTest {
     }
 
     @Test
+    void shouldSizeEachInterfaceForTheDatagramsOfItsHost() throws IOException {
+        Files.writeString(config, Files.readString(config) + "\nsite.logMtu=8192\nsite.clientMtu=1200\n");
+        final Path to = directory.resolve("net");
+
+        assertThat(run(ENDPOINTS, List.of("--client", "desk=10.9.0.9", "--to", to.toString()))).as(said).isZero();
+
+        assertThat(Files.readAllLines(to.resolve("a/everbook.conf"))).contains("MTU = 8220");
+        assertThat(Files.readAllLines(to.resolve("desk/everbook.conf"))).contains("MTU = 1212");
+    }
+
+    @Test
     void shouldWriteWhatEachMachineNeedsAndNoSecret() throws IOException {
         final Path to = directory.resolve("net");
 
@@ -57,6 +68,8 @@ class NetworkCommandTest {
             # After a change, restart wg-quick@everbook. A reload would remove the key from the interface.
             [Interface]
             Address = 10.9.0.2/32
+            # Fits site.logMtu and site.clientMtu. The network must carry 60 bytes more, or 80 over IPv6.
+            MTU = 1404
             ListenPort = 443
             PreUp = nft -f /etc/wireguard/%%i.nft
             PostUp = wg set %%i private-key /etc/wireguard/%%i.key

@@ -32,6 +32,7 @@ public enum AeronField {
     SESSIONS("cluster.SessionManager", "sessions", List.class),
     PENDING_SESSIONS("cluster.SessionManager", "pendingUserSessions", List.class),
     MAX_SESSIONS("cluster.SessionManager", "maxConcurrentSessions", int.class),
+    DATAGRAM_LENGTH("driver.NetworkPublication", "mtuLength", int.class),
     SESSION_INFO("cluster.ClusterSession", "sessionInfo", String.class);
 
     private final String className;
@@ -69,6 +70,11 @@ public enum AeronField {
     /** Writes a {@code long} field, even a final one. */
     public void setLong(final Object owner, final long value) {
         UnsafeApi.putLong(owner, offset(owner, type == long.class), value);
+    }
+
+    /** Reads an {@code int} field. */
+    public int getInt(final Object owner) {
+        return UnsafeApi.getInt(owner, offset(owner, type == int.class));
     }
 
     /** Writes an {@code int} field, even a final one. */

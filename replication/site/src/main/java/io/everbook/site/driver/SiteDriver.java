@@ -3,6 +3,7 @@ package io.everbook.site.driver;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
 import io.everbook.api.EverbookException;
+import io.everbook.client.connection.Mtu;
 import io.everbook.logging.Log;
 import io.everbook.site.IpOnlyResolver;
 import io.everbook.site.SiteConfig;
@@ -23,7 +24,8 @@ import java.util.concurrent.ThreadFactory;
  * Configures a site's media driver: its clock, its buffers, and its send and receive endpoints. Stateless.
  */
 public final class SiteDriver {
-    public static final int MTU_LENGTH = 1_408;
+    /** The frame length of the log. It is no setting; see {@link DatagramSender}. */
+    public static final int MTU_LENGTH = Mtu.MAX_FRAME;
     /** The term length of every stream except the log. */
     public static final int TERM_LENGTH = 1 << 20;
 
@@ -60,14 +62,14 @@ public final class SiteDriver {
             .termBufferSparseFile(true)
             .publicationTermBufferLength(TERM_LENGTH)
             .ipcTermBufferLength(TERM_LENGTH)
-            .mtuLength(MTU_LENGTH)
+            .mtuLength(Mtu.frameLength(config.clientMtu()))
             .unicastFlowControlRetransmitReceiverWindowMultiple(1)
             .multicastFlowControlRetransmitReceiverWindowMultiple(1)
             .nameResolver(new IpOnlyResolver())
             .socketRcvbufLength(allowed(StandardSocketOptions.SO_RCVBUF))
             .socketSndbufLength(allowed(StandardSocketOptions.SO_SNDBUF))
             .sendChannelEndpointSupplier((channel, status, context) ->
-                new SiteSender(failures, liveness, channel, status, context))
+                new SiteSender(failures, liveness, channel, status, context).mtu(config.logMtu(), config.clientMtu()))
             .congestControlSupplier(new StreamLiveness(config.self().ingress(), config.timers()))
             .receiveChannelEndpointSupplier((channel, dispatcher, status, context) -> new CatchupEndpoint(
                 config.self().catchup(), config.logTermLength(), owners, channel, dispatcher, status, context))

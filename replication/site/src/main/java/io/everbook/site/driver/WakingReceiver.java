@@ -11,7 +11,6 @@ import io.everbook.site.idle.ThreadWaker;
 import io.everbook.site.replication.ReplicationAgent;
 import io.everbook.site.validation.ConnectionOwners;
 import io.everbook.site.validation.ConsensusStream;
-import io.everbook.site.validation.GuardedEndpoint;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.concurrent.status.AtomicCounter;
 
@@ -25,7 +24,7 @@ import static io.aeron.cluster.client.AeronCluster.Configuration.INGRESS_STREAM_
 /**
  * A receive endpoint whose sockets wake the media driver when a packet arrives. Used by the driver's thread.
  */
-class WakingReceiver extends GuardedEndpoint {
+class WakingReceiver extends DatagramReceiver {
     private final Optional<SocketSleeper> sleeper;
 
     WakingReceiver(

@@ -2,7 +2,6 @@ package io.everbook.site.driver;
 
 import io.aeron.CommonContext;
 import io.aeron.driver.MediaDriver;
-import io.aeron.driver.media.SendChannelEndpoint;
 import io.aeron.driver.media.UdpChannel;
 import io.aeron.protocol.SetupFlyweight;
 import io.everbook.site.aeron.AeronTexts;
@@ -17,7 +16,7 @@ import java.util.Optional;
  * A send endpoint that wakes the media driver when a receiver responds. It also wakes a leader's archive, which can
  * read the log only as far as it has been sent. Used by the driver's thread.
  */
-class WakingSender extends SendChannelEndpoint {
+class WakingSender extends DatagramSender {
     private final Heartbeats heartbeats = new Heartbeats();
     private final Optional<SocketSleeper> sleeper;
     private final boolean isLog;

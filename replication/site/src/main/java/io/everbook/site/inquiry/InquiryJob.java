@@ -2,7 +2,7 @@ package io.everbook.site.inquiry;
 
 import io.aeron.Aeron;
 import io.aeron.ExclusivePublication;
-import io.everbook.site.driver.SiteDriver;
+import io.everbook.client.connection.Mtu;
 import io.everbook.site.validation.ResponseChannels;
 import org.agrona.CloseHelper;
 
@@ -37,7 +37,7 @@ abstract class InquiryJob implements AutoCloseable {
         this.aeron = aeron;
         registrationId = aeron.asyncAddExclusivePublication(
             ResponseChannels.reduce(responseChannel, responseStream)
-                + "|mtu=" + SiteDriver.MTU_LENGTH + "|term-length=" + termLength, responseStream);
+                + Mtu.requestedBy(responseChannel) + "|term-length=" + termLength, responseStream);
         renew(nowNs);
     }
 

@@ -5,6 +5,7 @@ import io.aeron.ExclusivePublication;
 import io.aeron.FragmentAssembler;
 import io.aeron.Subscription;
 import io.aeron.logbuffer.Header;
+import io.everbook.client.connection.Mtu;
 import io.everbook.protocol.MessageHeaderEncoder;
 import io.everbook.protocol.ReturnAddressEncoder;
 import io.everbook.protocol.SiteStatusDecoder;
@@ -66,7 +67,7 @@ public final class StatusInquiry implements AutoCloseable {
         for (final SiteMember site : sites) {
             if (!site.inquiry().equals(endpoints.put(site.id(), site.inquiry()))) {
                 CloseHelper.quietClose(publications.put(site.id(), aeron.addExclusivePublication(
-                    "aeron:udp?term-length=64k|endpoint=" + site.inquiry(), StreamIds.INQUIRY)));
+                    "aeron:udp?term-length=64k|endpoint=" + site.inquiry() + Mtu.SMALL_PARAMETER, StreamIds.INQUIRY)));
             }
         }
     }

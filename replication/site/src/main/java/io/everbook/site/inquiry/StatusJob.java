@@ -3,6 +3,7 @@ package io.everbook.site.inquiry;
 import io.aeron.Aeron;
 import io.aeron.ExclusivePublication;
 import io.aeron.logbuffer.LogBufferDescriptor;
+import io.everbook.client.connection.Mtu;
 import io.everbook.protocol.MessageHeaderEncoder;
 import io.everbook.protocol.SiteStatusEncoder;
 import io.everbook.site.Agreement;
@@ -10,6 +11,7 @@ import io.everbook.site.SiteClock;
 import io.everbook.site.SiteConfig;
 import io.everbook.site.state.RoleProbe;
 import io.everbook.site.state.SiteState;
+import io.everbook.site.validation.ResponseChannels;
 import org.agrona.ExpandableArrayBuffer;
 
 import java.nio.charset.StandardCharsets;
@@ -44,7 +46,8 @@ final class StatusJob extends InquiryJob {
         final SiteState state,
         final RoleProbe probe,
         final SiteClock clock) {
-        super(aeron, responseChannel, responseStream, nowNs,
+        super(aeron, ResponseChannels.reduce(responseChannel, responseStream) + Mtu.SMALL_PARAMETER,
+            responseStream, nowNs,
             config.agreement().length() < SHORT ? LogBufferDescriptor.TERM_MIN_LENGTH : TERM_LENGTH);
         this.responseChannel = responseChannel;
         this.responseStream = responseStream;

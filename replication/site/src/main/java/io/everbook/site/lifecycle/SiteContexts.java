@@ -171,7 +171,7 @@ public final class SiteContexts {
                 .map(SiteMember::renderForConsensus)
                 .collect(Collectors.joining("|")))
             .ingressChannel(ingressChannel(config))
-            .logChannel("aeron:udp?term-length=" + config.logTermLength())
+            .logChannel("aeron:udp?term-length=" + config.logTermLength() + "|mtu=" + SiteDriver.MTU_LENGTH)
             .replicationChannel("aeron:udp?endpoint=" + config.self().archiveHost() + ":0")
             .archiveContext(localArchive(ARCHIVE_RESPONSE_STREAM))
             .clusterClock(electionClock(context))

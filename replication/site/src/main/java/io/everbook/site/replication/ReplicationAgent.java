@@ -7,6 +7,7 @@ import io.aeron.Publication;
 import io.aeron.Subscription;
 import io.aeron.logbuffer.FragmentHandler;
 import io.aeron.logbuffer.Header;
+import io.everbook.client.connection.Mtu;
 import io.everbook.logging.Log;
 import io.everbook.protocol.MessageHeaderDecoder;
 import io.everbook.protocol.SiteBeaconDecoder;
@@ -85,7 +86,8 @@ public final class ReplicationAgent implements Agent {
         Link(final int site, final String endpoint) {
             this.site = site;
             this.endpoint = endpoint;
-            beacons = aeron.addExclusivePublication("aeron:udp?term-length=64k|endpoint=" + endpoint, BEACONS);
+            beacons = aeron.addExclusivePublication(
+                "aeron:udp?term-length=64k|mtu=" + Mtu.MAX_FRAME + "|endpoint=" + endpoint, BEACONS);
         }
     }
 

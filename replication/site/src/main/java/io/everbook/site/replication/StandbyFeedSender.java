@@ -2,6 +2,8 @@ package io.everbook.site.replication;
 
 import io.aeron.Aeron;
 import io.aeron.ExclusivePublication;
+import io.aeron.protocol.DataHeaderFlyweight;
+import io.everbook.client.connection.Mtu;
 import io.everbook.journal.JournalReader;
 import io.everbook.journal.RecordView;
 import io.everbook.journal.RecordsRemovedException;
@@ -21,7 +23,10 @@ import java.util.concurrent.TimeUnit;
  */
 final class StandbyFeedSender implements AutoCloseable {
     static final int BLOCK_END = MessageHeaderEncoder.ENCODED_LENGTH + FedRecordsEncoder.BLOCK_LENGTH;
+    /** The longest message that any release sends. */
     static final int PACKET = 1_376;
+    /** The length to which a message is filled, so that it takes one datagram at the default MTU. */
+    static final int FILLED = Mtu.DEFAULT - DataHeaderFlyweight.HEADER_LENGTH;
 
     /** Records that may leave at once. */
     private static final int BURST = 2_048;
@@ -56,8 +61,8 @@ final class StandbyFeedSender implements AutoCloseable {
         this.journal = journal;
         this.want = want;
         block.wantId(want.id());
-        registration = aeron.asyncAddExclusivePublication(
-            "aeron:udp?term-length=" + 2 * ReplicationAgent.WINDOW + "|endpoint=" + endpoint, ReplicationAgent.RECORDS);
+        registration = aeron.asyncAddExclusivePublication("aeron:udp?term-length=" + 2 * ReplicationAgent.WINDOW
+            + "|mtu=" + Mtu.MAX_FRAME + "|endpoint=" + endpoint, ReplicationAgent.RECORDS);
     }
 
     long id() {
@@ -134,8 +139,8 @@ final class StandbyFeedSender implements AutoCloseable {
     /** False if it has to wait for the next packet. */
     private boolean put() {
         final int end = packing.put(record, message, length);
-        length = end <= PACKET ? end : length;
-        return end <= PACKET;
+        length = end <= FILLED ? end : length;
+        return end <= FILLED;
     }
 
     /** Drops the data in flight, which would otherwise be retransmitted without a receiver. */

@@ -4,6 +4,7 @@ import io.aeron.Publication;
 import io.everbook.api.CommandBatchWriter;
 import io.everbook.api.EventCursor;
 import io.everbook.client.compact.CompactBatch;
+import io.everbook.client.connection.Mtu;
 import io.everbook.protocol.CommandHeaderDecoder;
 import io.everbook.protocol.MessageHeaderDecoder;
 import org.agrona.BitUtil;
@@ -138,7 +139,7 @@ public final class EgressPublisher {
             message.putBytes(length, pending.bytes(), pending.offset(event), pending.length(event));
             length += pending.length(event);
             event = pending.next(event);
-        } while (event != PendingEvents.END && length + pending.length(event) <= MAX_LENGTH);
+        } while (event != PendingEvents.END && length + pending.length(event) <= Mtu.BATCH_LENGTH);
         send(connection, message, length);
         return event;
     }

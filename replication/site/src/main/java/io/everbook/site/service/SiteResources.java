@@ -7,6 +7,7 @@ import io.everbook.logging.Log;
 import io.everbook.site.SiteClock;
 import io.everbook.site.SiteConfig;
 import io.everbook.site.driver.DriverMetrics;
+import io.everbook.site.driver.PathMtuAgent;
 import io.everbook.site.driver.ReceiverLiveness;
 import io.everbook.site.driver.SiteDriver;
 import io.everbook.site.idle.ParkingSleeper;
@@ -132,6 +133,7 @@ public final class SiteResources implements AutoCloseable {
             inquiry = new AgentRunner(waker.add(new ParkingSleeper(waker, ThreadWaker.WATCH, () -> ThreadWaker.DRIVER)),
                 errors("inquiry agent"), null,
                 new CompositeAgent(new KeyFileAgent(config, state, LOGGER), watch,
+                    new PathMtuAgent(config, LOGGER),
                     new InquiryAgent(config, state, clock, directory.journal(), reporter, LOGGER, halt)));
             AgentRunner.startOnThread(inquiry, new PartThreads(() -> partEnded("inquiry agent")));
         }

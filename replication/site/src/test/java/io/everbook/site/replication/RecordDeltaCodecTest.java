@@ -48,7 +48,7 @@ class RecordDeltaCodecTest {
 
     @Test
     void shouldFitTheLongestRecordIntoAPacket() {
-        assertThat(StandbyFeedSender.BLOCK_END + RecordDeltaCodec.ROOM).isLessThanOrEqualTo(StandbyFeedSender.PACKET);
+        assertThat(StandbyFeedSender.BLOCK_END + RecordDeltaCodec.ROOM).isLessThanOrEqualTo(StandbyFeedSender.FILLED);
     }
 
     @Test

@@ -1,6 +1,7 @@
 package io.everbook.site.service;
 
 import io.aeron.Publication;
+import io.everbook.client.connection.Mtu;
 import io.everbook.protocol.EventHeaderDecoder;
 import io.everbook.protocol.MessageHeaderEncoder;
 import io.everbook.protocol.OrderCancelledEncoder;
@@ -66,7 +67,7 @@ class EgressPublisherTest {
 
     @Test
     void shouldFillPacketsAndNoMore() {
-        final int fit = EgressPublisher.MAX_LENGTH / EVENT_LENGTH;
+        final int fit = Mtu.BATCH_LENGTH / EVENT_LENGTH;
         final long[] numbers = new long[2 * fit + 1];
         for (int i = 0; i < numbers.length; i++) {
             numbers[i] = i + 1;

@@ -106,7 +106,13 @@ public final class SiteLogs {
         return cut.matches() && Long.parseLong(cut.group(2)) < Long.parseLong(cut.group(1));
     }
 
-    private static List<String> lines(final String name, final Path logs) {
+    /**
+     * {@return the lines of a site's error output}
+     *
+     * @param name the site's name.
+     * @param logs the directory of the logs.
+     */
+    public static List<String> lines(final String name, final Path logs) {
         final Path file = logs.resolve(name + ".err");
         try {
             return Files.exists(file) ? Files.readAllLines(file) : List.of();

@@ -66,6 +66,18 @@ public final class SendFaults {
         return inForce(() -> filter(from, "delete table " + table));
     }
 
+    /**
+     * Makes the firewall of every host drop long incoming packets. Unlike the other faults, this one is silent.
+     *
+     * @param length the longest IP packet that passes, in bytes.
+     * @return the fault.
+     */
+    public ActiveLinkFault dropAbove(final int length) {
+        hosts.forEach(host -> filter(host,
+            "table ip narrow { chain in { type filter hook input priority 0; ip length > " + length + " drop; }; }"));
+        return inForce(() -> hosts.forEach(host -> filter(host, "delete table ip narrow")));
+    }
+
     void heal() {
         inForce.forEach(ActiveLinkFault::close);
         inForce.clear();

@@ -33,6 +33,8 @@ public enum Scenario {
     GRAY_LOSS(GrayLoss::new),
     /** {@link LostRoute}. */
     LOST_ROUTE(LostRoute::new),
+    /** {@link NarrowPath}. */
+    NARROW_PATH(NarrowPath::new),
     /** {@link ClientNetworkLost}. */
     FRONT_DOOR_LOST(ClientNetworkLost::new),
     /** {@link InTunnels}. */
@@ -117,7 +119,7 @@ public enum Scenario {
         if (this == ROLLING_UPGRADE) {
             return ReleasedBuild.unavailable();
         }
-        if (this == STRANGERS && !SystemCommand.exists("nft")) {
+        if ((this == STRANGERS || this == NARROW_PATH) && !SystemCommand.exists("nft")) {
             return "nft is not on the PATH: install nftables";
         }
         return this == TUNNELS || this == STRANGERS ? Tunnels.unavailable() : null;
@@ -134,7 +136,7 @@ public enum Scenario {
 
     /** {@return whether all clients are well-behaved and batch their commands, which saves CPU time} */
     public boolean isOrderly() {
-        return this == ROLLING_UPGRADE || !moreSites().isEmpty();
+        return this == ROLLING_UPGRADE || this == NARROW_PATH || !moreSites().isEmpty();
     }
 
     /** {@return the names of the scenario's sites other than the three initial members} */
