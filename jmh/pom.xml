@@ -15,6 +15,9 @@
     <module.name>io.everbook.jmh</module.name>
     <exchange-core.version>0.5.3</exchange-core.version>
     <exchange-core.collections.version>0.5.1</exchange-core.collections.version>
+    <exchange-core.disruptor.version>3.4.2</exchange-core.disruptor.version>
+    <exchange-core.eclipse.version>10.2.0</exchange-core.eclipse.version>
+    <exchange-core.lz4.version>1.7.1</exchange-core.lz4.version>
     <parity.version>0.7.0</parity.version>
   </properties>
 
@@ -39,7 +42,7 @@
       <groupId>exchange.core2</groupId>
       <artifactId>exchange-core</artifactId>
       <version>${exchange-core.version}</version>
-      <!-- Only the order books are measured, and they do not need these dependencies. -->
+      <!-- It uses Everbook's versions of Agrona and Chronicle. Its other libraries follow, in its own versions. -->
       <exclusions>
         <exclusion>
           <groupId>*</groupId>
@@ -57,6 +60,21 @@
           <artifactId>*</artifactId>
         </exclusion>
       </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>com.lmax</groupId>
+      <artifactId>disruptor</artifactId>
+      <version>${exchange-core.disruptor.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>org.eclipse.collections</groupId>
+      <artifactId>eclipse-collections</artifactId>
+      <version>${exchange-core.eclipse.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>org.lz4</groupId>
+      <artifactId>lz4-java</artifactId>
+      <version>${exchange-core.lz4.version}</version>
     </dependency>
     <dependency>
       <groupId>com.paritytrading.parity</groupId>
@@ -90,7 +108,9 @@
         <configuration>
           <proc>full</proc>
           <compilerArgs combine.children="append">
-            <arg>-Xdoclint/package:-io.everbook.jmh.engine.jmh_generated,-io.everbook.client.jmh_generated</arg>
+            <!-- No processor claims the annotations of picocli. -->
+            <arg>-Xlint:-processing</arg>
+            <arg>-Xdoclint/package:-io.everbook.jmh.engine.jmh_generated,-io.everbook.jmh.pipeline.jmh_generated,-io.everbook.client.jmh_generated</arg>
           </compilerArgs>
           <annotationProcessorPaths>
             <path>

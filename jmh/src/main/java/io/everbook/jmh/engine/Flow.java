@@ -72,7 +72,7 @@ final class Flow {
     static Flow read(final Path file) {
         final List<FlowRow> rows = FlowRow.read(file);
         final Flow flow = new Flow(rows.size(), 0);
-        final Map<Long, Long> lastPrices = new HashMap<>();
+        final Map<Long, FlowRow> lastTerms = new HashMap<>();
         for (final FlowRow row : rows) {
             final byte type = switch (row.type()) {
                 case N -> NEW;
@@ -80,9 +80,9 @@ final class Flow {
                 case M -> MODIFY;
             };
             flow.immediate[flow.size] = row.immediateOrCancel();
-            final long price = type == CANCEL ? lastPrices.getOrDefault(row.orderId(), 0L) : row.price();
-            lastPrices.put(row.orderId(), price);
-            flow.add(type, row.orderId(), row.side() == Side.BUY, price, row.quantity());
+            final FlowRow terms = type == CANCEL ? lastTerms.getOrDefault(row.orderId(), row) : row;
+            lastTerms.put(row.orderId(), terms);
+            flow.add(type, row.orderId(), terms.side() == Side.BUY, terms.price(), row.quantity());
         }
         return flow;
     }

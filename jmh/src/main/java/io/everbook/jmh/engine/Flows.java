@@ -1,5 +1,7 @@
 package io.everbook.jmh.engine;
 
+import io.everbook.testkit.bench.engine.FlowFiles;
+
 import java.nio.file.Path;
 
 /**
@@ -27,6 +29,9 @@ final class Flows {
      * @return the flow.
      */
     static Flow of(final String name) {
+        if (name.endsWith(FlowFiles.MARKET_SUFFIX)) {
+            return MarketDay.read(Path.of(name));
+        }
         if (name.equals(WIDE)) {
             return WideFlow.make(WIDE_MESSAGES, SEED);
         }

@@ -2,21 +2,18 @@ package io.everbook.jmh.engine;
 
 import io.everbook.api.EverbookException;
 import io.everbook.jmh.Defaults;
+import io.everbook.testkit.bench.engine.FlowFiles;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.Level;
 import org.openjdk.jmh.annotations.OperationsPerInvocation;
 import org.openjdk.jmh.annotations.Param;
 import org.openjdk.jmh.annotations.Setup;
 
-import java.nio.file.Files;
-import java.nio.file.Path;
-
 /**
  * Measures messages per second on a recorded flow or a wide book. It compares Everbook's order books with those of
  * other engines, all called directly, and with the full command path.
  */
 public class Orders extends Defaults {
-    /** Every recorded flow has more messages than this. */
     private static final int MESSAGES = 400_000;
     private static final String FRONT_DOOR = "front-door";
 
@@ -25,7 +22,7 @@ public class Orders extends Defaults {
     private String engine;
 
     /** The name of a generated flow, or of a recorded flow in the directory {@code EVERBOOK_DATA}. */
-    @Param({"wide", "normal"})
+    @Param({"trading", "wide", "normal"})
     private String flow;
 
     private Flow messages;
@@ -38,22 +35,16 @@ public class Orders extends Defaults {
     /** Runs the flow once, so that the sender knows the exchange's responses. */
     @Setup(Level.Trial)
     public void rehearse() {
-        messages = Flows.of("wide".equals(flow) ? flow : recorded().toString());
+        messages = Flows.of(FlowFiles.find(flow));
+        if (messages.size() < MESSAGES) {
+            throw new EverbookException(
+                "the flow " + flow + " has " + messages.size() + " messages, but this benchmark needs " + MESSAGES);
+        }
         contender = FRONT_DOOR.equals(engine)
             ? new FullCommandPath(messages, false)
             : EngineKind.of(engine).enter(messages);
         contender.rehearse();
         contender.begin();
-    }
-
-    private Path recorded() {
-        final String data = System.getenv().getOrDefault("EVERBOOK_DATA", "../shared/data");
-        final Path file = Path.of(data, "flow", flow + ".csv.gz");
-        if (!Files.isReadable(file)) {
-            throw new EverbookException("there is no recorded flow " + file.toAbsolutePath().normalize()
-                + "; set EVERBOOK_DATA to the data directory, or use -p flow=wide");
-        }
-        return file;
     }
 
     /** Empties the books and applies the flow's unmeasured initial messages. */

@@ -5,6 +5,7 @@ import com.paritytrading.parity.match.OrderBookListener;
 import com.paritytrading.parity.match.Side;
 
 import java.util.Arrays;
+import java.util.BitSet;
 
 /**
  * Parity's order book. It supports only limit orders, so an immediate-or-cancel order is entered and its remainder is
@@ -12,6 +13,8 @@ import java.util.Arrays;
  */
 final class ParityBook extends BareBook implements OrderBookListener {
     private final OrderBook[] books;
+    /** Parity keeps filled orders in its index, and cancelling one can delete a newer level at the same price. */
+    private final BitSet filled = new BitSet();
     private OrderBook book;
     private int message;
     private boolean rests;
@@ -25,6 +28,7 @@ final class ParityBook extends BareBook implements OrderBookListener {
     @Override
     void begin() {
         Arrays.setAll(books, place -> new OrderBook(this));
+        filled.clear();
         turnTo(0);
     }
 
@@ -52,7 +56,9 @@ final class ParityBook extends BareBook implements OrderBookListener {
 
     private boolean take(final int place, final long quantityLeft) {
         found = false;
-        book.cancel(flow.ids[place], quantityLeft);
+        if (!filled.get((int) flow.ids[place])) {
+            book.cancel(flow.ids[place], quantityLeft);
+        }
         return found;
     }
 
@@ -88,6 +94,9 @@ final class ParityBook extends BareBook implements OrderBookListener {
     public void match(
         final long restingOrderId, final long incomingOrderId, final Side incomingSide, final long price,
         final long executedQuantity, final long remainingQuantity) {
+        if (remainingQuantity == 0) {
+            filled.set((int) restingOrderId);
+        }
         events.traded(message, price, executedQuantity, restingOrderId);
     }
 

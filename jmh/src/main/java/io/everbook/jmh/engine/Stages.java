@@ -80,6 +80,9 @@ final class Stages {
     }
 
     private void count(final List<RecordedFrame> frames) {
+        if (frames.stream().anyMatch(Stages::isPreparation)) {
+            return;
+        }
         String innermost = null;
         for (final RecordedFrame frame : frames) {
             final String type = frame.getMethod().getType().getName();
@@ -91,6 +94,11 @@ final class Stages {
                 return;
             }
         }
+    }
+
+    private static boolean isPreparation(final RecordedFrame frame) {
+        return frame.getMethod().getName().equals("begin")
+            && frame.getMethod().getType().getName().equals(BenchmarkFork.class.getName());
     }
 
     private static String stage(final String type) {

@@ -1,9 +1,14 @@
 package io.everbook.jmh.engine;
 
 import io.everbook.testkit.replay.FlowReport;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.random.RandomGenerator;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -30,6 +35,16 @@ class EngineKindTest {
         assertThat(wide.sha256()).isEqualTo(WIDE_HASH);
         assertThat(rehearse(racer, RESTING).sha256()).isEqualTo(RESTING_HASH);
         assertThat(rehearse(racer, MANY_BOOKS).sha256()).isEqualTo(MANY_BOOKS_HASH);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {2, 5})
+    void shouldAgreeOnTheCancelOfAPartlyOrFullyFilledOrder(final int filled, @TempDir final Path data)
+        throws IOException {
+        final Flow flow = Flow.read(Files.writeString(data.resolve("flow.csv"),
+            "type,order_id,side,price,qty,ioc\nN,1,S,10,5,0\nN,2,B,10," + filled + ",1\nC,1,B,0,0,0\n"));
+
+        assertThat(rehearse(EngineKind.PARITY, flow).sha256()).isEqualTo(rehearse(EngineKind.CORE, flow).sha256());
     }
 
     private static FlowReport rehearse(final EngineKind racer, final Flow flow) {

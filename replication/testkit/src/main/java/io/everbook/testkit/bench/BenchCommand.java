@@ -3,6 +3,7 @@ package io.everbook.testkit.bench;
 import io.everbook.testkit.bench.cluster.FailoverCommand;
 import io.everbook.testkit.bench.cluster.ReplicationCommand;
 import io.everbook.testkit.bench.engine.EngineBenchCommand;
+import io.everbook.testkit.bench.engine.PipelineBenchCommand;
 import io.everbook.testkit.bench.gateway.GatewayBenchCommand;
 import io.everbook.testkit.bench.journal.JournalBenchCommand;
 import io.everbook.testkit.bench.journal.OpeningBenchCommand;
@@ -21,7 +22,8 @@ import picocli.CommandLine.Spec;
     description = "Run benchmarks against their baselines.",
     subcommands = {
         EngineBenchCommand.class, FailoverCommand.class, GatewayBenchCommand.class, JournalBenchCommand.class,
-        OpeningBenchCommand.class, ReplicationCommand.class, ScaleCommand.class, SnapshotCommand.class})
+        OpeningBenchCommand.class, PipelineBenchCommand.class, ReplicationCommand.class, ScaleCommand.class,
+        SnapshotCommand.class})
 public final class BenchCommand implements Runnable {
     @Spec
     private CommandSpec spec;

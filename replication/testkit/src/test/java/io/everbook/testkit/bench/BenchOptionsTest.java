@@ -19,6 +19,7 @@ class BenchOptionsTest {
         "journal, --queries, 0", "journal, --lag-rate, 1000001", "journal, --lag-seconds, 0",
         "journal, --lag-seconds, 61", "journal, --orders, 0", "journal, --snapshots, 0",
         "snapshot, --orders, 16777216", "snapshot, --snapshots, -3",
+        "pipeline, --rounds, 0", "pipeline, --commands, 1000", "pipeline, --rate, -1",
         "engine, --forks, 0", "engine, --rounds, 0", "engine, --floor, -1",
         "failover, --rate, 0", "failover, --kills, -1", "failover, --default-kills, -1", "failover, --moves, -1",
         "failover, --steady, -1", "failover, --calm, -0.5",

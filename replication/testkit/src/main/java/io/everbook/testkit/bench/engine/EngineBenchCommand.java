@@ -1,9 +1,7 @@
 package io.everbook.testkit.bench.engine;
 
-import io.everbook.api.EverbookException;
 import io.everbook.cli.support.ExitCode;
 import io.everbook.cli.support.OptionRange;
-import io.everbook.cli.support.Progress;
 import io.everbook.cli.support.Report;
 import io.everbook.testkit.bench.support.Machine;
 import picocli.CommandLine.Command;
@@ -19,7 +17,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
-import java.util.regex.Pattern;
 
 /**
  * Implements {@code everbook bench engine}, which compares the matching engine with exchange-core and Parity. The
@@ -35,7 +32,6 @@ import java.util.regex.Pattern;
     description = "Compare the engine with exchange-core and Parity on recorded flows and a wide book. Exits with 1 if"
         + " their outputs differ, or if the engine allocates memory or is slower than --floor.")
 public final class EngineBenchCommand implements Callable<Integer> {
-    private static final Pattern MADE_HERE = Pattern.compile("wide|(resting|levels|instruments)-[1-9]\\d{0,6}");
     /** Growing tables allocate a few bytes per message, whereas one object per message would take 16 or more. */
     private static final double MOST_BYTES = 4;
 
@@ -46,15 +42,14 @@ public final class EngineBenchCommand implements Callable<Integer> {
     private Report report;
 
     @Option(names = "--flows", split = ",", paramLabel = "NAME",
-        defaultValue = "normal,static,swing-25,swing-40,flash-crash,wide",
-        description = "Flows to run: the name of a recorded flow, wide (many price levels), resting-N (N resting"
-            + " orders), levels-N (100,000 orders on N levels per side) or instruments-N (100,000 orders in N books)."
-            + " Default: ${DEFAULT-VALUE}.")
+        defaultValue = "trading,goog,normal,wide",
+        description = "Flows to run: the name of a recorded flow, goog (a real day on NASDAQ), wide (many price"
+            + " levels), resting-N (N resting orders), levels-N (100,000 orders on N levels per side) or instruments-N"
+            + " (100,000 orders in N books). Default: ${DEFAULT-VALUE}.")
     private List<String> flows;
 
     @Option(names = "--data", paramLabel = "DIR", defaultValue = "${env:EVERBOOK_DATA:-../shared/data}",
-        description = "Directory whose subdirectory 'flow' contains the recorded flows"
-            + " (default: the environment variable EVERBOOK_DATA).")
+        description = "Directory of the recorded flows (default: the environment variable EVERBOOK_DATA).")
     private Path data;
 
     @Option(names = "--forks", paramLabel = "N", defaultValue = "1",
@@ -76,7 +71,7 @@ public final class EngineBenchCommand implements Callable<Integer> {
 
     private final Map<String, Map<String, Double>> rates = new LinkedHashMap<>();
     private final Map<String, Map<String, Double>> latencies = new LinkedHashMap<>();
-    private long finished;
+    private long started;
 
     /**
      * Creates the command.
@@ -88,21 +83,20 @@ public final class EngineBenchCommand implements Callable<Integer> {
     public Integer call() throws IOException {
         OptionRange.positive(spec, "--forks", "--rounds");
         OptionRange.within(spec, 0, Integer.MAX_VALUE, "--floor");
+        flows.forEach(flow -> FlowFiles.find(data, flow));
         Machine.describe(report);
         report.field("flags", EngineBenchmark.FLAGS);
         report.line("Each engine runs in its own JVM with %s", String.join(" ", EngineBenchmark.FLAGS));
         final Map<String, Object> figures = new LinkedHashMap<>();
         boolean passed = true;
-        try (Progress progress =
-            Progress.of("processes", (long) flows.size() * forks * EngineBenchmark.ENTRANTS.size())) {
-            for (final String flow : flows) {
-                final EngineBenchmark race = new EngineBenchmark(place(flow), rounds, () -> progress.at(++finished));
-                race.run(forks);
-                race.tell(flow, report);
-                figures.put(flow, race.described());
-                draw(flow, race);
-                passed &= race.isAgreed() && race.ownBytes() < MOST_BYTES && race.frontDoorRatio() >= floor;
-            }
+        for (final String flow : flows) {
+            final EngineBenchmark race =
+                new EngineBenchmark(FlowFiles.find(data, flow), rounds, engine -> showProgress(flow, engine));
+            race.run(forks);
+            race.tell(flow, report);
+            figures.put(flow, race.described());
+            draw(flow, race);
+            passed &= race.isAgreed() && race.ownBytes() < MOST_BYTES && race.frontDoorRatio() >= floor;
         }
         if (results != null) {
             save(figures);
@@ -132,15 +126,8 @@ public final class EngineBenchCommand implements Callable<Integer> {
             "Service time per message in ns, flow " + flows.get(0), latencies, EngineBenchmark.ENTRANTS, "%.0f"));
     }
 
-    private String place(final String flow) {
-        if (MADE_HERE.matcher(flow).matches()) {
-            return flow;
-        }
-        final Path file = data.resolve("flow").resolve(flow + ".csv.gz");
-        if (!Files.isReadable(file)) {
-            throw new EverbookException("there is no recorded flow " + file.toAbsolutePath().normalize()
-                + "; set the directory with --data or EVERBOOK_DATA, or use --flows wide");
-        }
-        return file.toString();
+    private void showProgress(final String flow, final String engine) {
+        spec.commandLine().getErr().printf("process %d of %d: %s on the flow %s%n",
+            ++started, (long) flows.size() * forks * EngineBenchmark.ENTRANTS.size(), engine, flow).flush();
     }
 }

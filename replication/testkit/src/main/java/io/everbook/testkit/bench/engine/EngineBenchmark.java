@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 
@@ -41,20 +42,20 @@ final class EngineBenchmark {
     private final Map<String, List<JsonObject>> results = new LinkedHashMap<>();
     private final String flow;
     private final int rounds;
-    private final Runnable afterEach;
+    private final Consumer<String> onStart;
 
-    EngineBenchmark(final String flow, final int rounds, final Runnable afterEach) {
+    EngineBenchmark(final String flow, final int rounds, final Consumer<String> onStart) {
         this.flow = flow;
         this.rounds = rounds;
-        this.afterEach = afterEach;
+        this.onStart = onStart;
         ENTRANTS.forEach(entrant -> results.put(entrant, new ArrayList<>()));
     }
 
     void run(final int forks) {
         for (int fork = 0; fork < forks; fork++) {
             results.forEach((entrant, trials) -> {
+                onStart.accept(entrant);
                 trials.add(trial(entrant));
-                afterEach.run();
             });
         }
     }

@@ -1,0 +1,193 @@
+package io.everbook.jmh.pipeline;
+
+import io.everbook.api.Durability;
+import io.everbook.api.EverbookException;
+import io.everbook.cli.support.ExitCode;
+import io.everbook.cli.support.Report;
+import io.everbook.jmh.engine.CyclicFlow;
+import io.everbook.testkit.bench.engine.PipelineOptions;
+import org.agrona.IoUtil;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The child process of {@code bench pipeline}. It warms up, finds exchange-core's best settings in short trials, and
+ * then measures the exchanges in alternating rounds. Only one exchange is open at a time, so all CPU time of the
+ * process belongs to that exchange and its sender.
+ */
+@Command(name = "pipeline")
+public final class PipelineBenchmark implements Callable<Integer> {
+    /** exchange-core always writes its journal with O_DSYNC, which costs nothing in this file system. */
+    static final Path MEMORY = Path.of("/dev/shm");
+
+    private static final int WARM_UPS = 2;
+    private static final int LATENCY_DIVISOR = 10;
+    private static final long TRIAL_NS = TimeUnit.MILLISECONDS.toNanos(600);
+
+    @Mixin
+    private Report report;
+
+    @Mixin
+    private PipelineOptions options;
+
+    private final Results trials = new Results();
+    private final Results rounds = new Results();
+    private final Map<Contender, Double> bytesPerCommand = new HashMap<>();
+    private CyclicFlow flow;
+
+    private PipelineBenchmark() {
+    }
+
+    /**
+     * Runs the benchmark and exits.
+     *
+     * @param arguments the options of {@code bench pipeline}.
+     */
+    public static void main(final String... arguments) {
+        System.exit(commandLine().execute(arguments));
+    }
+
+    private static CommandLine commandLine() {
+        return new CommandLine(new PipelineBenchmark()).setCaseInsensitiveEnumValuesAllowed(true)
+            .setExecutionExceptionHandler((failure, command, parsed) -> {
+                command.getErr().println(
+                    "everbook: " + (failure instanceof EverbookException ? failure.getMessage() : failure));
+                return ExitCode.NOT_ABLE;
+            });
+    }
+
+    @Override
+    public Integer call() throws IOException {
+        final List<PeerSetting> settings = options.peer().isEmpty()
+            ? PeerSetting.candidates(Runtime.getRuntime().availableProcessors())
+            : options.peer().stream().map(PeerSetting::parse).distinct().toList();
+        final Path disk = scratch(options.directory());
+        final Path peerDirectory = options.durability() == Durability.DISK ? disk : scratch(MEMORY);
+        final Contender everbook = Contender.everbook(disk, options.durability());
+        final Contender serial = Contender.serialPeer(peerDirectory);
+        final Contender untuned = Contender.untunedPeer(peerDirectory);
+        final List<Contender> peers = options.alone() ? List.of()
+            : settings.stream().map(setting -> Contender.peer(peerDirectory, setting)).toList();
+        flow = CyclicFlow.of(options.source());
+        try {
+            warmUp(options.alone() ? List.of(everbook) : List.of(everbook, serial, peers.get(0)));
+            tryOut(peers);
+            measure(everbook, options.alone() ? List.of() : List.of(serial, untuned), peers);
+        } catch (final Round.WrongTradesException e) {
+            report.line("TRADES DIFFER: %s", e.getMessage());
+            report.field("tradesEqual", false).field("difference", e.getMessage()).end();
+            return ExitCode.CHECK_FAILED;
+        }
+        final PipelineReport results = new PipelineReport(report, options, rounds);
+        results.write(flow, everbook, peers);
+        if (!options.alone()) {
+            results.writeBounds(everbook, serial, untuned);
+        }
+        report.field("trials", trials.described()).field("rounds", rounds.described()).end();
+        return ExitCode.DONE;
+    }
+
+    /** Creates a directory that is deleted even if the run is interrupted. */
+    private static Path scratch(final Path parent) throws IOException {
+        if (!Files.isDirectory(parent) || !Files.isWritable(parent)) {
+            throw new EverbookException("the journals need a writable directory, but " + parent + " is not one; "
+                + (parent.equals(MEMORY) ? "use --durability DISK" : "set another with --dir"));
+        }
+        final Path directory = Files.createTempDirectory(parent, "everbook-bench-");
+        Runtime.getRuntime().addShutdownHook(new Thread(() -> IoUtil.delete(directory.toFile(), true)));
+        return directory;
+    }
+
+    private void warmUp(final List<Contender> contenders) throws IOException {
+        for (int round = 0; round < WARM_UPS; round++) {
+            for (final Contender contender : contenders) {
+                show("warm-up", contender, throughput(contender, Long.MAX_VALUE));
+            }
+        }
+        if (options.rate() > 0) {
+            for (final Contender contender : contenders) {
+                show("warm-up", contender, latency(contender, options.commands() / 2));
+            }
+        }
+    }
+
+    private void tryOut(final List<Contender> peers) throws IOException {
+        for (final Contender peer : peers) {
+            trials.add(peer, show("trial", peer, throughput(peer, TRIAL_NS)));
+            if (options.rate() > 0) {
+                trials.add(peer, show("trial", peer, latency(peer, options.commands() / 2)));
+            }
+        }
+    }
+
+    private void measure(final Contender everbook, final List<Contender> bounds, final List<Contender> peers)
+        throws IOException {
+        final List<Contender> saturated = winners(peers, Figure.CPU, Figure.WALL);
+        final List<Contender> paced = winners(peers, Figure.P50, Figure.P99);
+        saturated.add(everbook);
+        if (options.rate() > 0) {
+            paced.add(everbook);
+        }
+        for (int round = 1; round <= options.rounds(); round++) {
+            final String step = "round " + round + " of " + options.rounds();
+            for (final Contender next : saturated) {
+                warmPageCache(next, options.commands());
+                rounds.add(next, show(step, next, throughput(next, Long.MAX_VALUE)));
+            }
+            for (final Contender next : bounds) {
+                warmPageCache(next, options.commands());
+                rounds.add(next, show(step, next, throughput(next, TRIAL_NS)));
+            }
+            for (final Contender next : paced) {
+                warmPageCache(next, options.commands() / LATENCY_DIVISOR);
+                rounds.add(next, show(step, next, latency(next, options.commands())));
+            }
+            Collections.reverse(saturated);
+            Collections.reverse(paced);
+        }
+    }
+
+    /** Returns the best setting for each figure. A trial is noisy, so a single winner is joined by the runner-up. */
+    private List<Contender> winners(final List<Contender> peers, final Figure first, final Figure second) {
+        return new ArrayList<>(Stream.concat(trials.ranking(peers, second).stream().limit(1),
+            trials.ranking(peers, first).stream()).distinct().limit(2).toList());
+    }
+
+    private void warmPageCache(final Contender contender, final int commands) throws IOException {
+        PageCache.warm(contender.parent(), Math.round(commands * bytesPerCommand.getOrDefault(contender, 0.0)));
+    }
+
+    private Map<Figure, Double> throughput(final Contender contender, final long limitNs) throws IOException {
+        final Map<Figure, Double> figures = Round.throughput(contender, flow, options.commands(), limitNs);
+        bytesPerCommand.put(contender, figures.get(Figure.BYTES));
+        return figures;
+    }
+
+    private Map<Figure, Double> latency(final Contender contender, final int commands) throws IOException {
+        return Round.latency(contender, flow, commands / LATENCY_DIVISOR, options.rate());
+    }
+
+    private static Map<Figure, Double> show(
+        final String step, final Contender contender, final Map<Figure, Double> figures) {
+        System.err.println(step + ", " + contender.name() + ": " + new TreeMap<>(figures).entrySet().stream()
+            .map(figure -> String.format(Locale.ROOT, "%s %,.0f", figure.getKey().key, figure.getValue()))
+            .collect(Collectors.joining(", ")));
+        return figures;
+    }
+}

@@ -1,0 +1,110 @@
+package io.everbook.jmh.pipeline;
+
+import io.everbook.api.Durability;
+import io.everbook.cli.support.Report;
+import io.everbook.jmh.engine.CyclicFlow;
+import io.everbook.testkit.bench.engine.PipelineOptions;
+import io.everbook.testkit.bench.support.Machine;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Writes the results of {@code bench pipeline}, and states what each exchange did to achieve them.
+ */
+final class PipelineReport {
+    private final Map<String, Object> own = new LinkedHashMap<>();
+    private final Map<String, Object> other = new LinkedHashMap<>();
+    private final Map<String, String> settings = new LinkedHashMap<>();
+    private final Report report;
+    private final PipelineOptions options;
+    private final Results rounds;
+
+    PipelineReport(final Report report, final PipelineOptions options, final Results rounds) {
+        this.report = report;
+        this.options = options;
+        this.rounds = rounds;
+    }
+
+    void write(final CyclicFlow flow, final Contender everbook, final List<Contender> peers) {
+        describe(flow);
+        describeEverbook();
+        if (!peers.isEmpty()) {
+            describePeer();
+        }
+        report.line("%n%-26s %12s %14s %9s  %s", "", "Everbook", "exchange-core", "ratio", "best setting");
+        for (final Figure figure : Figure.values()) {
+            if (rounds.has(everbook, figure)) {
+                row(figure, everbook, rounds.ranking(peers, figure));
+            }
+        }
+        report.line("%nMedians of %d rounds.%s", options.rounds(),
+            options.rate() == 0 ? "" : " Latency is open loop, at " + options.rate() + " commands/s.");
+        report.field("everbook", own);
+        if (!peers.isEmpty()) {
+            other.put("settings", settings);
+            report.field("exchange-core", other);
+        }
+    }
+
+    /** Shows how much the CPU ratio depends on the waiting of exchange-core's threads. */
+    void writeBounds(final Contender everbook, final Contender serial, final Contender untuned) {
+        final double withoutWaiting = rounds.ratio(everbook, serial, Figure.CPU);
+        final double withoutTuning = rounds.ratio(everbook, untuned, Figure.CPU);
+        report.field("cpuRatioWithoutWaiting", withoutWaiting).field("cpuRatioUntuned", withoutTuning);
+        report.line("The threads of exchange-core spin while they wait, so the CPU ratio depends on its settings:");
+        report.line("  %.2f with its authors' ring and group sizes (%s)", withoutTuning, PeerSetting.STANDARD);
+        report.line("  %.2f with its stages called on one thread, which never waits", withoutWaiting);
+    }
+
+    private void describe(final CyclicFlow flow) {
+        final Map<String, Object> cycle = flow.expected(flow.size()).summary();
+        Machine.describe(report);
+        report.line("Flow %s: %,d commands and %,d trades per cycle. Every round made the reference book's trades.",
+            options.flow(), flow.size(), cycle.get("trades"));
+        cycle.put("commands", flow.size());
+        report.field("flow", options.flow()).field("cycle", cycle).field("tradesEqual", true)
+            .field("durability", options.durability().name()).field("rate", options.rate());
+    }
+
+    private void describeEverbook() {
+        report.line("%nEverbook, embedded, with spot risk and fees");
+        fact(own, "called", "on the sender's thread, without a queue");
+        fact(own, "stores", "each command with all its events and a chained checksum");
+        fact(own, "syncs", options.durability() == Durability.DISK
+            ? "before it responds: one fsync for up to " + EverbookPipeline.GROUP + " commands"
+            : "nothing: it writes to the page cache of a file in " + options.directory());
+        fact(own, "snapshots", "none, so the snapshot follower does not run");
+    }
+
+    private void describePeer() {
+        report.line("exchange-core, with spot risk and fees");
+        fact(other, "called", "through its ring buffer, which five threads process");
+        fact(other, "stores", "commands without events, compressed with LZ4 in large batches");
+        fact(other, "syncs", options.durability() == Durability.DISK
+            ? "before it responds: one O_DSYNC write for each batch"
+            : "nothing: its O_DSYNC writes go to memory, in " + PipelineBenchmark.MEMORY);
+        fact(other, "snapshots", "none");
+    }
+
+    private void fact(final Map<String, Object> side, final String key, final String text) {
+        side.put(key, text);
+        report.line("  %-10s %s", key, text);
+    }
+
+    private void row(final Figure figure, final Contender everbook, final List<Contender> ranking) {
+        own.put(figure.key, Math.round(rounds.median(everbook, figure)));
+        if (ranking.isEmpty()) {
+            report.line("%-26s %,12d", figure.label, own.get(figure.key));
+            return;
+        }
+        final Contender best = ranking.get(0);
+        final double ratio = rounds.ratio(everbook, best, figure);
+        other.put(figure.key, Math.round(rounds.median(best, figure)));
+        settings.put(figure.key, best.name());
+        report.field(figure.ratioKey, ratio);
+        report.line("%-26s %,12d %,14d %9.3g  %s",
+            figure.label, own.get(figure.key), other.get(figure.key), ratio, best.name());
+    }
+}

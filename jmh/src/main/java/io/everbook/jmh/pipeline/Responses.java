@@ -1,0 +1,53 @@
+package io.everbook.jmh.pipeline;
+
+import io.everbook.api.EverbookException;
+import io.everbook.jmh.engine.Tally;
+
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
+
+/**
+ * Collects what an exchange reports, on the thread that delivers its events. The sender may read it once
+ * {@link #await} has returned for all commands sent.
+ */
+final class Responses {
+    private static final long SLEEP_NS = 1_000_000;
+    private static final int MAX_SLEEPS = 60_000;
+
+    private final Tally tally = new Tally();
+    private final AtomicLong completed = new AtomicLong();
+    private final long[] timesNs;
+
+    /** Creates the collector, which records the completion times of the given number of commands. */
+    Responses(final int timed) {
+        timesNs = new long[timed];
+    }
+
+    Tally tally() {
+        return tally;
+    }
+
+    /** Records that all events of the oldest pending command have been delivered. */
+    void complete() {
+        final long command = completed.getPlain();
+        if (command < timesNs.length) {
+            timesNs[(int) command] = System.nanoTime();
+        }
+        completed.setRelease(command + 1);
+    }
+
+    /** Sleeps until the given number of commands is complete. */
+    void await(final long commands) {
+        for (int sleeps = 0; completed.getAcquire() < commands; sleeps++) {
+            if (sleeps == MAX_SLEEPS) {
+                throw new EverbookException("the exchange completed only " + completed + " of " + commands
+                    + " commands within a minute");
+            }
+            LockSupport.parkNanos(SLEEP_NS);
+        }
+    }
+
+    long timeNs(final int command) {
+        return timesNs[command];
+    }
+}

@@ -1,0 +1,101 @@
+package io.everbook.testkit.bench.engine;
+
+import io.everbook.api.Durability;
+import picocli.CommandLine.Option;
+
+import java.nio.file.Path;
+import java.util.List;
+
+/**
+ * The options of {@code bench pipeline}, which the command and its child process share.
+ */
+public final class PipelineOptions {
+    @Option(names = "--flow", paramLabel = "NAME", defaultValue = "trading",
+        description = "Flow to run: trading, goog, or another flow of 'bench engine' for one book (default:"
+            + " ${DEFAULT-VALUE}).")
+    private String flow;
+
+    @Option(names = "--data", paramLabel = "DIR", defaultValue = "${env:EVERBOOK_DATA:-../shared/data}",
+        description = "Directory of the recorded flows (default: the environment variable EVERBOOK_DATA).")
+    private Path data;
+
+    @Option(names = "--dir", paramLabel = "DIR", defaultValue = "${sys:java.io.tmpdir}",
+        description = "Directory on the disk to measure, for temporary journals (default: the temporary directory).")
+    private Path directory;
+
+    @Option(names = "--durability", paramLabel = "LEVEL", defaultValue = "PROCESS",
+        description = "PROCESS: neither exchange waits for the disk. DISK: both sync their journals before they"
+            + " respond. Default: ${DEFAULT-VALUE}.")
+    private Durability durability;
+
+    @Option(names = "--rounds", paramLabel = "N", defaultValue = "5",
+        description = "Number of measured rounds (default: ${DEFAULT-VALUE}).")
+    private int rounds;
+
+    @Option(names = "--commands", paramLabel = "N", defaultValue = "1000000",
+        description = "Commands in a round of throughput; a round of latency has a tenth as many (default:"
+            + " ${DEFAULT-VALUE}).")
+    private int commands;
+
+    @Option(names = "--rate", paramLabel = "N", defaultValue = "100000",
+        description = "Commands per second at which latency is measured, or 0 to skip that (default:"
+            + " ${DEFAULT-VALUE}).")
+    private int rate;
+
+    @Option(names = "--peer", split = ",", paramLabel = "SETTING",
+        description = "Settings of exchange-core to try, each as WAIT:RING:GROUP:CPUS, for example"
+            + " 'YIELDING:32768:1536:ALL'. Default: a selection for this machine.")
+    private List<String> peer;
+
+    @Option(names = "--alone", description = "Measure only Everbook, for example under a profiler.")
+    private boolean alone;
+
+    /** Creates the options. */
+    public PipelineOptions() {
+    }
+
+    /** {@return the name of the flow} */
+    public String flow() {
+        return flow;
+    }
+
+    /** {@return the file of a recorded flow, or the name of a generated one} */
+    public String source() {
+        return FlowFiles.find(data, flow);
+    }
+
+    /** {@return the directory in which the journals' directories are created} */
+    public Path directory() {
+        return directory;
+    }
+
+    /** {@return how durable a command is on both sides when its response arrives} */
+    public Durability durability() {
+        return durability;
+    }
+
+    /** {@return the number of measured rounds} */
+    public int rounds() {
+        return rounds;
+    }
+
+    /** {@return the number of commands in a round of throughput} */
+    public int commands() {
+        return commands;
+    }
+
+    /** {@return the commands per second in a round of latency, or 0 if there are no such rounds} */
+    public int rate() {
+        return rate;
+    }
+
+    /** {@return the settings of exchange-core to try, or an empty list for the default selection} */
+    public List<String> peer() {
+        return peer == null ? List.of() : peer;
+    }
+
+    /** {@return whether only Everbook is measured} */
+    public boolean alone() {
+        return alone;
+    }
+}
