@@ -99,7 +99,8 @@ class ModulesTest {
     @ArchTest
     static final ArchRule ONLY_JOURNAL_AND_OUTCOMES_KNOW_CHRONICLE = noClasses()
         .that().resideOutsideOfPackages("io.everbook.journal..", "io.everbook.outcome..")
-        .should().dependOnClassesThat().resideInAPackage("net.openhft..");
+        .should().dependOnClassesThat(
+            resideInAnyPackage("net.openhft..").and(not(resideInAnyPackage("net.openhft.affinity"))));
 
     /** The entry points of a site document that they print its status lines. */
     @ArchTest

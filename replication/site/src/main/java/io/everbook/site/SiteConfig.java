@@ -6,6 +6,7 @@ import io.everbook.client.connection.Mtu;
 import io.everbook.embedded.Retention;
 import io.everbook.engine.EngineConfig;
 import io.everbook.journal.JournalCycle;
+import io.everbook.site.idle.CpuPlan;
 import io.everbook.site.state.KnownSites;
 
 import java.nio.file.Path;
@@ -43,6 +44,7 @@ public final class SiteConfig {
     private boolean acceptsLostTail;
     private long divergenceIntervalNs = TimeUnit.SECONDS.toNanos(1);
     private long idleNs = TimeUnit.MILLISECONDS.toNanos(6);
+    private String cpus = "";
     private long warmUpNs = TimeUnit.SECONDS.toNanos(3);
     private Quarantine quarantine;
     private KnownSites known;
@@ -305,9 +307,8 @@ public final class SiteConfig {
     }
 
     /**
-     * Equivalent to {@link #divergenceIntervalMs}.
+     * {@return the result of {@link #divergenceIntervalMs}}
      * @param milliseconds the interval.
-     * @return this.
      * @deprecated use {@link #divergenceIntervalMs}, whose name states the unit.
      */
     @Deprecated
@@ -322,8 +323,7 @@ public final class SiteConfig {
 
     /**
      * Sets the maximum idle sleep of the threads that send heartbeats. Other threads sleep up to three times as long.
-     * New work wakes a thread early. A lower value makes an idle site use more CPU.
-     * @param microseconds from 1 to 10,000.
+     * @param microseconds from 1 to 10,000. New work wakes a thread early, so a lower value mainly uses more CPU.
      * @return this.
      */
     public SiteConfig idleUs(final int microseconds) {
@@ -332,9 +332,8 @@ public final class SiteConfig {
     }
 
     /**
-     * Equivalent to {@link #idleUs}.
+     * {@return the result of {@link #idleUs}}
      * @param microseconds the maximum sleep.
-     * @return this.
      * @deprecated use {@link #idleUs}, whose name states the unit.
      */
     @Deprecated
@@ -349,6 +348,21 @@ public final class SiteConfig {
      */
     public SiteConfig warmUpMs(final long milliseconds) {
         return set(() -> warmUpNs = SiteChecks.nanos("site.warmUp", milliseconds));
+    }
+
+    /**
+     * Gives the media driver three threads, and makes the threads on the command path busy-spin on these CPUs.
+     * @param list six CPUs, such as {@code 2-7}: receiver, sender, conductor, consensus module, archive and service.
+     * @return this.
+     */
+    public SiteConfig cpus(final String list) {
+        CpuPlan.parse(list);
+        return set(() -> cpus = list);
+    }
+
+    /** {@return the CPUs of the pinned threads; empty by default} */
+    public String cpus() {
+        return cpus;
     }
 
     /** {@return the maximum idle sleep of the threads that send heartbeats, in nanoseconds} */
@@ -378,8 +392,7 @@ public final class SiteConfig {
 
     /**
      * Sets the period that one journal file covers. The default is a day. An existing journal keeps its cycle.
-     * @param cycle use HOURLY above a sustained 40,000 commands per second, since a file holds at most 4.29 billion
-     *     records; use MINUTELY with a short {@link #retention}.
+     * @param cycle use HOURLY above a sustained 40,000 commands/s, and MINUTELY with a short {@link #retention}.
      * @return this.
      */
     public SiteConfig journalCycle(final JournalCycle cycle) {

@@ -142,6 +142,10 @@ public final class SiteProcess {
         return process.isAlive();
     }
 
+    long pid() {
+        return process.pid();
+    }
+
     /**
      * Its standard output so far.
      *

@@ -31,7 +31,7 @@ import java.util.concurrent.TimeUnit;
  * </ul>
  *
  * <p>When the replay ends or times out, all missing data is requested from the live log. This does not depend on the
- * leader's notification, which a member ignores during an election. Used by the driver's thread.
+ * leader's notification, which a member ignores during an election. Used by the driver's receiver.
  */
 public final class CatchupEndpoint extends WakingReceiver {
     /** A gap of up to this many bytes of the log is closed quickly by retransmission. */

@@ -12,7 +12,7 @@ import java.nio.ByteOrder;
  *
  * <p>The first heartbeats after a message are all sent, because they reveal the loss of that message. After that every
  * fourth is sent, which keeps a lossy stream alive. Nothing is suppressed if streams share a socket. Used by the
- * driver's thread.
+ * driver's sender.
  */
 final class Heartbeats {
     private static final int ALL_OF_THE_FIRST = 3;

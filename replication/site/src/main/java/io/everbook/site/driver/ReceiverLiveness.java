@@ -4,7 +4,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Records when each receiver of this site's streams last sent a status message, by endpoint. The driver's thread
+ * Records when each receiver of this site's streams last sent a status message, by endpoint. The driver
  * writes, and any thread may read.
  */
 public final class ReceiverLiveness {

@@ -7,7 +7,9 @@ import io.everbook.client.connection.Mtu;
 import io.everbook.logging.Log;
 import io.everbook.site.IpOnlyResolver;
 import io.everbook.site.SiteConfig;
+import io.everbook.site.idle.CpuPlan;
 import io.everbook.site.idle.SocketSleeper;
+import io.everbook.site.state.PartThreads;
 import io.everbook.site.state.SendFailures;
 import io.everbook.site.state.StatusMetrics;
 import io.everbook.site.validation.ConnectionOwners;
@@ -75,6 +77,20 @@ public final class SiteDriver {
                 config.self().catchup(), config.logTermLength(), owners, channel, dispatcher, status, context))
             .sharedThreadFactory(threads)
             .errorHandler(failures);
+    }
+
+    /** Gives the receiver, the sender and the conductor a pinned thread each, if {@code site.cpus} is set. */
+    public static MediaDriver.Context dedicate(
+        final MediaDriver.Context context, final CpuPlan cpus, final PartThreads threads) {
+        return !cpus.isDedicated() ? context : context
+            .threadingMode(ThreadingMode.DEDICATED)
+            .sharedIdleStrategy(null) // The endpoints then register no sockets with the sleeper, and wake no thread.
+            .receiverIdleStrategy(cpus.idle(CpuPlan.Role.RECEIVER, null, threads::isCurrent))
+            .senderIdleStrategy(cpus.idle(CpuPlan.Role.SENDER, null, threads::isCurrent))
+            .conductorIdleStrategy(cpus.idle(CpuPlan.Role.CONDUCTOR, null, threads::isCurrent))
+            .receiverThreadFactory(threads)
+            .senderThreadFactory(threads)
+            .conductorThreadFactory(threads);
     }
 
     /** Returns the buffer size that the kernel grants. */

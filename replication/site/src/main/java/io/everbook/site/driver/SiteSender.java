@@ -22,7 +22,8 @@ import java.nio.ByteBuffer;
  * full buffer and resends the packet to all members indefinitely. Nothing is then committed, but heartbeats continue,
  * so there is no election either. With this endpoint, the affected member requests the packet when it is reachable
  * again. A stream to an unreachable site can also be opened, so that a missing route does not prevent a start. Used by
- * the driver's thread.
+ * the driver's sender, after its conductor has opened it. If a separate receiver fails to send at the same moment as
+ * this socket is full, that packet also counts as lost, and is retransmitted.
  */
 public final class SiteSender extends WakingSender {
     private static final int FAR_COPIES = 3;

@@ -24,7 +24,7 @@ import java.util.Set;
  *
  * <p>The driver has one setting for all streams, but reads it just after it has asked this class for a new stream's
  * congestion control. The congestion control is Aeron's own, with a larger window for standby feeds. Used by the
- * driver's thread.
+ * driver's conductor.
  */
 final class StreamLiveness implements CongestionControlSupplier {
     private static final long STATUS_NS = Configuration.STATUS_MESSAGE_TIMEOUT_DEFAULT_NS;

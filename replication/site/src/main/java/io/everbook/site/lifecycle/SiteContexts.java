@@ -32,6 +32,7 @@ import io.everbook.site.consensus.Pauses;
 import io.everbook.site.driver.AcceleratedClock;
 import io.everbook.site.driver.ReceiverLiveness;
 import io.everbook.site.driver.SiteDriver;
+import io.everbook.site.idle.CpuPlan;
 import io.everbook.site.idle.ParkingSleeper;
 import io.everbook.site.idle.SocketSleeper;
 import io.everbook.site.idle.ThreadWaker;
@@ -49,6 +50,7 @@ import io.everbook.site.validation.ConsensusStream;
 import io.everbook.site.validation.Refusals;
 import org.agrona.ErrorHandler;
 import org.agrona.ExpandableArrayBuffer;
+import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.NoOpLock;
 import org.agrona.concurrent.SystemNanoClock;
 
@@ -121,6 +123,8 @@ public final class SiteContexts {
     public Archive.Context archive() {
         final String host = config.self().archiveHost();
         final Aeron aeron = drivenClient("archive");
+        final PartThreads threads = threads("archive");
+        final IdleStrategy idle = resources.cpus.idle(CpuPlan.Role.ARCHIVE, archiveSleeper, threads::isCurrent);
         return audience.with(new Archive.Context())
             .aeron(aeron)
             .ownsAeronClient(true)
@@ -133,7 +137,7 @@ public final class SiteContexts {
             .replicationChannel("aeron:udp?endpoint=" + host + ":0")
             .recordingEventsEnabled(false)
             .threadingMode(ArchiveThreadingMode.SHARED)
-            .idleStrategySupplier(() -> archiveSleeper)
+            .idleStrategySupplier(() -> idle)
             .fileIoMaxLength(ARCHIVE_TURN)
             .segmentFileLength(Math.max(SiteDriver.TERM_LENGTH, config.logTermLength()))
             .fileSyncLevel(config.durability().fileSyncLevel())
@@ -143,7 +147,7 @@ public final class SiteContexts {
             .archiveClientContext(new AeronArchive.Context()
                 .controlResponseChannel("aeron:udp?endpoint=" + host + ":0")
                 .credentialsSupplier(config.clusterSecret().supplier()))
-            .threadFactory(threads("archive"))
+            .threadFactory(threads)
             .errorHandler(errors("archive"));
     }
 
@@ -158,6 +162,9 @@ public final class SiteContexts {
         final SiteTimers timers = config.timers();
         final ConsensusModule.Context context = audience.with(new ConsensusModule.Context());
         final Aeron aeron = drivenClient("consensus module");
+        final PartThreads threads = threads("consensus module");
+        final IdleStrategy idle = resources.cpus.idle(CpuPlan.Role.CONSENSUS, waker.add(
+            new ParkingSleeper(waker, ThreadWaker.CONSENSUS, audience::ofConsensusModule)), threads::isCurrent);
         return context
             .aeron(aeron)
             .ownsAeronClient(true)
@@ -179,8 +186,7 @@ public final class SiteContexts {
             .acceptStandbySnapshots(false)
             .appVersion(LogStateRecorder.APP_VERSION)
             .timerServiceSupplier(new PriorityHeapTimerServiceSupplier())
-            .idleStrategySupplier(joins.ofConsensus(
-                waker.add(new ParkingSleeper(waker, ThreadWaker.CONSENSUS, audience::ofConsensusModule))))
+            .idleStrategySupplier(joins.ofConsensus(idle))
             .maxConcurrentSessions(config.engine().maxConnections())
             .sessionTimeoutNs(timers.sessionTimeoutNs())
             .leaderHeartbeatIntervalNs(timers.heartbeatIntervalNs())
@@ -193,7 +199,7 @@ public final class SiteContexts {
                 state, unauthenticated, sessions.sourceTracker(), CredentialVerifier.thread("logons")))
             .authorisationServiceSupplier(() -> AuthorisationService.DENY_ALL)
             .terminationHook(this::terminated)
-            .threadFactory(threads("consensus module"))
+            .threadFactory(threads)
             .errorHandler(errors("consensus module"));
     }
 
@@ -213,18 +219,20 @@ public final class SiteContexts {
 
     /** Builds the configuration of the container that runs the service. */
     public ClusteredServiceContainer.Context container(final ClusteredService service) {
+        final PartThreads threads = threads("service container");
+        final IdleStrategy idle = resources.cpus.idle(CpuPlan.Role.SERVICE, waker.add(new ParkingSleeper(
+            waker, ThreadWaker.SERVICE, () -> audience.ofService(resources.state.isWorkDue()))), threads::isCurrent);
         return new ClusteredServiceContainer.Context()
             .aeronDirectoryName(config.aeronDirectory())
             .aeron(serviceClient())
             .ownsAeronClient(true)
             .clusterDir(directory.cluster().toFile())
             .archiveContext(localArchive(ARCHIVE_RESPONSE_STREAM + 1))
-            .idleStrategySupplier(joins.ofService(waker.add(
-                new ParkingSleeper(waker, ThreadWaker.SERVICE, () -> audience.ofService(resources.state.isWorkDue())))))
+            .idleStrategySupplier(joins.ofService(idle))
             .clusteredService(service)
             .appVersion(LogStateRecorder.APP_VERSION)
             .terminationHook(this::terminated)
-            .threadFactory(threads("service container"))
+            .threadFactory(threads)
             .errorHandler(errors("service container"));
     }
 

@@ -10,6 +10,7 @@ import io.everbook.site.driver.DriverMetrics;
 import io.everbook.site.driver.PathMtuAgent;
 import io.everbook.site.driver.ReceiverLiveness;
 import io.everbook.site.driver.SiteDriver;
+import io.everbook.site.idle.CpuPlan;
 import io.everbook.site.idle.ParkingSleeper;
 import io.everbook.site.idle.SocketSleeper;
 import io.everbook.site.idle.ThreadWaker;
@@ -33,7 +34,6 @@ import org.agrona.concurrent.SystemNanoClock;
 import org.agrona.concurrent.status.CountersReader;
 
 import java.time.Instant;
-import java.util.concurrent.ThreadFactory;
 
 /**
  * The resources that a site holds for its whole lifetime, as a member or a standby: its directory, media driver,
@@ -51,10 +51,11 @@ public final class SiteResources implements AutoCloseable {
     public final SiteClock clock;
     public final SiteReporter reporter;
     public final SiteDirectory directory;
+    public final CpuPlan cpus;
     public final ThreadWaker waker;
     private final Runnable onTermination;
     private final Slot watch = new Slot();
-    private final ThreadFactory driverThreads = new PartThreads(() -> partEnded("driver"));
+    private final PartThreads driverThreads = new PartThreads(() -> partEnded("driver"));
     private volatile boolean isTerminated;
     private SocketSleeper driverSleeper;
     private MediaDriver driver;
@@ -91,7 +92,8 @@ public final class SiteResources implements AutoCloseable {
         halt = new FailStop(parts.halt());
         clock = new SiteClock(parts.wall(), SystemNanoClock.INSTANCE);
         reporter = new SiteReporter(config, parts.out(), this::recordEngine);
-        waker = new ThreadWaker(SystemNanoClock.INSTANCE, config.idleNs());
+        cpus = new CpuPlan(config.cpus());
+        waker = new ThreadWaker(SystemNanoClock.INSTANCE, cpus.idleNs(config.idleNs()));
         directory = SiteDirectory.open(config.directory());
         state.fresh(directory.isFresh());
         if (!directory.hasJournal()) {
@@ -112,8 +114,9 @@ public final class SiteResources implements AutoCloseable {
     /** Starts the site's media driver. */
     public void launchDriver() {
         driverSleeper = waker.add(new SocketSleeper(waker));
-        driver = MediaDriver.launch(SiteDriver.context(config, state.figures(), receivers, owners, driverSleeper,
-            driverThreads, errors("driver")));
+        final MediaDriver.Context context = SiteDriver.context(
+            config, state.figures(), receivers, owners, driverSleeper, driverThreads, errors("driver"));
+        driver = MediaDriver.launch(SiteDriver.dedicate(context, cpus, driverThreads));
         DriverMetrics.add(state.figures(), driver);
     }
 

@@ -18,6 +18,11 @@ public final class PartThreads implements ThreadFactory {
         this.onEnd = onEnd;
     }
 
+    /** Whether this factory has created the calling thread. */
+    public boolean isCurrent() {
+        return Thread.currentThread() instanceof PartThread part && part.factory() == this;
+    }
+
     @Override
     public Thread newThread(final Runnable task) {
         return new PartThread(this, task, onEnd);

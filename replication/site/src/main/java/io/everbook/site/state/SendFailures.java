@@ -8,8 +8,8 @@ import org.agrona.concurrent.NanoClock;
 
 import java.net.InetSocketAddress;
 import java.time.Instant;
-import java.util.HashMap;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 
@@ -18,7 +18,7 @@ import java.util.regex.Matcher;
  * buffer, neighbour or tunnel key. They are counted as packet loss. For each host, the start and the end of the failure
  * are logged once. All other errors go to the next handler.
  *
- * <p>Used by the driver's thread, except for {@link #count}.
+ * <p>Thread safe, because the driver's sender and receiver both send. No lock is taken while all sends succeed.
  */
 public final class SendFailures implements ErrorHandler {
     private static final long QUIET_NS = TimeUnit.SECONDS.toNanos(1);
@@ -26,7 +26,7 @@ public final class SendFailures implements ErrorHandler {
     /** Bounds the log output if an attacker makes the site respond to many unreachable hosts. */
     private static final int MAX_HOSTS = 16;
 
-    private final Map<String, Outage> outages = new HashMap<>();
+    private final Map<String, Outage> outages = new ConcurrentHashMap<>();
     private final ErrorHandler others;
     private final Log log;
     private final NanoClock clock;
@@ -50,7 +50,6 @@ public final class SendFailures implements ErrorHandler {
     public void onError(final Throwable error) {
         final Matcher failure = AeronTexts.SEND_FAILURE.matcher(error instanceof AeronEvent ? error.getMessage() : "");
         if (failure.find()) {
-            count++;
             onFailure(failure.group(1), failure.group());
         } else {
             others.onError(error);
@@ -62,7 +61,8 @@ public final class SendFailures implements ErrorHandler {
         return count;
     }
 
-    private void onFailure(final String host, final String what) {
+    private synchronized void onFailure(final String host, final String what) {
+        count++;
         final long nowNs = clock.nanoTime();
         final Outage known = outages.get(host);
         if (known != null) {
@@ -76,7 +76,7 @@ public final class SendFailures implements ErrorHandler {
         }
     }
 
-    private void endOutage(final String host) {
+    private synchronized void endOutage(final String host) {
         final Outage outage = outages.get(host);
         if (outage != null && clock.nanoTime() - outage.lastNs > QUIET_NS) {
             outages.remove(host);

@@ -18,7 +18,7 @@ import java.util.function.Predicate;
  * connection to the first image that presents its {@link ConnectionToken} from the address of its response channel. For
  * a client without a token, only the address is checked. All loopback addresses count as one.
  *
- * <p>Updated by the consensus module's thread and read by the driver's thread.
+ * <p>Updated by the consensus module's thread and read by the driver's receiver.
  */
 public final class ConnectionOwners {
     /** For a port that no cluster listens to. */

@@ -18,7 +18,7 @@ import java.nio.ByteOrder;
  * its connection's {@link ConnectionOwners owner}.
  * </ul>
  *
- * <p>Used by the driver's thread. It allocates only for a logon and for the first message to a new leader.
+ * <p>Used by the driver's receiver. It allocates only for a logon and for the first message to a new leader.
  */
 final class FrameGuard {
     private static final int HEADER_LENGTH = DataHeaderFlyweight.HEADER_LENGTH;

@@ -2,6 +2,7 @@ package io.everbook.site.validation;
 
 import io.aeron.driver.DataPacketDispatcher;
 import io.aeron.driver.MediaDriver;
+import io.aeron.driver.ThreadingMode;
 import io.aeron.driver.media.ImageConnection;
 import io.aeron.driver.media.ReceiveChannelEndpoint;
 import io.aeron.driver.media.UdpChannel;
@@ -25,8 +26,11 @@ import java.nio.ByteBuffer;
  *
  * <p>Image lifetimes use the driver's clock, which a site accelerates. Rate limits use real time.
  *
- * <p>The driver must be single-threaded (SHARED or INVOKER), so that an image is created while its setup frame is
- * handled. An image that is created in any other way is reported and receives no data.
+ * <p>A single-threaded driver creates an image while its setup frame is handled. With separate threads, the receiver
+ * only requests it from the conductor, and the image is {@linkplain GuardedImage#isPending pending} until its first
+ * status message. An image that is created in any other way is reported and receives no data.
+ *
+ * <p>The conductor calls the methods that count references, and the receiver calls all others.
  */
 public class GuardedEndpoint extends ReceiveChannelEndpoint {
     /** The maximum number of packets discarded per duty cycle. */
@@ -42,9 +46,14 @@ public class GuardedEndpoint extends ReceiveChannelEndpoint {
     private final CachedNanoClock clock;
     private final AtomicCounter invalid;
     private final Refusals refusals;
-    private int imageCount;
-    private int imagesMade;
-    private boolean isInSetup;
+    private final boolean isConcurrent;
+    private volatile int imageCount;
+    private volatile long imagesRequested;
+    private volatile long imagesMade;
+    /** The context has this port's value only while the conductor creates one of its images. */
+    private volatile long imageLifeNs;
+    private volatile Thread inSetup;
+    private boolean isRequested;
 
     /**
      * Creates an endpoint for a port that no cluster uses.
@@ -78,6 +87,8 @@ public class GuardedEndpoint extends ReceiveChannelEndpoint {
         final AtomicCounter status,
         final MediaDriver.Context context) {
         super(channel, dispatcher, status, context);
+        isConcurrent =
+            context.threadingMode() != ThreadingMode.SHARED && context.threadingMode() != ThreadingMode.INVOKER;
         frames = new FrameGuard(owners);
         images = new GuardedImages();
         intake = new ReceiveBudget(context.systemCounters().get(SystemCounterDescriptor.BYTES_RECEIVED));
@@ -117,7 +128,7 @@ public class GuardedEndpoint extends ReceiveChannelEndpoint {
         final long driverNs = clock.nanoTime();
         final long nowNs = System.nanoTime();
         final GuardedImage image = images.find(header.streamId(), header.sessionId());
-        if (image == null) {
+        if (image == null || image.isPending()) {
             probe(header, source, transport, nowNs);
             return 0;
         }
@@ -167,22 +178,39 @@ public class GuardedEndpoint extends ReceiveChannelEndpoint {
         if (length < SetupFlyweight.HEADER_LENGTH || !images.isHeard(stream, session)) {
             return;
         }
+        final GuardedImage known = images.find(stream, session);
+        if (known != null && known.isPending() && !known.isDead(clock.nanoTime())) {
+            return; // A second request could give the first image the state of the second.
+        }
         if (!images.isSensible(setup)) {
             refuse("the setup frame has invalid parameters", source);
-        } else if (images.find(stream, session) != null || hasPlace(stream, source)) {
-            final int before = imagesMade;
-            isInSetup = true;
+        } else if (known != null || hasPlace(stream, source)) {
+            final long before = imagesMade;
+            isRequested = false;
+            inSetup = Thread.currentThread();
             try {
                 super.onSetupMessage(setup, buffer, length, source, transport);
             } finally {
-                isInSetup = false;
+                inSetup = null;
             }
-            if (imagesMade != before) {
-                images.add(setup, source.getAddress(), clock.nanoTime(), context.imageLivenessTimeoutNs());
+            if (isConcurrent && isRequested) {
+                images.add(setup, source.getAddress(), clock.nanoTime());
+            } else if (!isConcurrent && imagesMade != before) {
+                images.add(setup, source.getAddress(), clock.nanoTime()).confirm(clock.nanoTime(), imageLifeNs);
             }
         } else {
             count("there are too many images", source);
         }
+    }
+
+    /** During a setup frame, Aeron calls this only just before it requests an image. It gives no other notice. */
+    @Override
+    public boolean isMulticast(final int transport) {
+        if (inSetup == Thread.currentThread() && !isRequested) {
+            isRequested = true;
+            imagesRequested++;
+        }
+        return super.isMulticast(transport);
     }
 
     private boolean hasPlace(final int stream, final InetSocketAddress source) {
@@ -212,7 +240,10 @@ public class GuardedEndpoint extends ReceiveChannelEndpoint {
         final int window,
         final short flags) {
         final GuardedImage image = images.find(stream, session);
-        if (image != null) {
+        if (image != null && image.isPending() && image.frames.startsAt(termId, termOffset)) {
+            image.confirm(clock.nanoTime(), imageLifeNs);
+        }
+        if (image != null && !image.isPending()) {
             image.frames.onStatusMessage(termId, termOffset);
             if (flags == 0 && image.statuses.isSpare(termId, termOffset, window, System.nanoTime())) {
                 return;
@@ -235,10 +266,11 @@ public class GuardedEndpoint extends ReceiveChannelEndpoint {
 
     @Override
     public void incRefImages() {
-        if (!isInSetup) {
+        if (isConcurrent ? imagesMade >= imagesRequested : inSetup == null) {
             context.errorHandler().onError(
                 AeronRelease.unsupported("the driver created an image outside the handling of its setup frame"));
         }
+        imageLifeNs = context.imageLivenessTimeoutNs();
         imagesMade++;
         imageCount++;
         super.incRefImages();
@@ -247,7 +279,8 @@ public class GuardedEndpoint extends ReceiveChannelEndpoint {
     @Override
     public void decRefImages() {
         super.decRefImages();
-        if (--imageCount == 0) {
+        // A separate conductor must not touch the table. The receiver removes dead entries before it adds one.
+        if (--imageCount == 0 && !isConcurrent) {
             images.clear();
         }
     }

@@ -2,17 +2,18 @@ package io.everbook.site.validation;
 
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.util.concurrent.TimeUnit;
 
 /**
- * The validation state of one image. Used by the driver's thread.
+ * The validation state of one image. Used by the driver's receiver.
  */
 final class GuardedImage {
+    /** Bounds the wait for a requested image, which is not created if its last subscriber has just left. */
+    private static final long PENDING_LIFE_NS = TimeUnit.SECONDS.toNanos(5);
+
     final ImageFrames frames;
     final StatusRepeats statuses = new StatusRepeats();
     final InetAddress source;
-    /** How long the driver keeps the image without traffic. */
-    final long lifeNs;
-
     /** The time of the last packet, by the driver's clock. */
     long lastNs;
     /** The bytes received since the end of the last complete message. */
@@ -20,12 +21,25 @@ final class GuardedImage {
     /** Whether it has carried a logon with the cluster secret. */
     boolean isOfSite;
     private InetSocketAddress sender;
+    /** How long the driver keeps the image without traffic. */
+    private long lifeNs = PENDING_LIFE_NS;
+    private boolean isPending = true;
 
-    GuardedImage(final ImageFrames frames, final InetAddress source, final long nowNs, final long lifeNs) {
+    GuardedImage(final ImageFrames frames, final InetAddress source, final long nowNs) {
         this.frames = frames;
         this.source = source;
-        this.lifeNs = lifeNs;
         lastNs = nowNs;
+    }
+
+    /** Whether the image was requested but has not appeared. Status messages may still come from its predecessor. */
+    boolean isPending() {
+        return isPending;
+    }
+
+    void confirm(final long nowNs, final long driverLifeNs) {
+        isPending = false;
+        lastNs = nowNs;
+        lifeNs = driverLifeNs;
     }
 
     /** Whether a packet comes from the socket that sent the image's first one. Session ids can be guessed. */

@@ -19,7 +19,8 @@ import java.net.InetSocketAddress;
  *
  * <p>An image is accepted if its stream has a subscriber, its terms are no longer than those of ordinary clients, and
  * its address holds fewer slots than remain free. One address thus gets at most half of the slots, and its rate of new
- * images is also limited. Used by the driver's thread; packets of known images cause no allocation.
+ * images is also limited. Used by the driver's receiver, except that its conductor adds the subscriptions. Packets of
+ * known images cause no allocation and take no lock.
  */
 final class GuardedImages {
     private static final int PLACES = 2_176;
@@ -37,11 +38,11 @@ final class GuardedImages {
     private final SourceRateLimiter opened = new SourceRateLimiter(NEW_AT_ONCE, NEW_PER_SECOND);
     private final SourceRateLimiter openedOfSites = new SourceRateLimiter(NEW_OF_SITES, NEW_OF_SITES);
 
-    void listenTo(final int stream) {
+    synchronized void listenTo(final int stream) {
         streams.add(stream);
     }
 
-    void listenTo(final int stream, final int session) {
+    synchronized void listenTo(final int stream, final int session) {
         sessions.add(Hashing.compoundKey(stream, session));
     }
 
@@ -53,7 +54,7 @@ final class GuardedImages {
         images.clear();
     }
 
-    boolean isHeard(final int stream, final int session) {
+    synchronized boolean isHeard(final int stream, final int session) {
         return streams.contains(stream) || isAskedFor(stream, session);
     }
 
@@ -62,7 +63,7 @@ final class GuardedImages {
         return called.take(source, nowNs);
     }
 
-    private boolean isAskedFor(final int stream, final int session) {
+    private synchronized boolean isAskedFor(final int stream, final int session) {
         return sessions.contains(Hashing.compoundKey(stream, session));
     }
 
@@ -96,11 +97,12 @@ final class GuardedImages {
         return taken < free && (isOfSites ? openedOfSites : opened).take(source, nowNs);
     }
 
-    /** Notes an image that the driver has made, and keeps it for longer than the driver will when it is silent. */
-    void add(final SetupFlyweight setup, final InetAddress source, final long nowNs, final long lifeNs) {
+    /** Notes an image that is requested, and keeps it for longer than the driver will when it is silent. */
+    GuardedImage add(final SetupFlyweight setup, final InetAddress source, final long nowNs) {
         final ImageFrames frames = new ImageFrames(
             setup.termLength(), setup.initialTermId(), setup.activeTermId(), setup.termOffset());
-        images.put(Hashing.compoundKey(setup.streamId(), setup.sessionId()),
-            new GuardedImage(frames, source, nowNs, lifeNs));
+        final GuardedImage image = new GuardedImage(frames, source, nowNs);
+        images.put(Hashing.compoundKey(setup.streamId(), setup.sessionId()), image);
+        return image;
     }
 }

@@ -7,7 +7,8 @@ import io.aeron.logbuffer.LogBufferDescriptor;
  * that it claims, so a subscriber could otherwise read payload bytes as a frame length.
  *
  * <p>Two bitmaps, with one bit per 32 bytes, mark occupied space and frame starts. They cover the range that the driver
- * accepts: half a term from the position in its last status message. Used by the driver's thread; it does not allocate.
+ * accepts: half a term from the position in its last status message. Used by the driver's receiver; it does not
+ * allocate.
  */
 final class ImageFrames {
     private static final int CELL_SHIFT = 5;
@@ -36,6 +37,10 @@ final class ImageFrames {
 
     long position(final int termId, final int termOffset) {
         return LogBufferDescriptor.computePosition(termId, termOffset, positionBits, initialTermId);
+    }
+
+    boolean startsAt(final int termId, final int termOffset) {
+        return position(termId, termOffset) >> CELL_SHIFT == first;
     }
 
     /** The driver's status message has named this position: what lies before it is no more accepted. */

@@ -18,7 +18,7 @@ import java.util.function.LongSupplier;
  * <p>Aeron opens a socket and a buffer file for each logon before it checks the credentials. If the sender never
  * listens, they stay open for the session timeout and the linger time. Each logon therefore occupies a place for that
  * long. The places cover half of the process's descriptors, and an address gets another place only while it holds fewer
- * than are free. Used by the driver's thread.
+ * than are free. Used by the driver's receiver.
  */
 final class LogonBudget {
     private static final Log LOGGER = Log.of(LogonBudget.class);

@@ -8,7 +8,7 @@ import java.util.concurrent.TimeUnit;
  *
  * <p>The driver receives one packet per port in each duty cycle, so a faster sender would fill the socket buffer and
  * delay or displace other packets. Discarding a packet takes only a fraction of a duty cycle. Senders are identified by
- * address and port, and on a hash collision the newer sender takes the slot. Used by the driver's thread; it does not
+ * address and port, and on a hash collision the newer sender takes the slot. Used by the driver's receiver; it does not
  * allocate.
  */
 final class MalformedSenderFilter {

@@ -11,7 +11,7 @@ import java.nio.ByteBuffer;
  * Scales the number of packets received per duty cycle with the number of streams on a port.
  *
  * <p>Aeron's driver receives one packet per cycle, and services every stream in each cycle. More clients thus mean more
- * packets and fewer cycles, until heartbeats alone overflow the socket. Used by the driver's thread.
+ * packets and fewer cycles, until heartbeats alone overflow the socket. Used by the driver's receiver.
  */
 final class ReceiveBudget {
     /** The number of images for which one more packet is received per duty cycle. */

@@ -22,7 +22,7 @@ import java.util.Set;
  * consensus messages and archive requests. Each must be well formed and of a type that its port accepts.
  *
  * <p>Some messages open a session before the sender has authenticated. Their response channel must pass
- * {@link ResponseChannels}, and their rate is limited per address. Used by the driver's thread.
+ * {@link ResponseChannels}, and their rate is limited per address. Used by the driver's receiver.
  */
 final class SessionMessages {
     private static final String CLIENTS = "SessionMessageHeader SessionConnectRequest SessionCloseRequest "

@@ -7,7 +7,7 @@ import java.util.concurrent.TimeUnit;
  * instead of every 200 ms, and each wakes two idle sites.
  *
  * <p>A changed status is sent at once, and three times in case of loss. After that it is repeated only often enough to
- * keep the sender connected. Used by the driver's thread.
+ * keep the sender connected. Used by the driver's receiver.
  */
 final class StatusRepeats {
     private static final int ALL_OF_THE_FIRST = 3;

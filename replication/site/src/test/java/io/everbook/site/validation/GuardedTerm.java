@@ -28,7 +28,7 @@ final class GuardedTerm {
     private final UnsafeBuffer packet = new UnsafeBuffer(new byte[1 << 12]);
     private final DataHeaderFlyweight header = new DataHeaderFlyweight();
     private final ImageFrames frames = new ImageFrames(TERM_LENGTH, 0, 0, 0);
-    private final GuardedImage image = new GuardedImage(frames, SOURCE.getAddress(), 0, 1);
+    private final GuardedImage image = new GuardedImage(frames, SOURCE.getAddress(), 0);
     private final FrameGuard guard;
 
     GuardedTerm() {

@@ -14,11 +14,12 @@ import java.util.Objects;
  */
 final class ThreadTimes {
     private static final String OTHERS = "others";
-    /** The prefixes of the thread names. The driver's thread is named after its directory. */
+    /** The prefixes of the thread names. A single-threaded driver is named after its directory. */
     private static final List<Map.Entry<String, String>> STAGES = List.of(
         Map.entry("/", "driver"), Map.entry("consensus", "consensus"), Map.entry("archive", "archive"),
         Map.entry("clustered", "service"), Map.entry("snapshot-f", "snapshots"), Map.entry("C1 ", "compilers"),
-        Map.entry("C2 ", "compilers"));
+        Map.entry("C2 ", "compilers"), Map.entry("sender", "driver"), Map.entry("receiver", "driver"),
+        Map.entry("driver-cond", "driver"));
 
     private ThreadTimes() {
     }
