@@ -19,6 +19,7 @@ public final class JavaCommand {
 
     private final List<String> flags = new ArrayList<>(JvmFlags.required());
     private String classPath = System.getProperty("java.class.path");
+    private String otherMain;
 
     /**
      * Creates a command line with this process's class path and no flag but those needed.
@@ -85,8 +86,14 @@ public final class JavaCommand {
         command.addAll(flags);
         command.add("-cp");
         command.add(classPath);
-        command.add(mainClass);
+        command.add(otherMain == null ? mainClass : otherMain);
         command.addAll(List.of(arguments));
         return command;
+    }
+
+    /** Overrides the main class, for a build in which it has another name. */
+    JavaCommand main(final String name) {
+        otherMain = name;
+        return this;
     }
 }

@@ -2,12 +2,13 @@ package io.everbook.testkit.bench.cluster;
 
 import io.aeron.cluster.client.AeronCluster;
 import io.aeron.protocol.DataHeaderFlyweight;
+import io.everbook.client.connection.Mtu;
 import org.agrona.BufferUtil;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Packs requests to the echo, or its responses, into messages of one packet. An entry is as long as the uncompressed
+ * Packs requests to the echo, or its responses, into messages of one frame. An entry is as long as the uncompressed
  * command or events that it stands for, and has no further framing. Not thread-safe.
  *
  * <pre>
@@ -23,7 +24,7 @@ final class EchoBatch {
     private int length;
 
     EchoBatch(final int mtu) {
-        maxLength = mtu - DataHeaderFlyweight.HEADER_LENGTH - AeronCluster.SESSION_HEADER_LENGTH;
+        maxLength = Mtu.frameLength(mtu) - DataHeaderFlyweight.HEADER_LENGTH - AeronCluster.SESSION_HEADER_LENGTH;
     }
 
     static int entryLength(final DirectBuffer message, final int offset) {
@@ -38,7 +39,7 @@ final class EchoBatch {
         return message.getLong(offset + Long.BYTES);
     }
 
-    /** An entry that exceeds a packet is sent alone, in fragments. */
+    /** An entry that exceeds a frame is sent alone, in fragments. */
     boolean fits(final int entryLength) {
         return length == 0 || length + entryLength <= maxLength;
     }

@@ -4,6 +4,7 @@ import io.aeron.cluster.client.AeronCluster;
 import io.aeron.cluster.client.EgressListener;
 import io.aeron.logbuffer.Header;
 import io.everbook.api.EverbookException;
+import io.everbook.client.connection.Mtu;
 import io.everbook.testkit.bench.support.Script;
 import org.agrona.DirectBuffer;
 
@@ -28,7 +29,7 @@ final class EchoSession implements LoadSession, EgressListener {
         place = index;
         batch = new EchoBatch(mtu);
         cluster = AeronCluster.connect(context
-            .ingressChannel("aeron:udp?term-length=1m|mtu=" + mtu)
+            .ingressChannel("aeron:udp?term-length=1m|mtu=" + Mtu.aligned(mtu))
             .egressChannel("aeron:udp?endpoint=127.0.0.1:0")
             .messageTimeoutNs(CONNECT_TIMEOUT_NS)
             .egressListener(this));

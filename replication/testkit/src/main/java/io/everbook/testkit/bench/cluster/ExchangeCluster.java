@@ -15,6 +15,9 @@ import io.everbook.site.SiteConfig;
 import io.everbook.site.SiteStatuses;
 import io.everbook.testkit.bench.support.Script;
 import io.everbook.testkit.bench.support.Timed;
+import io.everbook.testkit.process.ControlledSite;
+import io.everbook.testkit.process.JavaCommand;
+import io.everbook.testkit.process.RunComponents;
 import io.everbook.testkit.process.SiteGroup;
 import io.everbook.testkit.process.Waiting;
 import io.everbook.testkit.process.Workspace;
@@ -31,14 +34,16 @@ import java.util.stream.Stream;
 final class ExchangeCluster extends MeasuredCluster {
     private static final long TIMEOUT_MS = 20_000;
     private static final int MAX_SNAPSHOTS = 8;
+    private final int clientMtu;
     private int logicVersion;
 
     ExchangeCluster(final ReplicationSettings settings, final Aeron aeron) {
-        this(settings, aeron, SiteBuild.current());
+        this(settings, aeron, RunComponents.measuredSiteJava(), settings.clientMtu());
     }
 
-    ExchangeCluster(final ReplicationSettings settings, final Aeron aeron, final SiteBuild build) {
-        super(settings, aeron, build.java(), build.siteMain());
+    ExchangeCluster(final ReplicationSettings settings, final Aeron aeron, final JavaCommand build, final int mtu) {
+        super(settings, aeron, build, ControlledSite.class.getName());
+        clientMtu = mtu;
     }
 
     @Override
@@ -75,7 +80,7 @@ final class ExchangeCluster extends MeasuredCluster {
 
     @Override
     LoadSession open(final SiteGroup sites, final int index) {
-        return new ExchangeSession(client(sites, Script.TRADERS, Script.session(index)).aeron(aeron),
+        return new ExchangeSession(client(sites, Script.TRADERS, Script.session(index)).aeron(aeron).mtu(clientMtu),
             Script.flow(index)::next, partOfTheFlow -> { });
     }
 

@@ -3,9 +3,13 @@ package io.everbook.testkit.bench.cluster;
 import io.everbook.cli.support.ExitCode;
 import io.everbook.cli.support.OptionRange;
 import io.everbook.cli.support.Report;
+import io.everbook.client.connection.Mtu;
 import io.everbook.testkit.bench.support.FreshMemory;
 import io.everbook.testkit.bench.support.Machine;
 import io.everbook.testkit.measure.StallReport;
+import io.everbook.testkit.process.JavaCommand;
+import io.everbook.testkit.process.ReleasedBuild;
+import io.everbook.testkit.process.RunComponents;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -75,7 +79,8 @@ public final class ReplicationCommand implements Callable<Integer> {
     private Path against;
 
     @Option(names = "--mtu", paramLabel = "N",
-        description = "MTU in bytes of the log and the clients, for this build and the echo (default: 1408).")
+        description = "MTU in bytes of the log and the clients, for this build and the echo (default: " + Mtu.DEFAULT
+            + ").")
     private Integer mtu;
 
     @Option(names = "--set", paramLabel = "KEY=VALUE",
@@ -104,12 +109,13 @@ public final class ReplicationCommand implements Callable<Integer> {
         OptionRange.within(spec, 0, Integer.MAX_VALUE, "--warm-up", "--quiet", "--kills", "--default-kills",
             "--latency-seconds");
         if (mtu != null) {
-            OptionRange.within(spec, 1_200, 8_192, "--mtu");
+            OptionRange.within(spec, Mtu.MIN, Mtu.MAX, "--mtu");
             sites.put(ReplicationSettings.LOG_MTU, mtu.toString());
             sites.put(ReplicationSettings.CLIENT_MTU, mtu.toString());
         }
-        final SiteBuild other = against == null ? null : SiteBuild.of(against).orElseThrow(() ->
-            new ParameterException(spec.commandLine(), "--against must be an everbook.jar, not " + against));
+        final JavaCommand other = against == null ? null
+            : ReleasedBuild.siteJava(RunComponents.measuredSiteJava(), against).orElseThrow(() ->
+                new ParameterException(spec.commandLine(), "--against must be an everbook.jar, not " + against));
         Machine.describe(report);
         FreshMemory.touch();
         final ReplicationSettings settings =
@@ -126,7 +132,7 @@ public final class ReplicationCommand implements Callable<Integer> {
         return ExitCode.DONE;
     }
 
-    private void compare(final ReplicationSettings settings, final SiteBuild other) {
+    private void compare(final ReplicationSettings settings, final JavaCommand other) {
         final StepLog progress = new StepLog(spec.commandLine().getErr());
         new ReplicationRounds(settings, !noEcho, other, report, progress).run();
         if (!brief && quietSeconds > 0) {

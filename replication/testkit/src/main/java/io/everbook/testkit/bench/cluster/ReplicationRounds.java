@@ -2,9 +2,11 @@ package io.everbook.testkit.bench.cluster;
 
 import io.aeron.Aeron;
 import io.everbook.cli.support.Report;
+import io.everbook.client.connection.Mtu;
 import io.everbook.site.SiteDurability;
 import io.everbook.testkit.bench.support.Script;
 import io.everbook.testkit.demo.FailoverRun;
+import io.everbook.testkit.process.JavaCommand;
 
 import java.util.ArrayList;
 import java.util.Collections;
@@ -39,7 +41,7 @@ final class ReplicationRounds {
 
     /** Prepares the rounds. The other build may be null. */
     ReplicationRounds(
-        final ReplicationSettings settings, final boolean withEcho, final SiteBuild other, final Report report,
+        final ReplicationSettings settings, final boolean withEcho, final JavaCommand other, final Report report,
         final Consumer<String> progress) {
         this.settings = settings;
         this.report = report;
@@ -49,7 +51,7 @@ final class ReplicationRounds {
         }
         sides.put(EXCHANGE, aeron -> new ExchangeCluster(settings, aeron));
         if (other != null) {
-            sides.put(AGAINST, aeron -> new ExchangeCluster(settings.forOtherBuild(), aeron, other));
+            sides.put(AGAINST, aeron -> new ExchangeCluster(settings.forOtherBuild(), aeron, other, Mtu.MAX_FRAME));
         }
     }
 

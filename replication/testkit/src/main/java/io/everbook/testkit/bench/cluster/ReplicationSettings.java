@@ -1,6 +1,7 @@
 package io.everbook.testkit.bench.cluster;
 
-import io.aeron.logbuffer.FrameDescriptor;
+import io.everbook.client.connection.Mtu;
+import io.everbook.site.SiteProperties;
 
 import java.util.HashMap;
 import java.util.Map;
@@ -23,17 +24,14 @@ record ReplicationSettings(
     double latencySeconds, boolean variants) {
     static final String LOG_MTU = "site.logMtu";
     static final String CLIENT_MTU = "site.clientMtu";
-    static final int DEFAULT_MTU = 1_408;
 
     /** Creates the settings of a benchmark that takes its own measurements. */
     ReplicationSettings(final double warmUpSeconds, final int window, final Map<String, String> sites) {
         this(1, warmUpSeconds, 0, window, 0, sites, 0, false);
     }
 
-    /** The clients' MTU, which Aeron requires to be a multiple of the frame alignment. */
     int clientMtu() {
-        final int mtu = sites.containsKey(CLIENT_MTU) ? Integer.parseInt(sites.get(CLIENT_MTU)) : DEFAULT_MTU;
-        return mtu - mtu % FrameDescriptor.FRAME_ALIGNMENT;
+        return sites.containsKey(CLIENT_MTU) ? SiteProperties.number(CLIENT_MTU, sites.get(CLIENT_MTU)) : Mtu.DEFAULT;
     }
 
     /** Another build runs at its default MTU, which it may be unable to change. */
