@@ -1,5 +1,6 @@
 package io.everbook.testkit.bench;
 
+import io.everbook.testkit.bench.cluster.ClusterCommand;
 import io.everbook.testkit.bench.cluster.FailoverCommand;
 import io.everbook.testkit.bench.cluster.ReplicationCommand;
 import io.everbook.testkit.bench.engine.EngineBenchCommand;
@@ -21,6 +22,7 @@ import picocli.CommandLine.Spec;
     name = "bench",
     description = "Run benchmarks against their baselines.",
     subcommands = {
+        ClusterCommand.class,
         EngineBenchCommand.class, FailoverCommand.class, GatewayBenchCommand.class, JournalBenchCommand.class,
         OpeningBenchCommand.class, PipelineBenchCommand.class, ReplicationCommand.class, ScaleCommand.class,
         SnapshotCommand.class})

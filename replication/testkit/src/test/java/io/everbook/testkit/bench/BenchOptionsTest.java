@@ -21,6 +21,7 @@ class BenchOptionsTest {
         "snapshot, --orders, 16777216", "snapshot, --snapshots, -3",
         "pipeline, --rounds, 0", "pipeline, --commands, 1000", "pipeline, --rate, -1",
         "engine, --forks, 0", "engine, --rounds, 0", "engine, --floor, -1",
+        "cluster, --rates, 0", "cluster, --seconds, 0", "cluster, --sessions, 65", "cluster, --mtu, 1199",
         "failover, --rate, 0", "failover, --kills, -1", "failover, --default-kills, -1", "failover, --moves, -1",
         "failover, --steady, -1", "failover, --calm, -0.5",
         "replication, --rounds, 0", "replication, --seconds, 0", "replication, --seconds, NaN",
