@@ -96,7 +96,8 @@ class MarketDataOverAeronTest {
         final MarketDataSubscriber subscriber = rig.subscribe(rig.udp(rig.driver(seed, 0)), FeedChannel.ORDERS, NOBODY);
         rig.settle(subscriber);
 
-        rig.run(2_000);
+        rig.sweep(1);
+        rig.run(10);
         rig.settle(subscriber);
 
         requireTheEnginesBook(subscriber);
