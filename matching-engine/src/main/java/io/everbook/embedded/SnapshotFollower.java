@@ -118,7 +118,7 @@ public final class SnapshotFollower implements AutoCloseable {
             closed = true;
             running = thread;
         }
-        if (running != null) {
+        if (running != null && running != Thread.currentThread()) {
             join(running);
         }
         refuseAll();

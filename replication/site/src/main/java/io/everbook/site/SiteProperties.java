@@ -99,7 +99,7 @@ public final class SiteProperties {
         } else if (key.startsWith("gray.")) {
             setGray(key, number(key, value));
         } else if (key.startsWith("snapshot.")) {
-            setSnapshots(key, number(key, value));
+            setSnapshots(key, value);
         } else if (key.equals("timers.profile")) {
             profile = TimerProfile.of(value);
         } else if (key.startsWith("timers.")) {
@@ -119,11 +119,12 @@ public final class SiteProperties {
         });
     }
 
-    private void setSnapshots(final String key, final int value) {
+    private void setSnapshots(final String key, final String value) {
         final SnapshotRule rule = config.snapshots();
         config.snapshots(switch (key) {
-            case "snapshot.interval" -> new SnapshotRule(value, rule.keep());
-            case "snapshot.keep" -> new SnapshotRule(rule.intervalMs(), value);
+            case "snapshot.interval" -> new SnapshotRule(number(key, value), rule.keep(), rule.share());
+            case "snapshot.keep" -> new SnapshotRule(rule.intervalMs(), number(key, value), rule.share());
+            case "snapshot.share" -> new SnapshotRule(rule.intervalMs(), rule.keep(), strictFlag(key, value));
             default -> throw unknown(key);
         });
     }
@@ -183,6 +184,13 @@ public final class SiteProperties {
         } catch (final IllegalArgumentException ex) {
             throw new EverbookException("journal.cycle=" + value + " must be DAILY, HOURLY or MINUTELY", ex);
         }
+    }
+
+    private static boolean strictFlag(final String key, final String value) {
+        if (!value.matches("(?i)true|false")) {
+            throw new EverbookException(key + "=" + value + " must be true or false");
+        }
+        return Boolean.parseBoolean(value);
     }
 
     /** Other values only cause a warning, because earlier releases accepted them. */

@@ -4,6 +4,7 @@ import io.everbook.site.PeerStatus;
 
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
@@ -57,6 +58,11 @@ final class PeerViews {
             return "it has not caught up";
         }
         return view.status().notReady();
+    }
+
+    /** The statuses of the peers that respond and are ready. */
+    List<PeerStatus> ready() {
+        return views.values().stream().map(View::status).filter(peer -> unfit(peer.member()).isEmpty()).toList();
     }
 
     /**

@@ -44,7 +44,7 @@ final class SiteReports {
         final boolean due = newly || (news || policiesLeft > 0) && nowNs - nextNs >= 0;
         if (connected && !isMoving && due && session.report(state.read(), state, policy())) {
             reportedWork = state.lastWork();
-            reportedHash = state.hashed().sequence();
+            reportedHash = state.reportedHash().sequence();
             nextNs = nowNs + config.divergenceIntervalNs();
             policiesLeft = (news ? policies.size() : policiesLeft) - 1;
             turn++;
@@ -54,7 +54,7 @@ final class SiteReports {
     }
 
     private boolean isNews() {
-        return state.lastWork() != reportedWork || state.hashed().sequence() != reportedHash;
+        return state.lastWork() != reportedWork || state.reportedHash().sequence() != reportedHash;
     }
 
     private int policy() {

@@ -166,8 +166,8 @@ public final class SiteWatch implements Agent {
 
     /** Runs some time after a snapshot, when the consensus module has registered it. */
     private void purge(final long nowNs) {
-        if (purgeDueNs == 0 && state.hashed().sequence() != purgedAt) {
-            purgedAt = state.hashed().sequence();
+        if (purgeDueNs == 0 && state.snapshotSequence() != purgedAt) {
+            purgedAt = state.snapshotSequence();
             purgeDueNs = nowNs + PURGE_DELAY_NS;
         } else if (purgeDueNs != 0 && nowNs - purgeDueNs >= 0) {
             purgeDueNs = 0;
@@ -210,6 +210,7 @@ public final class SiteWatch implements Agent {
             return;
         }
         fit.told(views.largest(AdaptiveTimeouts.FOUND));
+        publishPeers();
         lastAskNs = nowNs;
         nextAskNs = nowNs + (state.caughtUp() ? ASK_INTERVAL_NS : ASK_SOON_NS) / others.size();
         askedNs.values().removeIf(asked -> nowNs - asked > SILENT_QUESTIONS * ASK_INTERVAL_NS);
@@ -221,6 +222,11 @@ public final class SiteWatch implements Agent {
         askedNs.remove(StatusInquiry.NOT_SENT);
     }
 
+    private void publishPeers() {
+        final List<PeerStatus> ready = views.ready();
+        state.readyPeers(ready.size() == others.size() && state.notReady().isEmpty() ? ready : List.of());
+    }
+
     private void onAnswer(final PeerStatus status) {
         final Long asked = askedNs.remove(status.correlationId());
         if (asked == null || status.generation() != state.standing().generation().number()) {
@@ -228,6 +234,7 @@ public final class SiteWatch implements Agent {
         }
         unanswered.put(status.member(), 0);
         views.onAnswer(status, System.nanoTime(), System.nanoTime() - asked);
+        publishPeers();
         skew.onAnswer(status, clock.readNs(), clock.wallNs(), System.nanoTime() - asked);
         state.figures().replace("roundTripUsTo", views.roundTripsUs());
         clockAheadNs = skew.ns();

@@ -93,12 +93,13 @@ public final class SystemSession implements AutoCloseable {
      * @return whether it was sent, which is no promise that it arrives.
      */
     public boolean report(final SiteState.Moment moment, final SiteState state, final int policy) {
+        final SiteState.Hashed hashed = state.reportedHash();
         buffer.setMemory(0, LENGTH, (byte) 0);
         report.wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder())
             .reportedSequence(moment.sequence())
             .chain(moment.chain())
-            .hashedSequence(state.hashed().sequence())
-            .fullHash(state.hashed().fullHash())
+            .hashedSequence(hashed.sequence())
+            .fullHash(hashed.fullHash())
             .member(config.member())
             .members(roster.members().size())
             .maxLogicVersion(state.maxLogicVersion())

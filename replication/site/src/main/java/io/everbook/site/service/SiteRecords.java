@@ -6,7 +6,6 @@ import io.everbook.embedded.FollowerSettings;
 import io.everbook.embedded.LogCommands;
 import io.everbook.embedded.PolicyComplaints;
 import io.everbook.embedded.Retainer;
-import io.everbook.embedded.SnapshotFollower;
 import io.everbook.embedded.SnapshotFollower.Finished;
 import io.everbook.engine.EventBuffer;
 import io.everbook.engine.MatchingEngine;
@@ -20,6 +19,7 @@ import io.everbook.site.SiteMember;
 import io.everbook.site.log.ServiceSnapshot;
 import io.everbook.site.protocol.SiteIds;
 import io.everbook.site.recovery.MissingRecords;
+import io.everbook.site.recovery.PeerCopy;
 import io.everbook.site.state.KnownSites;
 import io.everbook.site.state.Roster;
 import io.everbook.site.state.SiteDirectory;
@@ -54,8 +54,7 @@ public final class SiteRecords implements AutoCloseable {
     private final PolicyComplaints complaints =
         new PolicyComplaints(LOGGER::warn);
     private final LogCommands commands;
-    private final SnapshotFollower follower;
-    private final SiteState state;
+    private final SiteSnapshots engineSnapshots;
     private final SiteRetention retention;
     private final int partition;
     private final KnownSites known;
@@ -67,18 +66,19 @@ public final class SiteRecords implements AutoCloseable {
         this.journal = journal;
         known = config.known();
         partition = config.engine().partition();
-        follower = new SnapshotFollower(new FollowerSettings(journal.directory(), snapshots,
+        final FollowerSettings settings = new FollowerSettings(journal.directory(), snapshots,
             parts.engines().apply(config.engine()), config.quarantine()::contains, KEEP_ALL,
-            parts.stopPoints(), LOGGER::warn));
-        this.state = state;
+            parts.stopPoints(), LOGGER::warn);
+        engineSnapshots = new SiteSnapshots(config, state, start, settings,
+            new SnapshotFetcher(config, state, settings, System::nanoTime, (member, sequence, to, isCancelled) ->
+                PeerCopy.pacedSnapshot(config, member, sequence, to, isCancelled)));
         commands = new LogCommands(new UnsafeBuffer(new byte[LONGEST_OF_LOG]), partition);
         engine = start.engine();
         retention = new SiteRetention(config, new Retainer(config.retention(), journal, snapshots, engine,
             LOGGER::warn), journal.directory(), snapshots);
         pipeline = new CommandPipeline(engine, start.chain(), journal, state.times().at(parts.stopPoints()),
             config.quarantine()::contains);
-        follower.restored(start.finished());
-        finished(start.finished());
+        journal.synced(start.finished().sequence());
     }
 
     /** Opens the journal and restores the engine to the given snapshot. */
@@ -176,25 +176,25 @@ public final class SiteRecords implements AutoCloseable {
 
     /**
      * Syncs the journal, starts an engine snapshot in the background, and returns the content of the log snapshot for
-     * which the whole cluster is waiting.
+     * which the whole cluster is waiting. Every site computes this snapshot itself.
      */
     public ServiceSnapshot snapshot(final long logPosition, final long nextConnection) {
         journal.force();
         final ServiceSnapshot snapshot = present(logPosition, nextConnection);
         final long timeNs = engine.timeNs();
-        follower.take(sequence()).thenAccept(engineSnapshot -> finished(engineSnapshot, timeNs, true));
+        engineSnapshots.take(chain(), false).thenAccept(engineSnapshot -> finished(engineSnapshot, timeNs, true));
         return snapshot;
     }
 
     /**
-     * Starts an engine snapshot in the background without blocking.
+     * Starts an engine snapshot in the background. The member that writes it for the others first hashes its engine.
      *
      * @return what the log's snapshot is to hold, once the engine's is finished, or has failed.
      */
     public CompletableFuture<ServiceSnapshot> snapshotBeside(final long logPosition, final long nextConnection) {
         final ServiceSnapshot snapshot = present(logPosition, nextConnection);
         final long timeNs = engine.timeNs();
-        return follower.take(sequence()).handle((engineSnapshot, failure) -> {
+        return engineSnapshots.take(chain(), true).handle((engineSnapshot, failure) -> {
             if (failure != null) {
                 return snapshot;
             }
@@ -205,7 +205,7 @@ public final class SiteRecords implements AutoCloseable {
     }
 
     private ServiceSnapshot present(final long logPosition, final long nextConnection) {
-        final Finished newest = follower.newest();
+        final Finished newest = engineSnapshots.newest();
         return new ServiceSnapshot(sequence(), chain(), engine.epoch(), logPosition, newest.sequence(),
             newest.fullHash(), nextConnection);
     }
@@ -220,22 +220,14 @@ public final class SiteRecords implements AutoCloseable {
     public void close() {
         if (!isClosed) {
             isClosed = true;
-            CloseHelper.closeAll(follower, pipeline, journal);
+            CloseHelper.closeAll(engineSnapshots, pipeline, journal);
         }
     }
 
-    /** Runs on a background thread. The data that the snapshot covers may now be deleted. */
+    /** A background thread has synced the journal. The data that the snapshot covers may now be deleted. */
     private void finished(final Finished snapshot, final long timeNs, final boolean isMember) {
-        finished(snapshot);
-        retention.apply(timeNs, isMember);
-    }
-
-    /** The snapshot thread has synced the journal up to the snapshot. */
-    private void finished(final Finished snapshot) {
         journal.synced(snapshot.sequence());
-        if (snapshot.sequence() > 0) {
-            state.hashed(snapshot.sequence(), snapshot.fullHash());
-        }
+        retention.apply(timeNs, isMember);
     }
 
     private void advanceTo(final ServiceSnapshot snapshot, final Path directory) {

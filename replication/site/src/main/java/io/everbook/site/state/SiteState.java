@@ -1,5 +1,6 @@
 package io.everbook.site.state;
 
+import io.everbook.site.PeerStatus;
 import io.everbook.site.access.Keyring;
 import io.everbook.site.access.Usage;
 import io.everbook.site.protocol.GenerationState;
@@ -35,6 +36,9 @@ public final class SiteState {
     private volatile int leader = -1;
     private volatile long egressDropped;
     private volatile Hashed hashed = new Hashed(0, 0);
+    private volatile Hashed reportedHash = hashed;
+    private volatile long snapshotSequence;
+    private volatile List<PeerStatus> readyPeers = List.of();
     private volatile int logicVersion = 1;
     private volatile int maxLogicVersion = 1;
     private volatile int maxConnections;
@@ -108,14 +112,48 @@ public final class SiteState {
         return isWorkDue.getAcquire();
     }
 
-    /** Notes a finished engine snapshot; safe for any thread. */
-    public void hashed(final long snapshotSequence, final long fullHash) {
-        hashed = new Hashed(snapshotSequence, fullHash);
+    /** Notes the hash of a snapshot that this site has computed, to be reported and compared; safe for any thread. */
+    public void hashed(final long atSequence, final long fullHash) {
+        hashed = new Hashed(atSequence, fullHash);
+        reportedHash = hashed;
     }
 
-    /** The latest hash of the engine's state. */
+    /** The latest hash that this site compares with the reports of others. */
     public Hashed hashed() {
         return hashed;
+    }
+
+    /**
+     * Notes a hash on which both of this site's engines agree. It is reported but not compared here, because a tie
+     * with one other site would otherwise halt both.
+     */
+    public void reportedHash(final long atSequence, final long fullHash) {
+        reportedHash = new Hashed(atSequence, fullHash);
+    }
+
+    /** The latest hash that this site has computed itself. */
+    public Hashed reportedHash() {
+        return reportedHash;
+    }
+
+    /** Publishes the sequence of the newest engine snapshot. */
+    public void snapshotSequence(final long newest) {
+        snapshotSequence = newest;
+    }
+
+    /** The sequence of the newest engine snapshot, whether computed or fetched, or 0 if there is none. */
+    public long snapshotSequence() {
+        return snapshotSequence;
+    }
+
+    /** Publishes the statuses of the other members. */
+    public void readyPeers(final List<PeerStatus> allOrNone) {
+        readyPeers = allOrNone;
+    }
+
+    /** The recent statuses of all other members. It is empty unless this site and all of them are ready members. */
+    public List<PeerStatus> readyPeers() {
+        return readyPeers;
     }
 
     /** Publishes the logic version in force and the newest supported one. */
@@ -247,6 +285,7 @@ public final class SiteState {
         notReady = STARTING;
         outage = "";
         clients = List.of();
+        readyPeers = List.of();
         usages.clear();
         log(LogExtent.NOTHING);
     }

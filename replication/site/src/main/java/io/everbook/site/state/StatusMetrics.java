@@ -38,6 +38,11 @@ public final class StatusMetrics {
         figures.put(name, value);
     }
 
+    /** Reads a metric that was registered with {@link #add}, or returns 0 if there is none. */
+    public long value(final String name) {
+        return figures.getOrDefault(name, () -> 0).getAsLong();
+    }
+
     /** Replaces all metrics that have the prefix. */
     public void replace(final String prefix, final Map<String, Long> values) {
         groups.put(prefix, () -> values);
