@@ -27,8 +27,8 @@ public final class CompactBatch {
     public static final int REQUEST = CompactBatchEncoder.TEMPLATE_ID;
     /** The maximum number of messages, which bounds the work that one log entry causes. */
     public static final int MAX_COUNT = 64;
-    /** The maximum encoded length in bytes, which fits into one packet at the smallest MTU. */
-    public static final int MAX_LENGTH = 1_120;
+    /** The maximum encoded length in bytes, which fills one packet at the default MTU. */
+    public static final int MAX_LENGTH = 1_312;
     /** The maximum length of a message in bytes. Such a message always fits into an empty batch. */
     public static final int MAX_MESSAGE_LENGTH = 1_024;
 
