@@ -2,6 +2,7 @@ package io.everbook.journal;
 
 import net.openhft.chronicle.bytes.Bytes;
 import net.openhft.chronicle.bytes.BytesStore;
+import net.openhft.chronicle.bytes.MappedBytes;
 import net.openhft.chronicle.bytes.PointerBytesStore;
 import net.openhft.chronicle.core.time.TimeProvider;
 import net.openhft.chronicle.queue.ExcerptAppender;
@@ -106,8 +107,9 @@ final class QueueAppender implements RecordAppender {
     }
 
     private void open(final int opened, final boolean create) {
-        try (SingleChronicleQueueStore store = queue.storeForCycle(opened, queue.epoch(), create, null)) {
-            position = end(store.bytes(), store.writePosition());
+        try (SingleChronicleQueueStore store = queue.storeForCycle(opened, queue.epoch(), create, null);
+            MappedBytes mapped = store.bytes()) {
+            position = end(mapped, store.writePosition());
             file = store.file();
             space.file(file, position);
             cycle = opened;

@@ -1,6 +1,7 @@
 package io.everbook.journal;
 
 import io.everbook.api.RegisteredReader;
+import net.openhft.chronicle.core.io.BackgroundResourceReleaser;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -37,6 +38,20 @@ class CoveredFilesTest {
             assertThat(reader.chain()).isNotZero();
             assertThat(records.read(reader, first)).isEqualTo(COUNT + 50);
             assertThatThrownBy(() -> reader.seek(first - 1)).isInstanceOf(RecordsRemovedException.class);
+        }
+    }
+
+    /** The disk space of a deleted file is not freed while the file is mapped. */
+    @Test
+    void shouldLeaveNoDeletedFileMapped() throws IOException {
+        try (JournalWriter writer = JournalWriter.open(SampleRecords.config(directory))) {
+            records.append(writer, 1, COUNT);
+            assertThat(writer.deleteBelow(50)).isEqualTo(5);
+            BackgroundResourceReleaser.releasePendingResources();
+
+            assertThat(Files.readAllLines(Path.of("/proc/self/maps")))
+                .filteredOn(line -> line.contains(directory.toString()))
+                .isNotEmpty().noneMatch(line -> line.endsWith("(deleted)"));
         }
     }
 
