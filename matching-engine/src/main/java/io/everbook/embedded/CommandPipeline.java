@@ -209,6 +209,7 @@ public final class CommandPipeline implements AutoCloseable {
             compare(record, offset, length);
         } else {
             stopPoints.reached(StopPoint.BEFORE_APPEND, engine.sequence());
+            journal.onLogicVersion(engine.logicVersion());
             journal.append(record, offset, length);
             chain = journal.chain();
             stopPoints.reached(StopPoint.AFTER_APPEND, engine.sequence());

@@ -1,16 +1,13 @@
 package io.everbook.journal;
 
-import io.everbook.api.Xxh64;
-import io.everbook.protocol.RecordHeaderDecoder;
 import org.agrona.DirectBuffer;
-
-import java.nio.ByteOrder;
 
 /**
  * Checks that bytes are a valid successor of the previous record, by lengths, sequence and chained checksum.
  */
 final class ChainCheck {
-    private final RecordHeaderDecoder header = new RecordHeaderDecoder();
+    private final CompactCodec codec = new CompactCodec();
+    private final RecordView record = new RecordView();
     private long sequence;
     private long chain;
     private boolean chainKnown;
@@ -36,24 +33,20 @@ final class ChainCheck {
         return chain;
     }
 
-    /** Continues behind the next record if it is one. */
+    /** Advances if the off-heap buffer holds the next record, in either stored format. */
     boolean follows(final DirectBuffer buffer, final int offset, final int length) {
-        if (length < RecordLayout.LENGTH_MIN || RecordLayout.fault(header.wrap(buffer, offset), length) != null
-            || header.sequence() != sequence + 1) {
-            return false;
-        }
-        final int end = length - RecordLayout.CHECKSUM_LENGTH;
-        final long checksum = buffer.getLong(offset + end, ByteOrder.LITTLE_ENDIAN);
-        if (chainKnown && Xxh64.hash(buffer, offset, end, chain) != checksum) {
+        if (record.wrapStored(buffer.addressOffset() + offset, length, codec) != null
+            || RecordCheck.form(record, sequence + 1) != null
+            || chainKnown && RecordCheck.checksum(record, chain) != null) {
             return false;
         }
         sequence++;
-        chain = checksum;
+        chain = record.checksum();
         chainKnown = true;
         return true;
     }
 
     long timeNs() {
-        return header.timeNs();
+        return record.timeNs();
     }
 }

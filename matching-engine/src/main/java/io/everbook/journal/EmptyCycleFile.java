@@ -80,6 +80,7 @@ final class EmptyCycleFile {
 
     private static boolean isRecord(final UnsafeBuffer buffer, final int start) {
         final int length = buffer.getInt(start - Integer.BYTES, ByteOrder.LITTLE_ENDIAN) & LENGTH_MASK;
-        return RecordLayout.fault(new RecordHeaderDecoder().wrap(buffer, start), length) == null;
+        return CompactCodec.format(buffer.addressOffset() + start, length) == CompactCodec.COMPACT
+            || RecordLayout.fault(new RecordHeaderDecoder().wrap(buffer, start), length) == null;
     }
 }

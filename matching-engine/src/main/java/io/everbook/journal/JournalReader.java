@@ -30,6 +30,7 @@ public final class JournalReader implements io.everbook.api.JournalReader {
     private final RecordSearch search;
     private final FileEnd fileEnd = new FileEnd();
     private final RecordView view = new RecordView();
+    private final CompactCodec codec = new CompactCodec();
     private DocumentContext document;
     private JournalEnd end;
     private EverbookException fault;
@@ -47,7 +48,7 @@ public final class JournalReader implements io.everbook.api.JournalReader {
         this.tailer = queue.createTailer();
         tailer.singleThreadedCheckDisabled(true);
         index = new JournalIndex(directory, queue);
-        search = new RecordSearch(index, tailer);
+        search = new RecordSearch(index, tailer, codec);
     }
 
     /**
@@ -289,7 +290,7 @@ public final class JournalReader implements io.everbook.api.JournalReader {
         wrap(view);
         verify(view);
         position = behind;
-        behind = behind(position, view.length());
+        behind = behind(position, view.storedLength());
         chain = view.checksum();
         chainKnown = true;
         nextSequence++;
@@ -300,9 +301,8 @@ public final class JournalReader implements io.everbook.api.JournalReader {
         final Bytes<?> bytes = document.wire().bytes();
         behind = bytes.readPosition();
         final int length = (int) bytes.readRemaining();
-        require(RecordCheck.tooShort(length));
         require(fileEnd.holds(index.currentFile(tailer), behind + length) ? null : RecordCheck.cut(length));
-        view.wrap(bytes.addressForRead(behind), length);
+        require(view.wrapStored(bytes.addressForRead(behind), length, codec));
     }
 
     private void verify(final RecordView view) {

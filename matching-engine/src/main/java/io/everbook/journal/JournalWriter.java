@@ -4,6 +4,7 @@ import io.everbook.api.EverbookException;
 import io.everbook.api.EverbookException.Category;
 import io.everbook.api.JvmFlags;
 import io.everbook.api.Xxh64;
+import io.everbook.api.internal.Internal;
 import io.everbook.protocol.RecordHeaderDecoder;
 import org.agrona.CloseHelper;
 import org.agrona.MutableDirectBuffer;
@@ -15,7 +16,8 @@ import java.nio.ByteOrder;
 import java.nio.file.Path;
 
 /**
- * Appends records in the {@link RecordLayout} format to a journal of Chronicle Queue files.
+ * Appends records in the {@link RecordLayout} format to a journal of Chronicle Queue files. From logic version 7 it
+ * stores them in a compact form, which readers expand.
  *
  * <p>An operating system lock allows one writer per directory. A second writer fails immediately, and a crashed writer
  * leaves no stale lock. A record's timestamp selects its file. Appends are atomic: a record that was torn by a process
@@ -27,6 +29,7 @@ import java.nio.file.Path;
  * allocates only when it starts a new file.
  */
 public final class JournalWriter implements AutoCloseable {
+    private static final int COMPACT_SINCE_LOGIC_VERSION = 7;
     private static final long SPACE_CHECK_INTERVAL = 4L << 20;
     private static final System.Logger LOGGER = System.getLogger(JournalWriter.class.getName());
 
@@ -37,6 +40,8 @@ public final class JournalWriter implements AutoCloseable {
     private final FreeSpace freeSpace;
     private final FileSyncer forcer;
     private final RecordHeaderDecoder header = new RecordHeaderDecoder();
+    private final CompactCodec codec = new CompactCodec();
+    private boolean isCompact;
     private UnsafeBuffer copy;
     private Throwable death;
     private boolean closed;
@@ -150,6 +155,24 @@ public final class JournalWriter implements AutoCloseable {
         reader.next(last);
         lastTimeNs = last.timeNs();
         chain = last.checksum();
+        adoptFormat(last);
+    }
+
+    /**
+     * Reports the logic version in force. From version 7 no site can be rolled back to a build that lacks the compact
+     * format, so later records are stored in it.
+     *
+     * @param logicVersion the version after the record that is appended next.
+     * @hidden
+     */
+    @Internal
+    public void onLogicVersion(final int logicVersion) {
+        isCompact |= logicVersion >= COMPACT_SINCE_LOGIC_VERSION;
+    }
+
+    /** A compact record of the same history proves that the logic version allows the format. */
+    void adoptFormat(final RecordView record) {
+        isCompact |= record.storedLength() < record.length();
     }
 
     /** {@return the journal directory} */
@@ -209,8 +232,13 @@ public final class JournalWriter implements AutoCloseable {
 
     private void put(final MutableDirectBuffer buffer, final int offset, final int length) {
         try {
-            checkSpace(length);
-            final int newCycle = appender.append(header.timeNs(), address(buffer, offset, length), length);
+            final long address = address(buffer, offset, length);
+            final int compactLength = isCompact ? codec.compact(address, length) : CompactCodec.NONE;
+            final boolean isPlain = compactLength == CompactCodec.NONE;
+            final int storedLength = isPlain ? length : compactLength;
+            checkSpace(storedLength);
+            final int newCycle =
+                appender.append(header.timeNs(), isPlain ? address : codec.result().addressOffset(), storedLength);
             if (newCycle != cycle) {
                 cycle = newCycle;
                 forcer.file(appender.currentFile());

@@ -21,6 +21,15 @@ final class RecordCheck {
                 "at least " + RecordLayout.LENGTH_MIN + " bytes", length + " bytes");
     }
 
+    /** Describes a stored record that could not be expanded. */
+    static Finding notExpanded(final int format, final int length) {
+        return format == CompactCodec.COMPACT
+            ? new Finding("the sizes in a compact record do not add up to its " + length + " bytes",
+                "sizes that add up to " + length + " bytes", "other sizes")
+            : new Finding("the record has format " + format + ", but this build reads formats 1 and 2: it is damaged,"
+                + " or a later release wrote it", "format 1 or 2", "format " + format);
+    }
+
     /**
      * What is wrong with a record whose file ends before it does.
      */

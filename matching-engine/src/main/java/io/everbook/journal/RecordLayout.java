@@ -16,7 +16,8 @@ import org.agrona.MutableDirectBuffer;
  * </pre>
  * The header's {@code commandLength} excludes the padding. The checksum is the XXH64 of all preceding bytes of the
  * record, seeded with the previous record's checksum, or with 0 for the first record. Each checksum therefore covers
- * the whole journal up to its record. This class is stateless.
+ * the whole journal up to its record. Readers always return this layout, although a journal file may store the record
+ * in a compact form. This class is stateless.
  */
 public final class RecordLayout {
     /** The length of the header, in bytes. */

@@ -1,10 +1,13 @@
 package io.everbook.journal;
 
 import io.everbook.api.EverbookException;
+import io.everbook.journal.JournalException.Finding;
 import io.everbook.protocol.RecordHeaderDecoder;
 import net.openhft.chronicle.bytes.Bytes;
 import net.openhft.chronicle.queue.ExcerptTailer;
 import net.openhft.chronicle.wire.DocumentContext;
+
+import java.nio.ByteOrder;
 
 /**
  * Finds a record by binary search on a field that increases along the journal. The probed records are not verified; the
@@ -16,10 +19,13 @@ final class RecordSearch {
 
     private final JournalIndex index;
     private final ExcerptTailer tailer;
+    private final CompactCodec codec;
+    private final RecordView probed = new RecordView();
 
-    RecordSearch(final JournalIndex index, final ExcerptTailer tailer) {
+    RecordSearch(final JournalIndex index, final ExcerptTailer tailer, final CompactCodec codec) {
         this.index = index;
         this.tailer = tailer;
+        this.codec = codec;
     }
 
     /**
@@ -63,7 +69,13 @@ final class RecordSearch {
                     tailer.currentFile(), -1, sequence, "there is no record at the indexed position");
             }
             final Bytes<?> bytes = document.wire().bytes();
-            return bytes.readLong(bytes.readPosition() + field);
+            final long position = bytes.readPosition();
+            final Finding damage =
+                probed.wrapStored(bytes.addressForRead(position), (int) bytes.readRemaining(), codec);
+            if (damage != null) {
+                throw new JournalException(tailer.currentFile(), position, sequence, damage, null);
+            }
+            return probed.buffer().getLong(field, ByteOrder.LITTLE_ENDIAN);
         }
     }
 }

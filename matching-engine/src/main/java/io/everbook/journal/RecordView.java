@@ -1,6 +1,8 @@
 package io.everbook.journal;
 
 import io.everbook.api.JournalRecord;
+import io.everbook.api.internal.Internal;
+import io.everbook.journal.JournalException.Finding;
 import io.everbook.protocol.RecordHeaderDecoder;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -8,12 +10,13 @@ import org.agrona.concurrent.UnsafeBuffer;
 import java.nio.ByteOrder;
 
 /**
- * A zero-copy flyweight over a journal record, which {@link JournalReader#next} moves from record to record. Its bytes
- * are valid until the reader moves or closes. It is not thread-safe.
+ * A flyweight over a journal record, which {@link JournalReader#next} moves from record to record. Its bytes are valid
+ * until the reader moves or closes. It is not thread-safe.
  */
 public final class RecordView implements JournalRecord {
     private final UnsafeBuffer buffer = new UnsafeBuffer(0, 0);
     private final RecordHeaderDecoder header = new RecordHeaderDecoder();
+    private int storedLength;
 
     /** Creates a view that does not wrap a record yet. */
     public RecordView() {
@@ -22,6 +25,27 @@ public final class RecordView implements JournalRecord {
     void wrap(final long address, final int length) {
         buffer.wrap(address, length);
         header.wrap(buffer, 0);
+        storedLength = length;
+    }
+
+    /**
+     * Wraps a record as it is stored in a file. A compact record is expanded into the codec's memory.
+     *
+     * @return what prevents that, or null.
+     */
+    Finding wrapStored(final long address, final int length, final CompactCodec codec) {
+        final int format = CompactCodec.format(address, length);
+        if (format == CompactCodec.PLAIN) {
+            wrap(address, length);
+            return RecordCheck.tooShort(length);
+        }
+        final int expanded = codec.expand(address, length);
+        if (expanded == CompactCodec.NONE) {
+            return RecordCheck.notExpanded(format, length);
+        }
+        wrap(codec.result(), 0, expanded);
+        storedLength = length;
+        return null;
     }
 
     /**
@@ -34,6 +58,18 @@ public final class RecordView implements JournalRecord {
     public void wrap(final DirectBuffer copy, final int offset, final int length) {
         buffer.wrap(copy, offset, length);
         header.wrap(buffer, 0);
+        storedLength = length;
+    }
+
+    /**
+     * Returns the space that the record takes in its file.
+     *
+     * @return the length in bytes, which is less than {@link #length()} for a compact record.
+     * @hidden
+     */
+    @Internal
+    public int storedLength() {
+        return storedLength;
     }
 
     RecordHeaderDecoder header() {

@@ -1,7 +1,10 @@
 package io.everbook.journal;
 
+import io.everbook.api.EventCursor;
 import io.everbook.api.EverbookException;
 import io.everbook.api.Xxh64;
+import io.everbook.protocol.LogicVersionChangedDecoder;
+import io.everbook.protocol.MessageHeaderDecoder;
 import io.everbook.protocol.RecordHeaderDecoder;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableDirectByteBuffer;
@@ -17,6 +20,8 @@ import java.nio.ByteOrder;
 public final class StreamedRecords {
     private final ExpandableDirectByteBuffer pending = new ExpandableDirectByteBuffer(1 << 16);
     private final RecordHeaderDecoder header = new RecordHeaderDecoder();
+    private final EventCursor events = new EventCursor();
+    private final LogicVersionChangedDecoder changed = new LogicVersionChangedDecoder();
     private final JournalWriter journal;
     private final String source;
     private int limit;
@@ -75,6 +80,21 @@ public final class StreamedRecords {
                 + " does not continue the checksum chain in " + journal.directory() + ": compare journals with"
                 + " ./everbook journal diff");
         }
+        if (RecordLayout.fault(header, length) == null) {
+            reportLogicVersion(position + content);
+        }
         journal.append(pending, position, content);
+    }
+
+    /** No engine runs here, so the events tell the journal when it may change its format. */
+    private void reportLogicVersion(final int end) {
+        events.wrap(pending, end - header.eventsLength(), header.eventsLength());
+        while (events.next()) {
+            final int body = events.offset() + MessageHeaderDecoder.ENCODED_LENGTH;
+            if (events.templateId() == changed.sbeTemplateId() && body + changed.sbeBlockLength() <= end) {
+                changed.wrap(pending, body, changed.sbeBlockLength(), changed.sbeSchemaVersion());
+                journal.onLogicVersion(changed.logicVersion());
+            }
+        }
     }
 }

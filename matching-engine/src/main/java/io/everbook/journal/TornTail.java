@@ -234,7 +234,7 @@ final class TornTail {
 
     private static long firstSequence(final Path file) throws IOException {
         try (CycleScan scan = new CycleScan(file)) {
-            return scan.next() && scan.length() >= RecordLayout.HEADER_LENGTH
+            return scan.next() && scan.length() >= CompactCodec.MIN_STORED_LENGTH
                 ? scan.buffer().getLong(scan.offset(), ByteOrder.LITTLE_ENDIAN) : 0;
         }
     }

@@ -16,9 +16,9 @@ import java.util.function.LongConsumer;
 import java.util.stream.Stream;
 
 /**
- * Copies a journal record by record. The copy is compact, and is consistent even if the source is being written.
- * Unreadable records are taken from other sites' journals, provided that they continue the checksum chain. This class
- * is not thread-safe.
+ * Copies a journal record by record. The copy keeps the stored format, and is consistent even if the source is being
+ * written. Unreadable records are taken from other sites' journals, provided that they continue the checksum chain.
+ * This class is not thread-safe.
  *
  * @hidden
  */
@@ -127,6 +127,7 @@ public final class WholeCopy implements AutoCloseable {
         while (follows && writer.lastSequence() < last) {
             follows = canRead(() -> reader.next(record) && copies(reader));
             if (follows) {
+                writer.adoptFormat(record);
                 writer.append(copy, 0, record.length() - RecordLayout.CHECKSUM_LENGTH);
                 if (record.sequence() % PROGRESS_EVERY == 0) {
                     progress.accept(record.sequence());

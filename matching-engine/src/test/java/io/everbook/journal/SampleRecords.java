@@ -17,6 +17,13 @@ final class SampleRecords {
     private final UnsafeBuffer buffer = new UnsafeBuffer(BufferUtil.allocateDirectAligned(4096, 64));
     private final RecordHeaderEncoder header = new RecordHeaderEncoder();
     private long intervalNs = TimeUnit.SECONDS.toNanos(1);
+    private boolean isCompact;
+
+    /** Writes at logic version 7. Every seventh record has an unaligned length, and so stays in format 1. */
+    SampleRecords compact() {
+        isCompact = true;
+        return this;
+    }
 
     SampleRecords intervalNs(final long intervalNs) {
         this.intervalNs = intervalNs;
@@ -49,9 +56,10 @@ final class SampleRecords {
 
     int encode(final long sequence) {
         final int commandLength = commandLength(sequence);
-        final int length = RecordLayout.length(commandLength, eventsLength(sequence));
+        final int eventsLength = eventsLength(sequence) + (isCompact && sequence % 7 == 0 ? Integer.BYTES : 0);
+        final int length = RecordLayout.length(commandLength, eventsLength);
         for (int i = RecordLayout.HEADER_LENGTH; i < length; i++) {
-            buffer.putByte(i, (byte) (sequence * 31 + i));
+            buffer.putByte(i, (byte) (isCompact && i % Long.BYTES > 2 ? 0 : sequence * 31 + i));
         }
         header.wrap(buffer, 0)
             .sequence(sequence)
@@ -61,13 +69,14 @@ final class SampleRecords {
             .connection(3)
             .firstExecutionId(sequence)
             .commandLength(commandLength)
-            .eventsLength(eventsLength(sequence))
+            .eventsLength(eventsLength)
             .eventCount(1)
             .reserved(0);
         return length;
     }
 
     void append(final JournalWriter writer, final long from, final long to) {
+        writer.onLogicVersion(isCompact ? 7 : 6);
         for (long sequence = from; sequence <= to; sequence++) {
             writer.append(buffer, 0, encode(sequence));
         }

@@ -4,7 +4,7 @@ import io.everbook.testing.Suite;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -35,8 +35,11 @@ class TornTailTest {
     private final SampleRecords records = new SampleRecords();
 
     @ParameterizedTest
-    @ValueSource(longs = {1, 400, 3_000})
-    void shouldKeepWhatWasForcedWhateverPagesAreThere(final long intervalMs) throws IOException {
+    @CsvSource({"1, false", "400, false", "3000, false", "3000, true"})
+    void shouldKeepWhatWasForcedWhateverPagesAreThere(final long intervalMs, final boolean compact) throws IOException {
+        if (compact) {
+            records.compact();
+        }
         final long seed = Suite.seed();
         System.out.println("torn tail: seed " + seed + ", interval " + intervalMs);
         records.intervalNs(TimeUnit.MILLISECONDS.toNanos(intervalMs));

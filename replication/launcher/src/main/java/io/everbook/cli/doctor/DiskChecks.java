@@ -104,7 +104,7 @@ final class DiskChecks {
         long log = 0;
         long spanNs = 0;
         for (int read = 0; read < RECENT && reader.next(record); read++) {
-            bytes += record.length();
+            bytes += record.storedLength();
             log = Math.max(0, record.logPosition() - firstPosition);
             spanNs = record.timeNs() - firstNs;
         }

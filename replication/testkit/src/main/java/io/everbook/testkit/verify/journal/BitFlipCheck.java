@@ -2,10 +2,13 @@ package io.everbook.testkit.verify.journal;
 
 import io.everbook.api.EverbookException;
 import io.everbook.cli.support.Progress;
+import io.everbook.journal.JournalConfig;
 import io.everbook.journal.JournalException;
 import io.everbook.journal.JournalReader;
+import io.everbook.journal.JournalWriter;
 import io.everbook.journal.RecordLayout;
 import io.everbook.journal.RecordView;
+import org.agrona.ExpandableArrayBuffer;
 
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -17,7 +20,8 @@ import java.util.SplittableRandom;
 
 /**
  * Flips one bit at a time in each field of a record, and checks that the journal reports the file and the sequence.
- * Each bit is then restored.
+ * Each bit is then restored. Fields have fixed positions only in the plain format, so they are flipped in a plain copy.
+ * In the journal itself, the bits are chosen from the whole stored record.
  */
 final class BitFlipCheck {
     private static final int RECORDS = 8;
@@ -36,22 +40,42 @@ final class BitFlipCheck {
     }
 
     /** The position of a record, and the offset and length of each of its fields. */
-    private record Place(String file, long offset, long sequence, Map<String, int[]> fields) {
+    private record Place(String file, long offset, int length, long sequence, Map<String, int[]> fields) {
     }
 
     Map<String, Integer> run() {
+        final Path plain = plainCopy();
         try (Progress progress = Progress.of("bit flips", RECORDS)) {
             for (int i = 0; i < RECORDS; i++) {
-                final Place place = place(MARGIN + random.nextInt(SampleJournal.COMMANDS - MARGIN));
+                final long from = MARGIN + random.nextInt(SampleJournal.COMMANDS - MARGIN);
+                final Place place = place(plain, from);
                 place.fields.forEach((field, range) -> flip(place, field, range));
+                final Place stored = place(journal, from);
+                for (int flips = 0; flips < BITS; flips++) {
+                    flip(stored, "storedRecord", new int[] {0, stored.length});
+                }
                 progress.at(i + 1);
             }
         }
         return named;
     }
 
-    private Place place(final long from) {
-        try (JournalReader reader = JournalReader.open(journal)) {
+    private Path plainCopy() {
+        final Path plain = journal.resolveSibling("plain-journal");
+        final ExpandableArrayBuffer copy = new ExpandableArrayBuffer();
+        final RecordView record = new RecordView();
+        try (JournalReader reader = JournalReader.open(journal);
+            JournalWriter writer = JournalWriter.open(JournalConfig.builder().directory(plain).conclude())) {
+            while (reader.next(record)) {
+                copy.putBytes(0, record.buffer(), record.offset(), record.length());
+                writer.append(copy, 0, record.length() - RecordLayout.CHECKSUM_LENGTH);
+            }
+        }
+        return plain;
+    }
+
+    private static Place place(final Path directory, final long from) {
+        try (JournalReader reader = JournalReader.open(directory)) {
             final RecordView record = new RecordView();
             reader.seek(from);
             boolean found = false;
@@ -59,7 +83,7 @@ final class BitFlipCheck {
                 found = record.eventsLength() > 0;
             }
             final JournalException where = reader.fault("");
-            return new Place(where.file(), where.offset(), record.sequence(), fields(record));
+            return new Place(where.file(), where.offset(), record.storedLength(), record.sequence(), fields(record));
         }
     }
 
@@ -99,8 +123,8 @@ final class BitFlipCheck {
         named.merge(field, isNamed ? 1 : 0, Integer::sum);
     }
 
-    private boolean isNamed(final Place place) {
-        try (JournalReader reader = JournalReader.open(journal)) {
+    private static boolean isNamed(final Place place) {
+        try (JournalReader reader = JournalReader.open(Path.of(place.file).getParent())) {
             reader.seek(place.sequence - 1);
             final RecordView record = new RecordView();
             while (reader.next(record)) {
