@@ -19,6 +19,7 @@ import java.util.concurrent.locks.LockSupport;
  */
 public final class BenchmarkFork {
     private static final int STAGE_ROUNDS = 10;
+    private static final int SLICES = 9;
     private static final long SETTLE_NS = TimeUnit.MILLISECONDS.toNanos(200);
     /** A round of a longer flow counts as several rounds, subject to a minimum number of rounds. */
     static final int ROUND = 500_000;
@@ -63,21 +64,30 @@ public final class BenchmarkFork {
 
     private void race(final int rounds) {
         final double[] perSecond = new double[rounds];
-        long allocated = 0;
         for (int round = 0; round < rounds; round++) {
             begin();
             final int half = flow.unmeasured() + (flow.size() - flow.unmeasured()) / 2;
             final long start = System.nanoTime();
             play(flow.unmeasured(), half);
-            final long allocatedBefore = THREADS.getCurrentThreadAllocatedBytes();
-            play(half, flow.size());
-            allocated = THREADS.getCurrentThreadAllocatedBytes() - allocatedBefore;
+            final double allocated = playCountingBytes(half, flow.size());
             perSecond[round] = (flow.size() - flow.unmeasured()) * 1e9 / (System.nanoTime() - start);
-            result.put("bytesPerMessage", (double) allocated / (flow.size() - half));
+            result.put("bytesPerMessage", allocated);
         }
         final double[] warm = Arrays.copyOfRange(perSecond, rounds / 2, rounds);
         Arrays.sort(warm);
         result.put("perSecond", warm[warm.length / 2]);
+    }
+
+    /** Returns the bytes allocated per message in the median slice, because a short flow ends while tables grow. */
+    private double playCountingBytes(final int from, final int to) {
+        final double[] bytes = new double[SLICES];
+        for (int slice = 0; slice < SLICES; slice++) {
+            final long before = THREADS.getCurrentThreadAllocatedBytes();
+            play(from + (to - from) * slice / SLICES, from + (to - from) * (slice + 1) / SLICES);
+            bytes[slice] = (double) (THREADS.getCurrentThreadAllocatedBytes() - before) * SLICES / (to - from);
+        }
+        Arrays.sort(bytes);
+        return bytes[SLICES / 2];
     }
 
     /** Measures the on-heap and off-heap memory of resting orders, including the growth of tables. */
