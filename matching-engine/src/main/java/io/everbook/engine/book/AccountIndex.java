@@ -5,12 +5,15 @@ import io.everbook.engine.state.LongIndex;
 
 /**
  * The part of {@link OwnerIndex} that finds and counts orders by account. Most accounts have a few orders, which a
- * query simply reads. An account that exceeds {@link #FEW} is large until its last order ends, and only large accounts
- * take memory for groups and counts.
+ * query simply reads. Only large accounts take time and memory for groups and counts. An account becomes large when a
+ * query finds it with more than {@link #FEW} orders, or when it exceeds {@link #MANY}, and stays large until its last
+ * order ends.
  */
 final class AccountIndex {
     static final int FIELDS = 3 * SlotRings.FIELDS;
     static final int FEW = 16;
+    /** Bounds the orders that one call may have to put into groups. */
+    static final int MANY = 256;
 
     private static final int NONE = OrderSlab.NONE;
     private static final int LARGE = 1 << 30;
@@ -45,7 +48,13 @@ final class AccountIndex {
         sizes.set(account, size + 1);
         if (size == 0) {
             all.reserve(account);
-        } else if (size == FEW) {
+        } else if (size == MANY) {
+            groupUnlessFew(account);
+        }
+    }
+
+    private void groupUnlessFew(final int account) {
+        if (!isLarge(account) && sizes.get(account) > FEW) {
             sizes.add(account, LARGE);
             for (int order = all.firstOfAccount(account); order != NONE; order = all.nextOfAccount(order)) {
                 addToGroups(all.listOf(order), order);
@@ -75,6 +84,7 @@ final class AccountIndex {
     }
 
     OrderGroups groups(final int account, final boolean ofInstrument) {
+        groupUnlessFew(account);
         if (isLarge(account)) {
             return ofInstrument ? byInstrument : bySide;
         }
@@ -82,6 +92,7 @@ final class AccountIndex {
     }
 
     int countOpen(final int account, final int instrument) {
+        groupUnlessFew(account);
         return isLarge(account) ? counted(key(account, instrument)) : scannedByInstrument.count(account, instrument);
     }
 

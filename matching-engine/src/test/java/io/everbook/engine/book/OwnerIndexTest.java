@@ -46,6 +46,16 @@ class OwnerIndexTest {
         }
     }
 
+    @Test
+    void shouldAnswerLikeAScanWhenAccountsBecomeLargeBetweenQueries() {
+        change(AccountIndex.FEW, AccountIndex.MANY);
+        assertThat(orders.countOpen(0, 1, 0)).as("seed %d", seed).isEqualTo(scan(ANY, 1, 0, ANY).size());
+        change(4 * ACCOUNTS * AccountIndex.MANY, 4 * ACCOUNTS * AccountIndex.MANY);
+        for (int i = 0; i < 100; i++) {
+            query();
+        }
+    }
+
     private void change(final int steps, final int targetSize) {
         for (int i = 0; i < steps; i++) {
             if (random.nextInt(2 * targetSize) >= live.size()) {
