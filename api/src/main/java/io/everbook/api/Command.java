@@ -100,7 +100,11 @@ public abstract sealed class Command<C extends Command<C>> permits
         final int session,
         final long commandNumber,
         final long sendTimeNs) {
-        buffer.setMemory(offset, HEADER_LENGTH + blockLength(), (byte) 0);
+        final int length = HEADER_LENGTH + blockLength();
+        // Every block consists of whole words. Agrona's setMemory would clear a short one byte by byte.
+        for (int at = length - Long.BYTES; at >= 0; at -= Long.BYTES) {
+            buffer.putLong(offset + at, 0);
+        }
         encodeBody(buffer, offset)
             .sendTimeNs(sendTimeNs)
             .commandNumber(commandNumber)
@@ -108,7 +112,6 @@ public abstract sealed class Command<C extends Command<C>> permits
             .partition(partition)
             .instrument(instrument)
             .validUntilNs(validUntilNs);
-        final int length = HEADER_LENGTH + blockLength();
         return memo == null ? length : length + Memos.put(buffer, offset + length, memo);
     }
 

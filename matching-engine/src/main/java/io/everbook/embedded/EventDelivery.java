@@ -67,8 +67,7 @@ final class EventDelivery {
     }
 
     private void deliver(final DirectBuffer buffer, final int offset, final EmbeddedSession sender) {
-        final EventHeaderDecoder header = cursor.header();
-        final EmbeddedSession receiver = header.eventNumber() == 0 ? sender : find(header.session());
+        final EmbeddedSession receiver = receiver(cursor.header(), sender);
         if (everyone != EmbeddedConfig.NOBODY) {
             tell(buffer, offset, everyone);
         }
@@ -78,6 +77,12 @@ final class EventDelivery {
                 tell(buffer, offset, sender.submitter().collector());
             }
         }
+    }
+
+    /** Signals go to the sender. So do most events, which therefore need no lookup. */
+    private EmbeddedSession receiver(final EventHeaderDecoder header, final EmbeddedSession sender) {
+        final boolean isOwn = sender != null && header.session() == sender.session() && !sender.isClosed();
+        return isOwn || header.eventNumber() == 0 ? sender : find(header.session());
     }
 
     /** Delivers one event to one listener. Call {@link #throwIfAnyThrew()} after the last. */
