@@ -16,6 +16,9 @@ import io.everbook.protocol.SettlementFailedEncoder;
 import io.everbook.protocol.Side;
 import io.everbook.protocol.TradeBustedEncoder;
 
+import static io.everbook.engine.state.LittleEndian.putInt;
+import static io.everbook.engine.state.LittleEndian.putLong;
+
 /**
  * Encodes the events of balances, fees and busted trades. Every byte is written, padding too.
  */
@@ -25,7 +28,6 @@ public final class LedgerPublisher {
     private final MessageHeaderEncoder messageHeader = new MessageHeaderEncoder();
     private final BalanceAdjustedEncoder adjusted = new BalanceAdjustedEncoder();
     private final FeesSetEncoder feesSet = new FeesSetEncoder();
-    private final FillSettledEncoder settled = new FillSettledEncoder();
     private final SettlementFailedEncoder unsettled = new SettlementFailedEncoder();
     private final TradeBustedEncoder busted = new TradeBustedEncoder();
 
@@ -60,13 +62,13 @@ public final class LedgerPublisher {
 
     /** Publishes FillSettled after the fill, with one side's fee. A rebate is negative. */
     public void settled(final Instrument instrument, final int order, final long tradeId, final long fee) {
-        settled.wrapAndApplyHeader(frame.buffer(), frame.claim(FillSettledEncoder.BLOCK_LENGTH), messageHeader)
-            .tradeId(tradeId)
-            .orderId(state.orderId(order))
-            .fee(fee)
-            .account(state.accounts().idOf(state.slab().account(order)))
-            .asset(instrument.rules().quoteAsset());
-        frame.event(settled.header(), state.ownerOf(order));
+        final long event =
+            frame.event(FillSettledEncoder.TEMPLATE_ID, FillSettledEncoder.BLOCK_LENGTH, state.ownerOf(order), false);
+        putLong(event + FillSettledEncoder.tradeIdEncodingOffset(), tradeId);
+        putLong(event + FillSettledEncoder.orderIdEncodingOffset(), state.orderId(order));
+        putLong(event + FillSettledEncoder.feeEncodingOffset(), fee);
+        putInt(event + FillSettledEncoder.accountEncodingOffset(), state.accounts().idOf(state.slab().account(order)));
+        putInt(event + FillSettledEncoder.assetEncodingOffset(), instrument.rules().quoteAsset());
     }
 
     /** SettlementFailed, to the operator, after both fills. */

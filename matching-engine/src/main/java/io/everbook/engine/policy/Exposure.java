@@ -13,13 +13,14 @@ import io.everbook.protocol.Side;
  */
 public final class Exposure implements RiskOrder {
     private static final long NONE = NO_PRICE;
+    private static final int BUY = Side.BUY.value();
 
     private final FeePolicy fees;
     private final OpenQuantities open;
     private Instrument instrument;
     private int account;
     private int counterparty;
-    private Side side;
+    private boolean buys;
     private long quantity;
     private long price;
     private long notional;
@@ -43,7 +44,7 @@ public final class Exposure implements RiskOrder {
         account = ofAccount;
         counterparty = 0;
         instrument = ofInstrument;
-        side = Side.get((short) ofSide);
+        buys = ofSide == BUY;
         quantity = open;
         price = NONE;
         notional = 0;
@@ -152,7 +153,7 @@ public final class Exposure implements RiskOrder {
 
     @Override
     public Side side() {
-        return side;
+        return buys ? Side.BUY : Side.SELL;
     }
 
     @Override
@@ -183,7 +184,7 @@ public final class Exposure implements RiskOrder {
     @Override
     public long openQuantity(final Side ofSide) {
         return open == null ? 0
-            : open.sumLess(account, instrument.id(), ofSide.value(), ofSide == side ? counted : 0);
+            : open.sumLess(account, instrument.id(), ofSide.value(), ofSide == side() ? counted : 0);
     }
 
     @Override

@@ -40,6 +40,14 @@ public final class BalanceTable implements Balances {
         return value(account, asset, RESERVED);
     }
 
+    @Override
+    public long available(final int account, final int asset) {
+        final int row = rows.find(AccountRows.key(account, asset));
+        final long balance = rows.get(row, BALANCE);
+        final long rest = balance - rows.get(row, RESERVED);
+        return rest <= balance ? rest : -Long.MAX_VALUE;
+    }
+
     private long value(final int account, final int asset, final int word) {
         return rows.get(rows.find(AccountRows.key(account, asset)), word);
     }

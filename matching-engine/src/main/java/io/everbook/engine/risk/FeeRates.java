@@ -15,6 +15,8 @@ public final class FeeRates {
     private static final long LOW_32 = 0xFFFF_FFFFL;
 
     private final AccountRows rows = new AccountRows(1);
+    /** One bit for each kind of key that has ever had rates, so that a search can skip the other kinds. */
+    private int kinds;
 
     FeeRates() {
     }
@@ -63,14 +65,25 @@ public final class FeeRates {
      * @return both rates; 0: it pays nothing.
      */
     public long of(final int account, final int instrument) {
-        int at = rows.find(AccountRows.key(account, instrument));
-        at = at == AccountRows.NONE ? rows.find(AccountRows.key(account, 0)) : at;
-        at = at == AccountRows.NONE ? rows.find(AccountRows.key(0, instrument)) : at;
-        at = at == AccountRows.NONE ? rows.find(AccountRows.key(0, 0)) : at;
+        int at = find(account, instrument);
+        at = at == AccountRows.NONE ? find(account, 0) : at;
+        at = at == AccountRows.NONE ? find(0, instrument) : at;
+        at = at == AccountRows.NONE ? find(0, 0) : at;
         return rows.get(at, 0);
     }
 
+    private int find(final int account, final int instrument) {
+        return (kinds & kind(account, instrument)) == 0
+            ? AccountRows.NONE
+            : rows.find(AccountRows.key(account, instrument));
+    }
+
+    private static int kind(final int account, final int instrument) {
+        return (account == 0 ? 1 : 2) << (instrument == 0 ? 0 : 2);
+    }
+
     void set(final int account, final int instrument, final int maker, final int taker) {
+        kinds |= kind(account, instrument);
         rows.set(rows.findOrAdd(AccountRows.key(account, instrument)), 0, (long) maker << 32 | taker & LOW_32);
     }
 
@@ -92,6 +105,7 @@ public final class FeeRates {
         for (int row = rows.first(); row != AccountRows.NONE; row = rows.next(row)) {
             final long rates = rows.get(row, 0);
             Invariant.that(isValid(maker(rates), taker(rates)), "fee rates are out of range", rates);
+            kinds |= kind((int) (rows.keyOf(row) >> Integer.SIZE), (int) rows.keyOf(row));
         }
     }
 }

@@ -1,7 +1,6 @@
 package io.everbook.engine.risk;
 
-import io.everbook.engine.state.LongTable;
-
+import java.util.Arrays;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 
@@ -29,8 +28,11 @@ public final class OrderFunds {
      */
     static final int WORDS = 6;
     private static final int ROW = 7;
+    private static final int PAGE_SHIFT = 10;
+    private static final int PAGE_ROWS = 1 << PAGE_SHIFT;
 
-    private final LongTable rows = new LongTable();
+    /** Pages of whole rows, so that all words of a row share one page lookup. A page is null until it is written. */
+    private long[][] pages = {};
 
     OrderFunds() {
     }
@@ -42,9 +44,11 @@ public final class OrderFunds {
      * @param rates its fee rates.
      */
     public void enter(final int order, final long rates) {
+        final long[] page = claim(order);
         for (int word = 0; word < ROW; word++) {
-            set(order, word, word == RATES ? rates : 0);
+            page[offset(order) + word] = 0;
         }
+        page[offset(order) + RATES] = rates;
     }
 
     /**
@@ -55,7 +59,8 @@ public final class OrderFunds {
      * @return its value; 0 of an order that was entered before there were fees.
      */
     public long get(final int order, final int word) {
-        return rows.get(order * ROW + word);
+        final long[] page = page(order);
+        return page == null ? 0 : page[offset(order) + word];
     }
 
     /**
@@ -66,7 +71,28 @@ public final class OrderFunds {
      * @param value the value to write.
      */
     public void set(final int order, final int word, final long value) {
-        rows.set(order * ROW + word, value);
+        claim(order)[offset(order) + word] = value;
+    }
+
+    private long[] page(final int order) {
+        return order >>> PAGE_SHIFT < pages.length ? pages[order >>> PAGE_SHIFT] : null;
+    }
+
+    private long[] claim(final int order) {
+        final long[] page = page(order);
+        return page == null ? allocate(order >>> PAGE_SHIFT) : page;
+    }
+
+    private long[] allocate(final int number) {
+        if (number >= pages.length) {
+            pages = Arrays.copyOf(pages, 2 * number + 1);
+        }
+        pages[number] = new long[PAGE_ROWS * ROW];
+        return pages[number];
+    }
+
+    private static int offset(final int order) {
+        return (order & PAGE_ROWS - 1) * ROW;
     }
 
     /**

@@ -120,7 +120,7 @@ final class Settlement {
 
     /** Has the policy settle one side, or reverse it if the quantity is negative. */
     void settle(final int side, final long price, final long quantity) {
-        exposure.of(account(side), instrument, (side == 0 ? Side.BUY : Side.SELL).value(), 0).trades(account(1 - side));
+        exposure.of(account(side), instrument, Side.BUY.value() + side, 0).trades(account(1 - side));
         policy.settle(exposure, price, quantity);
     }
 

@@ -33,6 +33,17 @@ class BalanceTableTest {
         assertFilled(balances);
     }
 
+    @Test
+    void shouldNotWrapTheAvailableAmountOfADeepDebt() {
+        final BalanceTable balances = new BalanceTable();
+        balances.add(1, 1, -Long.MAX_VALUE + 10);
+        assertThat(balances.available(1, 1)).isEqualTo(-Long.MAX_VALUE + 10);
+        balances.reserve(1, 1, 20);
+
+        assertThat(balances.available(1, 1)).isEqualTo(-Long.MAX_VALUE);
+        assertThat(balances.available(1, 2)).isZero();
+    }
+
     private static void fill(final BalanceTable balances) {
         for (int account = 0; account < ACCOUNTS; account++) {
             for (int asset = 1; asset <= 3; asset++) {

@@ -29,6 +29,21 @@ class FeeRatesTest {
         assertNearest(copy);
     }
 
+    @Test
+    void shouldFindEachKindOfRatesAlone() {
+        for (final int[] key : new int[][] {{0, 0}, {5, 0}, {0, 7}, {5, 7}}) {
+            final FeeRates alone = new FeeRates();
+            alone.set(key[0], key[1], 3, 4);
+            final List<Long> words = new ArrayList<>();
+            alone.write(words::add);
+            final FeeRates copy = new FeeRates();
+            copy.read(words.iterator()::next);
+
+            assertRates(alone.of(5, 7), 3, 4);
+            assertRates(copy.of(5, 7), 3, 4);
+        }
+    }
+
     private void setMany() {
         rates.set(0, 0, 1, 2);
         for (int id = 1; id <= MANY; id++) {

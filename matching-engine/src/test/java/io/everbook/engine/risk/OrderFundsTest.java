@@ -25,6 +25,19 @@ class OrderFundsTest {
     }
 
     @Test
+    void shouldKeepRowsApartAcrossPagesAndGaps() {
+        funds.set(50_000, OrderFunds.CREDIT, 9);
+        for (int order = 0; order < 3_000; order++) {
+            funds.enter(order, order + 1);
+        }
+
+        for (int order = 0; order < 200_000; order += order < 3_000 ? 1 : 500) {
+            assertThat(funds.get(order, OrderFunds.RATES)).isEqualTo(order < 3_000 ? order + 1 : 0);
+        }
+        assertThat(funds.get(50_000, OrderFunds.CREDIT)).isEqualTo(9);
+    }
+
+    @Test
     void shouldHaveNothingForTheOrderAfterTheLast() {
         funds.enter(0, 1);
         assertThat(funds.get(1, 0)).isZero();
