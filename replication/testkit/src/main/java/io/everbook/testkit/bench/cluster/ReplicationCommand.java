@@ -38,11 +38,11 @@ public final class ReplicationCommand implements Callable<Integer> {
     @Mixin
     private Report report;
 
-    @Option(names = "--rounds", paramLabel = "N", defaultValue = "3",
+    @Option(names = "--rounds", paramLabel = "N", defaultValue = "2",
         description = "Number of rounds; each measures every side once (default: ${DEFAULT-VALUE}).")
     private int rounds;
 
-    @Option(names = "--warm-up", paramLabel = "SECONDS", defaultValue = "15",
+    @Option(names = "--warm-up", paramLabel = "SECONDS", defaultValue = "20",
         description = "Seconds of warm-up load before a measurement (default: ${DEFAULT-VALUE}).")
     private double warmUpSeconds;
 
@@ -117,6 +117,8 @@ public final class ReplicationCommand implements Callable<Integer> {
             : ReleasedBuild.siteJava(RunComponents.measuredSiteJava(), against).orElseThrow(() ->
                 new ParameterException(spec.commandLine(), "--against must be an everbook.jar, not " + against));
         Machine.describe(report);
+        final StepLog progress = new StepLog(spec.commandLine().getErr());
+        progress.accept("touching free memory");
         FreshMemory.touch();
         final ReplicationSettings settings =
             new ReplicationSettings(rounds, warmUpSeconds, seconds, window, rate, sites, latencySeconds, !brief);
@@ -124,7 +126,7 @@ public final class ReplicationCommand implements Callable<Integer> {
             if (console) {
                 new ConsoleCost(settings, report).run();
             } else {
-                compare(settings, other);
+                compare(settings, other, progress);
             }
             stalls.addTo(report);
         }
@@ -132,8 +134,7 @@ public final class ReplicationCommand implements Callable<Integer> {
         return ExitCode.DONE;
     }
 
-    private void compare(final ReplicationSettings settings, final JavaCommand other) {
-        final StepLog progress = new StepLog(spec.commandLine().getErr());
+    private void compare(final ReplicationSettings settings, final JavaCommand other, final StepLog progress) {
         new ReplicationRounds(settings, !noEcho, other, report, progress).run();
         if (!brief && quietSeconds > 0) {
             progress.accept("idle sites");
