@@ -20,7 +20,8 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Appends to a Chronicle Queue on the writer's thread, without allocating. The record's timestamp selects the file. A
- * new file is created and preallocated before its first record is appended.
+ * new file is created and preallocated before its first record is appended. Most records take the shorter path of
+ * {@link DirectAppender}.
  */
 final class QueueAppender implements RecordAppender {
     private static final System.Logger LOGGER = System.getLogger(QueueAppender.class.getName());
@@ -35,6 +36,8 @@ final class QueueAppender implements RecordAppender {
     private final Runnable onRoll;
     private final SingleChronicleQueue queue;
     private final RollCycle rollCycle;
+    private final DirectAppender direct;
+    private MappedBytes header;
     private ExcerptAppender appender;
     private File file;
     private int cycle = -1;
@@ -44,6 +47,7 @@ final class QueueAppender implements RecordAppender {
     QueueAppender(final JournalConfig config) {
         queue = QueueFiles.writable(config, recordTime);
         rollCycle = queue.rollCycle();
+        direct = new DirectAppender(queue.indexSpacing());
         records = new RecordsOfFile(rollCycle.maxMessagesPerCycle() - 1, QueueAppender::warn);
         files = new FilesOfJournal(config.directory(), QueueAppender::warn);
         freeSpace = new FreeSpace(config);
@@ -87,6 +91,16 @@ final class QueueAppender implements RecordAppender {
         }
         records.next();
         final boolean isDue = prepare(length) || isNew;
+        if (!isDue && direct.append(address, length)) {
+            position += Integer.BYTES + length;
+        } else {
+            appendByQueue(address, length, isDue);
+        }
+        return cycle;
+    }
+
+    private void appendByQueue(final long address, final int length, final boolean isDue) {
+        direct.end();
         bytes.set(address, length);
         appender.writeBytes(bytes);
         final Bytes<?> written = appender.wire().bytes();
@@ -96,7 +110,7 @@ final class QueueAppender implements RecordAppender {
             final long page = written.addressForWrite(position) & -PreparedSpace.PAGE;
             pages.follow(page, page + queue.blockSize() - (position & -PreparedSpace.PAGE) % queue.blockSize());
         }
-        return cycle;
+        direct.begin(header, written, length, rollCycle.toSequenceNumber(appender.lastIndexAppended()));
     }
 
     private void roll(final int due) {
@@ -110,6 +124,8 @@ final class QueueAppender implements RecordAppender {
         try (SingleChronicleQueueStore store = queue.storeForCycle(opened, queue.epoch(), create, null);
             MappedBytes mapped = store.bytes()) {
             position = end(mapped, store.writePosition());
+            releaseHeader();
+            header = store.bytes();
             file = store.file();
             space.file(file, position);
             cycle = opened;
@@ -117,6 +133,12 @@ final class QueueAppender implements RecordAppender {
         } catch (final IOException e) {
             throw new UncheckedIOException("cannot prepare a file of cycle " + opened + ": " + e.getMessage(), e);
         }
+    }
+
+    private void releaseHeader() {
+        direct.end();
+        CloseHelper.close(header);
+        header = null;
     }
 
     /**
@@ -153,7 +175,7 @@ final class QueueAppender implements RecordAppender {
 
     @Override
     public void close() {
-        CloseHelper.closeAll(pages, appender, queue, space);
+        CloseHelper.closeAll(pages, this::releaseHeader, appender, queue, space);
     }
 
     private static final class RecordTime implements TimeProvider {
