@@ -54,7 +54,8 @@ class GoldenBytesTest {
             final byte[] bytes = HexFormat.of().parseHex(lines.get(1));
             if (version == MessageHeaderDecoder.SCHEMA_VERSION || !isIn(bytes, 200, 210)) {
                 final Map<String, String> values = SampleMessage.decode(lines.get(0), bytes);
-                assertThat(lines.subList(2, lines.size())).as(lines.get(0)).isNotEmpty().allSatisfy(line ->
+                assertThat(lines.size() == 2).as("%s has no fields", lines.get(0)).isEqualTo(values.isEmpty());
+                assertThat(lines.subList(2, lines.size())).as(lines.get(0)).allSatisfy(line ->
                     assertThat(values).containsEntry(line.split(" ")[0], line.split(" ", 2)[1]));
             }
         }
