@@ -2,9 +2,7 @@ package io.everbook.site;
 
 import io.aeron.Aeron;
 import io.aeron.AeronCounters;
-import io.aeron.ChannelUri;
 import io.aeron.CncFileDescriptor;
-import io.aeron.CommonContext;
 import io.aeron.cluster.ClusterControl;
 import io.aeron.cluster.client.AeronCluster;
 import io.aeron.driver.MediaDriver;
@@ -93,8 +91,9 @@ class ManyClientsTest {
         return endpoint(client.egressSubscription().tryResolveChannelEndpointPort());
     }
 
+    /** A counter's key truncates a long channel, which may then not be a valid URI. */
     private static String endpoint(final String channel) {
-        return ChannelUri.parse(channel).get(CommonContext.ENDPOINT_PARAM_NAME, "");
+        return channel.replaceFirst(".*[?|]endpoint=([^|]*).*", "$1");
     }
 
     private static boolean knowsAnother(final AeronCluster client, final int old) {
