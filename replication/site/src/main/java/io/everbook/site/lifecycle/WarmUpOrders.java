@@ -2,6 +2,7 @@ package io.everbook.site.lifecycle;
 
 import io.everbook.api.AmendOrder;
 import io.everbook.api.CancelOrder;
+import io.everbook.api.ChangeLogicVersion;
 import io.everbook.api.Command;
 import io.everbook.api.DefineInstrument;
 import io.everbook.api.DefineSession;
@@ -12,6 +13,8 @@ import io.everbook.api.NewOrder;
 import io.everbook.client.ClientConfig;
 import io.everbook.client.ExchangeClient;
 import io.everbook.engine.Genesis;
+import io.everbook.engine.MatchingEngine;
+import io.everbook.protocol.Reason;
 import io.everbook.protocol.Side;
 import io.everbook.protocol.TimeInForce;
 import io.everbook.site.SiteConfig;
@@ -49,6 +52,9 @@ final class WarmUpOrders {
     /** Returns the number of acknowledged commands. */
     long run(final long forNs) {
         try (ExchangeClient operator = connect(Genesis.OPERATOR_SESSION)) {
+            for (int version = 2; version <= MatchingEngine.LOGIC_VERSION; version++) {
+                submit(operator, new ChangeLogicVersion().logicVersion(version));
+            }
             submit(operator, new DefineSession().newSession(TRADER).participant(Genesis.OPERATOR_PARTICIPANT));
             submit(operator, new DefineInstrument().instrument(INSTRUMENT));
             await(operator, () -> operator.unanswered() == 0);
@@ -98,7 +104,14 @@ final class WarmUpOrders {
     private ExchangeClient connect(final int session) {
         return new ExchangeClient(new ClientConfig().members(site.self().render()).aeronDirectory(site.aeronDirectory())
             .participant(Genesis.OPERATOR_PARTICIPANT).session(session).secret(secret).window(WINDOW).batching(true)
-            .listener(new EventListener() { }));
+            .listener(new EventListener() {
+                @Override
+                public void onCommandDecided(final long commandNumber, final Reason reason, final long sequence) {
+                    if (session != TRADER && reason != Reason.NONE) {
+                        throw new EverbookException("the warm-up exchange rejected its set-up with " + reason);
+                    }
+                }
+            }));
     }
 
     private static void submit(final ExchangeClient client, final Command<?> command) {
