@@ -21,7 +21,7 @@ public enum BuildOutput {
     /** The test classes of the matching engine. */
     ENGINE("../../matching-engine/target/test-classes"),
     /** The test classes of the replication modules, with this launcher's commands. */
-    REPLICATION("../rehearsal/target/test-classes"),
+    REPLICATION("../testkit/target/test-classes"),
     /** The classes of the benchmarks. */
     BENCHMARKS("../../jmh/target/benchmarks.jar");
 
@@ -66,6 +66,11 @@ public enum BuildOutput {
         } catch (final IOException e) {
             throw new EverbookException("cannot start " + main + ": " + e.getMessage(), e);
         }
+    }
+
+    /** Returns the locations relative to the directory of the jar. */
+    List<String> locations() {
+        return besideTheJar;
     }
 
     private ProcessBuilder builder(final String main, final List<String> arguments, final String... flags) {

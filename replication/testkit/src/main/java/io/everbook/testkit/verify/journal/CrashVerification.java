@@ -98,6 +98,8 @@ public final class CrashVerification {
         tally.check(CrashTally.SEES, (Long) disk.get("tornPages") + (Long) process.get("tornPages") > 0,
             "no power cut caused a torn write, so torn writes were not tested");
         final Map<String, Object> unforced = unforcedCuts(seed, Math.min(cuts, UNFORCED_CUTS), workspace);
+        tally.check(CrashTally.SEES, ((Number) unforced.get("acknowledged")).longValue() > 0,
+            "the exchange with fsync disabled acknowledged nothing: " + unforced.get("refused"));
         tally.check(CrashTally.SEES, !unforced.get("lost").equals(0L) || unforced.get("refused") != null,
             "no power cut lost data with fsync disabled, so the simulated power cuts are ineffective");
         final Map<String, Object> powerCuts = new LinkedHashMap<>();
