@@ -11,6 +11,8 @@ import java.util.concurrent.TimeUnit;
  */
 final class IdleBenchmark {
     private static final double WARM_UP_SECONDS = 10;
+    /** The JIT compilers keep working for some seconds after the load has ended. */
+    private static final double SETTLE_SECONDS = 10;
     private static final int WINDOW = 256;
     private static final double HUNDREDTHS = 100;
     private final Report report;
@@ -36,6 +38,7 @@ final class IdleBenchmark {
         final MeasuredCluster exchange, final LoadClient client, final SiteGroup sites, final double seconds) {
         exchange.warmUp(client, 1);
         client.drain();
+        client.rest(SETTLE_SECONDS);
         final CpuMeter cpu = new CpuMeter(MeasuredCluster.pids(sites));
         client.rest(seconds);
         final Map<String, Double> used = cpu.percent(seconds);
