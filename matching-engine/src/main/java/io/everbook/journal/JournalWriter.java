@@ -79,7 +79,7 @@ public final class JournalWriter implements AutoCloseable {
         try {
             run = WriterRun.open(config);
             if (run.lostPower()) {
-                new TornTail(config, run).mend();
+                new TornTail(config, run).repair();
             } else {
                 QueueFiles.setAsideHeadless(config.directory());
             }

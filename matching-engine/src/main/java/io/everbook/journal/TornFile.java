@@ -123,7 +123,7 @@ final class TornFile {
      *
      * @param aside a file to be made, which holds that where it lay.
      */
-    void mend(final Path aside) throws IOException {
+    void repair(final Path aside) throws IOException {
         if (!isBlankBehind) {
             keep(aside);
         }

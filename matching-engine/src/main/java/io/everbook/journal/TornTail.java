@@ -54,7 +54,7 @@ final class TornTail {
      *
      * @return the last sequence after the repair.
      */
-    long mend() {
+    long repair() {
         try {
             if (files.isEmpty()) {
                 Files.deleteIfExists(directory.resolve(QueueFiles.METADATA));
@@ -86,7 +86,7 @@ final class TornTail {
         run.requireForced(torn.isWhole() ? readableFrom(place + 1, torn.behind()) : torn.behind().sequence());
         requireRoom();
         former = files.get(place);
-        torn.mend(aside(former));
+        torn.repair(aside(former));
         formerEnd = torn.end();
         check = torn.behind();
         isWhole = torn.isWhole();
@@ -192,12 +192,12 @@ final class TornTail {
             .conclude();
     }
 
-    private void replace(final Path file, final Path mended) throws IOException {
-        FileSyncer.forcePath(mended);
+    private void replace(final Path file, final Path repaired) throws IOException {
+        FileSyncer.forcePath(repaired);
         if (isLeft) {
             Files.createLink(aside(file), file);
         }
-        AtomicFiles.rename(mended, file);
+        AtomicFiles.rename(repaired, file);
     }
 
     private static Path aside(final Path file) {

@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.function.BiFunction;
 
 /**
- * An exchange with its settings, which is opened anew for each round.
+ * An exchange with its settings, which is opened again for each round.
  *
  * @param name the name in reports.
  * @param parent the directory in which each round creates its own directory.
