@@ -14,6 +14,8 @@ final class EntryGuard {
     private volatile Thread owner;
 
     void enter() {
+        // This check comes first: a refused thread that held the guard even briefly would make the owner's call fail.
+        requireNotElsewhere();
         final Thread me = Thread.currentThread();
         final Thread other = inside.compareAndExchange(null, me);
         if (other != null) {
