@@ -229,6 +229,8 @@
       <choice name="risk">1</choice>
       <choice name="marketOps">2</choice>
       <choice name="system">3</choice>
+      <choice name="custody" description="Since logic version 7.">4</choice>
+      <choice name="withdraw" description="Since logic version 7.">5</choice>
     </set>
     <set name="EventFlags" encodingType="uint8" description="The flags of an event.">
       <choice name="terminal" description="The event is the single terminal response of a decided command.">0</choice>
@@ -334,6 +336,14 @@
       <validValue name="ACCOUNT_IN_USE" sinceVersion="2" description="The account has an order, or is a session's default account (ACC-1).">80</validValue>
       <validValue name="ACCOUNT_NOT_EMPTY" sinceVersion="2" description="The account has a balance, a reserve or a position (ACC-1).">81</validValue>
       <validValue name="ACCOUNT_CLOSED" sinceVersion="2" description="An account of the trade has been closed since the trade (ACC-1).">82</validValue>
+      <validValue name="UNKNOWN_CHANNEL" sinceVersion="2" description="The channel is not defined (CHN-1).">83</validValue>
+      <validValue name="CHANNEL_CLOSED" sinceVersion="2" description="The channel is not open, or another channel has not resumed since a promotion (CHN-3).">84</validValue>
+      <validValue name="ENTRY_GAP" sinceVersion="2" description="The entry number or the generation is not the expected one. A ChannelStatus precedes the reject (CHN-2).">85</validValue>
+      <validValue name="ID_REUSED" sinceVersion="2" description="The entry number or request id was used before with different content (CHN-2, WDR-1).">86</validValue>
+      <validValue name="UNKNOWN_WITHDRAWAL" sinceVersion="2" description="There is no such withdrawal, or the claim is already settled.">87</validValue>
+      <validValue name="NOT_HELD" sinceVersion="2" description="The withdrawal has already been committed or has ended (WDR-2, WDR-3).">88</validValue>
+      <validValue name="ACCOUNT_OVERDRAWN" sinceVersion="2" description="The account's available balance is negative in some asset (WDR-3).">89</validValue>
+      <validValue name="WITHDRAWAL_LIMIT" sinceVersion="2" description="The asset's daily limit would be exceeded, or its withdrawals are suspended (WDR-7).">90</validValue>
     </enum>
     <composite name="feedHeader" description="The first field of a market data message about an instrument.">
       <type name="instrumentSequence" primitiveType="int64" description="The message's number for this instrument and channel, from 1. In a snapshot, every message has the last number that the snapshot includes."/>
@@ -407,6 +417,54 @@
       <choice name="gateway" description="The key can log on the sessions of every participant.">6</choice>
       <choice name="journal" description="The key's connections receive every record instead of events. Since logic version 5.">7</choice>
     </set>
+    <type name="bytes32" primitiveType="int64" length="4" description="32 bytes that the engine stores but does not interpret."/>
+    <composite name="withdrawalTerms" description="The terms of a withdrawal, which never change.">
+      <type name="requestIdHigh" primitiveType="int64" description="The first half of the requester's id; the channel for a refund."/>
+      <type name="requestIdLow" primitiveType="int64" description="The second half of that id; the deposit's entry number for a refund."/>
+      <type name="amount" primitiveType="int64" description="The amount to pay."/>
+      <type name="fee" primitiveType="int64" description="The fee, which is charged in addition to the amount."/>
+      <type name="destination" primitiveType="int64" length="4" description="Identifies the recipient; the deposit's reference for a refund."/>
+      <type name="account" primitiveType="int32"/>
+      <type name="asset" primitiveType="int32"/>
+      <type name="channel" primitiveType="int32"/>
+      <type name="refund" primitiveType="int32" description="1 for the refund of a refused deposit, otherwise 0."/>
+    </composite>
+    <enum name="SafetyLevel" encodingType="uint8" description="What makes a record safe (SAF-1).">
+      <validValue name="DISK" description="A majority of the members has synced it.">1</validValue>
+      <validValue name="STANDBY" description="The designated standby, if there is one, has synced it too.">2</validValue>
+    </enum>
+    <enum name="ChannelState" encodingType="uint8" description="Whether a channel can commit withdrawals (CHN-3).">
+      <validValue name="NEW" description="Its wallet service has not resumed it since it was defined.">1</validValue>
+      <validValue name="OPEN" description="It can commit withdrawals.">2</validValue>
+      <validValue name="CLOSED" description="Its wallet service has not resumed it since a promotion. No channel can commit.">3</validValue>
+      <validValue name="SUSPENDED" description="An operator has taken it out of service.">4</validValue>
+    </enum>
+    <enum name="WithdrawalState" encodingType="uint8" description="The progress of a withdrawal.">
+      <validValue name="HELD" description="The money is set aside, and the withdrawal can be cancelled.">1</validValue>
+      <validValue name="COMMITTED" description="It is approved, and waits for the safe mark.">2</validValue>
+      <validValue name="RELEASED" description="The wallet service may pay it.">3</validValue>
+      <validValue name="CLAIMED" description="The wallet service has stored it for payment.">4</validValue>
+      <validValue name="PAID" description="The money has left the exchange.">5</validValue>
+      <validValue name="FAILED" description="The wallet service will never pay it.">6</validValue>
+      <validValue name="CANCELLED" description="It was cancelled.">7</validValue>
+      <validValue name="EXPIRED" description="It expired while it was held.">8</validValue>
+    </enum>
+    <enum name="EntryResult" encodingType="uint8" description="The effect of an entry of a wallet service's log.">
+      <validValue name="BOOKED" description="It had its ordinary effect.">1</validValue>
+      <validValue name="SUSPENSE" description="The account is unknown, so the suspense account was used.">2</validValue>
+      <validValue name="REFUSED" description="The deposit was not credited, or the reversal concerns such a deposit (DEP-2).">3</validValue>
+      <validValue name="RESTATED" description="The claimed withdrawal was not committed in this history (RES-2).">4</validValue>
+    </enum>
+    <enum name="BalanceChange" encodingType="uint8" description="Why a balance changed outside trading.">
+      <validValue name="DEPOSIT" description="A deposit was credited.">1</validValue>
+      <validValue name="REVERSAL" description="A deposit was reversed.">2</validValue>
+      <validValue name="HOLD" description="Money was set aside for a withdrawal.">3</validValue>
+      <validValue name="RETURN" description="Held money is available again.">4</validValue>
+      <validValue name="WITHDRAWAL" description="A withdrawal was paid.">5</validValue>
+      <validValue name="WITHDRAWAL_FEE" description="The fee of a paid withdrawal was charged or collected.">6</validValue>
+      <validValue name="TRANSFER" description="Money moved between two accounts.">7</validValue>
+      <validValue name="CORRECTION" description="An operator sent AdjustBalance.">8</validValue>
+    </enum>
     <enum name="AuctionStage" encodingType="uint8" description="The stage of the auction that a FeedAuction reports.">
       <validValue name="INDICATIVE" description="The result if the auction ended now.">1</validValue>
       <validValue name="UNCROSSED" description="The final result. The auction's trades follow.">2</validValue>
@@ -708,7 +766,7 @@
     <field name="disconnectPolicy" id="8" type="DisconnectPolicy"/>
     <field name="pad1" id="9" type="pad16"/>
   </sbe:message>
-  <sbe:message name="AdjustBalance" id="43" semanticType="RISK SYSTEM" sinceVersion="2" description="Deposits to or withdraws from an account's balance (RSK-1).">
+  <sbe:message name="AdjustBalance" id="43" semanticType="RISK SYSTEM" sinceVersion="2" description="Corrects an account's balance (TRF-2).">
     <field name="header" id="1" type="commandHeader"/>
     <field name="account" id="2" type="id32"/>
     <field name="asset" id="3" type="id32"/>
@@ -743,7 +801,7 @@
     <field name="expireTimeNs" id="6" type="timeNs" description="The time from which the key is invalid; 0 for no expiry."/>
     <field name="participant" id="7" type="id32"/>
     <field name="rights" id="8" type="KeyRights"/>
-    <field name="pad1" id="9" type="pad8"/>
+    <field name="pad1" id="9" type="pad8" description="Further rights since logic version 7: bit 0 is CUSTODY, and bit 1 is WITHDRAW. The field was padding in an earlier release and keeps that name."/>
     <field name="pad2" id="10" type="pad16"/>
   </sbe:message>
   <sbe:message name="RevokeKey" id="49" semanticType="SYSTEM" sinceVersion="2" description="Revokes a key and closes its connections. Since logic version 3.">
@@ -900,6 +958,110 @@
     <field name="timeoutNs" id="4" type="count64" description="Ties the switch to the lease with this timeout. 0: releases it."/>
     <field name="targetSession" id="5" type="id32" description="0: only renews the lease."/>
     <field name="pad1" id="6" type="pad32"/>
+  </sbe:message>
+  <sbe:message name="SetSafety" id="72" semanticType="SYSTEM" sinceVersion="2" description="Chooses what makes a record safe, and whether the safe mark advances periodically (SAF-1). Since logic version 7.">
+    <field name="header" id="1" type="commandHeader"/>
+    <field name="intervalNs" id="2" type="count64" description="The interval between marks for journal readers, at least 100 ms; 0 to mark only on demand."/>
+    <field name="level" id="3" type="SafetyLevel" description="What makes a record safe."/>
+    <field name="pad1" id="4" type="pad8"/>
+    <field name="pad2" id="5" type="pad16"/>
+    <field name="pad3" id="6" type="pad32"/>
+  </sbe:message>
+  <sbe:message name="MarkSafe" id="73" semanticType="SITE" sinceVersion="2" description="Reports that the records up to a sequence are safe. It is unnumbered and has no response (SAF-2). Since logic version 7.">
+    <field name="header" id="1" type="commandHeader"/>
+    <field name="sequence" id="2" type="id64"/>
+    <field name="generation" id="3" type="id32" description="The sender's generation."/>
+    <field name="standby" id="4" type="id32" description="The standby that has synced those records; -1 for none."/>
+  </sbe:message>
+  <sbe:message name="AwaitSafe" id="74" semanticType="ANY" sinceVersion="2" description="Requests SafeReached once the record of this command, and so every earlier record, is safe (SAF-6). Since logic version 7.">
+    <field name="header" id="1" type="commandHeader"/>
+  </sbe:message>
+  <sbe:message name="DefineChannel" id="75" semanticType="SYSTEM" sinceVersion="2" description="Defines the channel of a wallet service, or changes it (CHN-1). Since logic version 7.">
+    <field name="header" id="1" type="commandHeader"/>
+    <field name="channel" id="2" type="id32" description="The channel, from 1 to 1,023."/>
+    <field name="custodySession" id="3" type="id32" description="The wallet service's session, which has the role CUSTODY."/>
+    <field name="suspended" id="4" type="pad8" description="1 if the channel is out of service, otherwise 0."/>
+    <field name="pad1" id="5" type="pad8"/>
+    <field name="pad2" id="6" type="pad16"/>
+    <field name="pad3" id="7" type="pad32"/>
+  </sbe:message>
+  <sbe:message name="QueryChannel" id="76" semanticType="CUSTODY SYSTEM" sinceVersion="2" description="Requests a channel's status and up to 256 of its open withdrawals (CHN-4). Since logic version 7.">
+    <field name="header" id="1" type="commandHeader"/>
+    <field name="afterWithdrawal" id="2" type="id64" description="The withdrawal id after which the list starts; 0 for the beginning."/>
+    <field name="channel" id="3" type="id32"/>
+    <field name="pad1" id="4" type="pad32"/>
+  </sbe:message>
+  <sbe:message name="ResumeChannel" id="77" semanticType="CUSTODY" sinceVersion="2" description="Opens a channel once the exchange has applied the whole log of its wallet service (RES-3). Since logic version 7.">
+    <field name="header" id="1" type="commandHeader"/>
+    <field name="lastEntry" id="2" type="count64" description="The number of the last entry in the wallet service's log."/>
+    <field name="channel" id="3" type="id32"/>
+    <field name="generation" id="4" type="id32" description="The newest generation that the wallet service knows."/>
+  </sbe:message>
+  <sbe:message name="Deposit" id="78" semanticType="CUSTODY" sinceVersion="2" description="Credits a deposit exactly once (DEP-1). Since logic version 7.">
+    <field name="header" id="1" type="commandHeader"/>
+    <field name="entry" id="2" type="count64" description="The number of this entry in the wallet service's log, from 1."/>
+    <field name="amount" id="3" type="count64" description="The amount in the asset's units, above 0."/>
+    <field name="reference" id="4" type="bytes32" description="The external reference, such as a transaction hash."/>
+    <field name="channel" id="5" type="id32"/>
+    <field name="account" id="6" type="id32"/>
+    <field name="asset" id="7" type="id32"/>
+    <field name="pad1" id="8" type="pad32"/>
+  </sbe:message>
+  <sbe:message name="ReverseDeposit" id="79" semanticType="CUSTODY" sinceVersion="2" description="Takes a deposit back, even if that overdraws the account (DEP-3). Since logic version 7.">
+    <field name="header" id="1" type="commandHeader"/>
+    <field name="entry" id="2" type="count64" description="The number of this entry in the wallet service's log, from 1."/>
+    <field name="deposit" id="3" type="count64" description="The entry number of the deposit."/>
+    <field name="amount" id="4" type="count64" description="The amount in the asset's units, above 0."/>
+    <field name="reference" id="5" type="bytes32" description="The external reference, such as a transaction hash."/>
+    <field name="channel" id="6" type="id32"/>
+    <field name="account" id="7" type="id32"/>
+    <field name="asset" id="8" type="id32"/>
+    <field name="pad1" id="9" type="pad32"/>
+  </sbe:message>
+  <sbe:message name="RequestWithdrawal" id="80" semanticType="WITHDRAW SYSTEM" sinceVersion="2" description="Sets money aside for a withdrawal (WDR-1). Since logic version 7.">
+    <field name="header" id="1" type="commandHeader"/>
+    <field name="terms" id="2" type="withdrawalTerms"/>
+    <field name="expireTimeNs" id="3" type="timeNs" description="The time at which the withdrawal expires unless it is committed; 0 for never."/>
+  </sbe:message>
+  <sbe:message name="CancelWithdrawal" id="81" semanticType="WITHDRAW CUSTODY SYSTEM" sinceVersion="2" description="Cancels a withdrawal that is not committed yet (WDR-2). Since logic version 7.">
+    <field name="header" id="1" type="commandHeader"/>
+    <field name="requestId" id="2" type="clientOrderId" description="The id that the requester chose, which must not be zero."/>
+    <field name="account" id="3" type="id32"/>
+    <field name="pad1" id="4" type="pad32"/>
+  </sbe:message>
+  <sbe:message name="CommitWithdrawal" id="82" semanticType="CUSTODY" sinceVersion="2" description="Approves a held withdrawal, which is then released at the safe mark (WDR-3). Since logic version 7.">
+    <field name="header" id="1" type="commandHeader"/>
+    <field name="terms" id="2" type="withdrawalTerms"/>
+  </sbe:message>
+  <sbe:message name="ClaimWithdrawal" id="83" semanticType="CUSTODY" sinceVersion="2" description="Reports that the wallet service has stored a released withdrawal for payment (WDR-5). Since logic version 7.">
+    <field name="header" id="1" type="commandHeader"/>
+    <field name="entry" id="2" type="count64" description="The number of this entry in the wallet service's log, from 1."/>
+    <field name="terms" id="3" type="withdrawalTerms"/>
+  </sbe:message>
+  <sbe:message name="SettleWithdrawal" id="84" semanticType="CUSTODY" sinceVersion="2" description="Reports that a claimed withdrawal was paid, or never will be (WDR-6). Since logic version 7.">
+    <field name="header" id="1" type="commandHeader"/>
+    <field name="entry" id="2" type="count64" description="The number of this entry in the wallet service's log, from 1."/>
+    <field name="claim" id="3" type="count64" description="The entry number of the claim."/>
+    <field name="reference" id="4" type="bytes32" description="The external reference, such as a transaction hash."/>
+    <field name="channel" id="5" type="id32"/>
+    <field name="paid" id="6" type="pad8" description="1 if the withdrawal was paid, otherwise 0."/>
+    <field name="pad1" id="7" type="pad8"/>
+    <field name="pad2" id="8" type="pad16"/>
+  </sbe:message>
+  <sbe:message name="SetWithdrawalLimit" id="85" semanticType="SYSTEM" sinceVersion="2" description="Limits the withdrawals of an asset in 24 hours, or suspends them (WDR-7). Since logic version 7.">
+    <field name="header" id="1" type="commandHeader"/>
+    <field name="dailyLimit" id="2" type="count64" description="The limit in the asset's units; 0 suspends withdrawals, and -1 removes the limit."/>
+    <field name="asset" id="3" type="id32"/>
+    <field name="pad1" id="4" type="pad32"/>
+  </sbe:message>
+  <sbe:message name="Transfer" id="86" semanticType="WITHDRAW SYSTEM" sinceVersion="2" description="Moves available money between two accounts exactly once (TRF-1). Since logic version 7.">
+    <field name="header" id="1" type="commandHeader"/>
+    <field name="requestId" id="2" type="clientOrderId" description="The id that the requester chose, which must not be zero."/>
+    <field name="amount" id="3" type="count64" description="The amount in the asset's units, above 0."/>
+    <field name="fromAccount" id="4" type="id32" description="The account to debit."/>
+    <field name="toAccount" id="5" type="id32" description="The account to credit."/>
+    <field name="asset" id="6" type="id32"/>
+    <field name="pad1" id="7" type="pad32"/>
   </sbe:message>
   <sbe:message name="CommandBatch" id="46" semanticType="ANY" sinceVersion="2" description="Carries several commands in one message, in the layout of CommandBatchWriter. A site unpacks it; the engine itself does not accept it.">
     <field name="header" id="1" type="commandHeader" description="Only the partition is set. All other fields are 0."/>
@@ -1251,7 +1413,7 @@
     <field name="header" id="1" type="eventHeader"/>
     <field name="commandNumber" id="2" type="count64"/>
     <field name="balance" id="3" type="count64" description="The balance, including the reserved part."/>
-    <field name="reserved" id="4" type="count64" description="The amount reserved for open orders."/>
+    <field name="reserved" id="4" type="count64" description="The amount reserved for open orders and held for withdrawals."/>
     <field name="account" id="5" type="id32"/>
     <field name="asset" id="6" type="id32"/>
   </sbe:message>
@@ -1364,6 +1526,72 @@
     <field name="reason" id="4" type="Reason" description="AMOUNT_OVERFLOW, or RISK_REFUSED where the risk policy threw."/>
     <field name="pad1" id="5" type="pad8"/>
     <field name="pad2" id="6" type="pad16"/>
+  </sbe:message>
+  <sbe:message name="BalanceChanged" id="162" sinceVersion="2" description="Reports a change of a balance outside trading to the sessions of the account (STM-3). Since logic version 7.">
+    <field name="header" id="1" type="eventHeader"/>
+    <field name="amount" id="2" type="count64" description="The signed change of the balance; of the available part for HOLD and RETURN."/>
+    <field name="available" id="3" type="count64" description="The available part after the change."/>
+    <field name="reserved" id="4" type="count64" description="The part that is reserved for orders."/>
+    <field name="held" id="5" type="count64" description="The part that is held for withdrawals."/>
+    <field name="requestId" id="6" type="clientOrderId" description="The id of a withdrawal or transfer; the channel and the deposit's entry number for a deposit or reversal."/>
+    <field name="reference" id="7" type="bytes32" description="The wallet service's external reference, or zero."/>
+    <field name="account" id="8" type="id32"/>
+    <field name="asset" id="9" type="id32"/>
+    <field name="participant" id="10" type="id32" description="The account's owner; 0 for an internal account."/>
+    <field name="counterparty" id="11" type="id32" description="The other account of a transfer; otherwise the channel, or 0."/>
+    <field name="change" id="12" type="BalanceChange"/>
+    <field name="duplicate" id="13" type="pad8" description="1 if an earlier event has reported the same change to another session, otherwise 0."/>
+    <field name="pad1" id="14" type="pad16"/>
+    <field name="pad2" id="15" type="pad32"/>
+  </sbe:message>
+  <sbe:message name="WithdrawalUpdated" id="163" sinceVersion="2" description="Reports the state of a withdrawal to its requester and to its channel. Since logic version 7.">
+    <field name="header" id="1" type="eventHeader"/>
+    <field name="commandNumber" id="2" type="count64" description="0 unless the event is the response to a command."/>
+    <field name="withdrawalId" id="3" type="id64" description="The exchange's id, which a promotion can reassign."/>
+    <field name="terms" id="4" type="withdrawalTerms"/>
+    <field name="expireTimeNs" id="5" type="timeNs"/>
+    <field name="commitSequence" id="6" type="id64" description="The record that must be safe before the release; 0 if it was not committed."/>
+    <field name="claim" id="7" type="count64" description="The entry number of its claim; 0 for none."/>
+    <field name="lastEntry" id="8" type="count64" description="The last entry of the wallet service's log that the exchange has applied."/>
+    <field name="generation" id="9" type="id32" description="The current generation."/>
+    <field name="state" id="10" type="WithdrawalState"/>
+    <field name="restated" id="11" type="pad8" description="1 if it was claimed without being committed in this history, otherwise 0."/>
+    <field name="pad1" id="12" type="pad16"/>
+  </sbe:message>
+  <sbe:message name="EntryApplied" id="164" sinceVersion="2" description="Confirms an entry of a wallet service's log (CHN-2). Since logic version 7.">
+    <field name="header" id="1" type="eventHeader"/>
+    <field name="commandNumber" id="2" type="count64"/>
+    <field name="entry" id="3" type="count64"/>
+    <field name="channel" id="4" type="id32"/>
+    <field name="result" id="5" type="EntryResult" description="Null for the repeat of an entry that is no longer remembered."/>
+    <field name="repeated" id="6" type="pad8" description="1 if the entry had been applied before, otherwise 0."/>
+    <field name="pad1" id="7" type="pad16"/>
+  </sbe:message>
+  <sbe:message name="ChannelStatus" id="165" sinceVersion="2" description="Reports the state and the counter of a channel. Since logic version 7.">
+    <field name="header" id="1" type="eventHeader"/>
+    <field name="commandNumber" id="2" type="count64" description="0 unless the event is the response to a command."/>
+    <field name="lastEntry" id="3" type="count64" description="The last entry of the wallet service's log that the exchange has applied."/>
+    <field name="continueAfter" id="4" type="id64" description="The withdrawal id after which QueryChannel has more to list; otherwise 0."/>
+    <field name="safeSequence" id="5" type="id64" description="The safe mark."/>
+    <field name="channel" id="6" type="id32"/>
+    <field name="generation" id="7" type="id32" description="The current generation."/>
+    <field name="state" id="8" type="ChannelState"/>
+    <field name="pad1" id="9" type="pad8"/>
+    <field name="pad2" id="10" type="pad16"/>
+    <field name="pad3" id="11" type="pad32"/>
+  </sbe:message>
+  <sbe:message name="SafeReached" id="166" sinceVersion="2" description="Reports the safe mark to the operator session, and to sessions that sent AwaitSafe (SAF-6). Since logic version 7.">
+    <field name="header" id="1" type="eventHeader"/>
+    <field name="safeSequence" id="2" type="id64" description="Every record up to this sequence is safe."/>
+  </sbe:message>
+  <sbe:message name="TransferBooked" id="167" sinceVersion="2" description="Confirms a transfer. Since logic version 7.">
+    <field name="header" id="1" type="eventHeader"/>
+    <field name="commandNumber" id="2" type="count64"/>
+    <field name="requestId" id="3" type="clientOrderId"/>
+    <field name="repeated" id="4" type="pad8" description="1 if the transfer had been booked before, otherwise 0."/>
+    <field name="pad1" id="5" type="pad8"/>
+    <field name="pad2" id="6" type="pad16"/>
+    <field name="pad3" id="7" type="pad32"/>
   </sbe:message>
 
   <!--

@@ -14,6 +14,11 @@ package io.everbook.api;
  * counts as a failure of the policy, and may throw {@link ArithmeticException}.
  */
 public interface Balances {
+    /** The internal account that collects fees. */
+    int FEE_ACCOUNT = 0;
+    /** The internal account that receives the deposits for unknown accounts (rule DEP-2). */
+    int SUSPENSE_ACCOUNT = -1;
+
     /**
      * Returns an account's balance, including the reserved part.
      *
@@ -24,7 +29,7 @@ public interface Balances {
     long balance(int account, int asset);
 
     /**
-     * Returns the reserved part of an account's balance.
+     * Returns the reserved part of an account's balance, which includes money that is held for withdrawals.
      *
      * @param account the account id.
      * @param asset the asset id.

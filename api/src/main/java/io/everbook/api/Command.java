@@ -26,8 +26,10 @@ public abstract sealed class Command<C extends Command<C>> permits
     ChangeAccount, AdjustBalance, SetFees, DefineInstrument, ChangeInstrument, ChangeInstrumentRules, RemoveInstrument,
     ChangeInstrumentState, ScheduleInstrumentState, BustTrade, ChangePolicy, ChangeLogicVersion, DefineKey, RevokeKey,
     LogOutParticipant, SetQuota, RequireApproval, Explain, MoveLeader, CancelReplace, SetClientIdWindow,
-    ChangeInstrumentTerms, Reopen, SteerReopening, Remark, RaiseLimits, DefineAsset, SetOrderLimits, SetBustWindow,
-    CloseAccount {
+    ChangeInstrumentTerms, Reopen, SteerReopening, Remark, RaiseLimits, DefineAsset, SetOrderLimits,
+    SetBustWindow, CloseAccount,
+    SetSafety, AwaitSafe, DefineChannel, QueryChannel, ResumeChannel, Deposit, ReverseDeposit, RequestWithdrawal,
+    CancelWithdrawal, CommitWithdrawal, ClaimWithdrawal, SettleWithdrawal, SetWithdrawalLimit, Transfer {
     /** The maximum length of a command in this schema version, in bytes, including the message header. */
     public static final int MAX_ENCODED_LENGTH = 512;
 

@@ -131,6 +131,7 @@ public final class DefineKey extends Command<DefineKey> {
         encoder.wrapAndApplyHeader(buffer, offset, messageHeader)
             .participant(participant).name(name).proof(proof).networks(networks).expireTimeNs(expireTimeNs);
         buffer.putByte(encoder.offset() + DefineKeyEncoder.rightsEncodingOffset(), (byte) rights);
+        encoder.pad1((short) (rights >>> Byte.SIZE));
         for (int i = 0; i < sessions.length; i++) {
             encoder.sessions(i, sessions[i]);
         }

@@ -20,6 +20,8 @@ public final class DefineSession extends Command<DefineSession> {
     private boolean risk;
     private boolean marketOps;
     private boolean system;
+    private boolean custody;
+    private boolean withdraw;
 
     /**
      * Creates the command with every field at its default.
@@ -105,6 +107,28 @@ public final class DefineSession extends Command<DefineSession> {
         return this;
     }
 
+    /**
+     * Sets whether the session has the CUSTODY role, which requires logic version 7.
+     *
+     * @param custody true for a wallet service. It can have no other role, so also call {@code trader(false)}.
+     * @return this.
+     */
+    public DefineSession custody(final boolean custody) {
+        this.custody = custody;
+        return this;
+    }
+
+    /**
+     * Sets whether the session has the WITHDRAW role, which requires logic version 7.
+     *
+     * @param withdraw true if the session may request withdrawals and transfers.
+     * @return this.
+     */
+    public DefineSession withdraw(final boolean withdraw) {
+        this.withdraw = withdraw;
+        return this;
+    }
+
     @Override
     public int templateId() {
         return DefineSessionEncoder.TEMPLATE_ID;
@@ -121,7 +145,8 @@ public final class DefineSession extends Command<DefineSession> {
             .newSession(newSession)
             .participant(participant)
             .window(window);
-        encoder.roles().trader(trader).risk(risk).marketOps(marketOps).system(system);
+        encoder.roles().trader(trader).risk(risk).marketOps(marketOps).system(system).custody(custody)
+            .withdraw(withdraw);
         return encoder.header();
     }
 

@@ -4,12 +4,15 @@ import io.everbook.protocol.AccountChangedDecoder;
 import io.everbook.protocol.AccountDefinedDecoder;
 import io.everbook.protocol.AlreadyDecidedDecoder;
 import io.everbook.protocol.BalanceAdjustedDecoder;
+import io.everbook.protocol.BalanceChangedDecoder;
 import io.everbook.protocol.CancelFailedDecoder;
+import io.everbook.protocol.ChannelStatusDecoder;
 import io.everbook.protocol.CommandAcceptedDecoder;
 import io.everbook.protocol.CommandAttributedDecoder;
 import io.everbook.protocol.CommandRefusedDecoder;
 import io.everbook.protocol.CommandRejectedDecoder;
 import io.everbook.protocol.DeadMansSwitchSetDecoder;
+import io.everbook.protocol.EntryAppliedDecoder;
 import io.everbook.protocol.EventHeaderDecoder;
 import io.everbook.protocol.FeesSetDecoder;
 import io.everbook.protocol.FillSettledDecoder;
@@ -43,12 +46,15 @@ import io.everbook.protocol.ParticipantDefinedDecoder;
 import io.everbook.protocol.PolicyChangedDecoder;
 import io.everbook.protocol.PolicyFailedDecoder;
 import io.everbook.protocol.Reason;
+import io.everbook.protocol.SafeReachedDecoder;
 import io.everbook.protocol.SessionChangedDecoder;
 import io.everbook.protocol.SessionDefinedDecoder;
 import io.everbook.protocol.SettlementFailedDecoder;
 import io.everbook.protocol.TestResponseDecoder;
 import io.everbook.protocol.TradeBustedDecoder;
+import io.everbook.protocol.TransferBookedDecoder;
 import io.everbook.protocol.UncrossedDecoder;
+import io.everbook.protocol.WithdrawalUpdatedDecoder;
 import org.agrona.DirectBuffer;
 
 /**
@@ -111,6 +117,12 @@ public final class EventDispatcher {
     private final MatchingResumedDecoder matchingResumed = new MatchingResumedDecoder();
     private final OrderRepeatedDecoder orderRepeated = new OrderRepeatedDecoder();
     private final InstrumentTermsChangedDecoder instrumentTermsChanged = new InstrumentTermsChangedDecoder();
+    private final BalanceChangedDecoder balanceChanged = new BalanceChangedDecoder();
+    private final WithdrawalUpdatedDecoder withdrawalUpdated = new WithdrawalUpdatedDecoder();
+    private final EntryAppliedDecoder entryApplied = new EntryAppliedDecoder();
+    private final ChannelStatusDecoder channelStatus = new ChannelStatusDecoder();
+    private final SafeReachedDecoder safeReached = new SafeReachedDecoder();
+    private final TransferBookedDecoder transferBooked = new TransferBookedDecoder();
 
     /**
      * Creates a dispatcher.
@@ -155,8 +167,10 @@ public final class EventDispatcher {
             dispatchInstruction(templateId, buffer, offset, listener);
         } else if (templateId < AccountDefinedDecoder.TEMPLATE_ID) {
             dispatchInstrumentEvent(templateId, buffer, offset, listener);
-        } else {
+        } else if (templateId < BalanceChangedDecoder.TEMPLATE_ID) {
             dispatchAccountEvent(templateId, buffer, offset, listener);
+        } else {
+            dispatchMoneyEvent(templateId, buffer, offset, listener);
         }
         tellIfDecided(templateId, buffer, offset, listener);
         return MessageHeaderDecoder.ENCODED_LENGTH + header.blockLength();
@@ -272,6 +286,26 @@ public final class EventDispatcher {
                 listener.onUncrossed(uncrossed.wrapAndApplyHeader(buffer, offset, header));
             case IndicativePriceDecoder.TEMPLATE_ID ->
                 listener.onIndicativePrice(indicativePrice.wrapAndApplyHeader(buffer, offset, header));
+            default -> {
+            }
+        }
+    }
+
+    private void dispatchMoneyEvent(
+        final int templateId, final DirectBuffer buffer, final int offset, final MoneyListener listener) {
+        switch (templateId) {
+            case BalanceChangedDecoder.TEMPLATE_ID ->
+                listener.onBalanceChanged(balanceChanged.wrapAndApplyHeader(buffer, offset, header));
+            case WithdrawalUpdatedDecoder.TEMPLATE_ID ->
+                listener.onWithdrawalUpdated(withdrawalUpdated.wrapAndApplyHeader(buffer, offset, header));
+            case EntryAppliedDecoder.TEMPLATE_ID ->
+                listener.onEntryApplied(entryApplied.wrapAndApplyHeader(buffer, offset, header));
+            case ChannelStatusDecoder.TEMPLATE_ID ->
+                listener.onChannelStatus(channelStatus.wrapAndApplyHeader(buffer, offset, header));
+            case SafeReachedDecoder.TEMPLATE_ID ->
+                listener.onSafeReached(safeReached.wrapAndApplyHeader(buffer, offset, header));
+            case TransferBookedDecoder.TEMPLATE_ID ->
+                listener.onTransferBooked(transferBooked.wrapAndApplyHeader(buffer, offset, header));
             default -> {
             }
         }

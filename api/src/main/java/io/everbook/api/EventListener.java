@@ -59,7 +59,7 @@ import io.everbook.protocol.UncrossedDecoder;
  * call, so copy any values that are needed later. Each decoder's {@code header()} contains the sequence, engine time,
  * execution id, session, event number and terminal flag.
  */
-public interface EventListener {
+public interface EventListener extends MoneyListener {
     /**
      * Called when the session has logged on, either for the first time or after a failover.
      *

@@ -1,8 +1,8 @@
 package io.everbook.api;
 
 /**
- * The rights that a key can have. The first four correspond to session roles: a key is authorised for a session only if
- * it has the right for each of the session's roles.
+ * The rights that a key can have. TRADER, RISK, MARKET_OPS, SYSTEM, CUSTODY and WITHDRAW correspond to session roles: a
+ * key is authorised for a session only if it has the right for each of the session's roles.
  */
 public enum KeyRight {
     /** Authorises sessions that trade. */
@@ -26,9 +26,25 @@ public enum KeyRight {
      * Authorises reading the whole journal. The key's connections receive records instead of events. This right
      * requires logic version 5.
      */
-    JOURNAL;
+    JOURNAL,
+    /** Authorises the sessions of wallet services. This right requires logic version 7. */
+    CUSTODY,
+    /** Authorises sessions that request withdrawals and transfers. This right requires logic version 7. */
+    WITHDRAW;
 
-    /** {@return the bit of this right in the schema's set {@code KeyRights}} */
+    private static final int FIRST_ROLES = 0xF;
+    private static final int LATER_ROLES_SHIFT = 4;
+
+    /**
+     * {@return the rights that a key needs for a session, as a bit set}
+     *
+     * @param roles the session's roles, as the bits of the schema's set {@code Roles}.
+     */
+    public static int ofRoles(final int roles) {
+        return roles & FIRST_ROLES | (roles & ~FIRST_ROLES) << LATER_ROLES_SHIFT;
+    }
+
+    /** {@return the bit of this right in a key's rights; the lowest eight are the schema's set {@code KeyRights}} */
     public int bit() {
         return 1 << ordinal();
     }

@@ -45,7 +45,8 @@ public record ParticipantKey(
 
     /** {@return true if the key has any session role, and false if it is read-only} */
     public boolean hasRole() {
-        return has(KeyRight.TRADER) || has(KeyRight.RISK) || has(KeyRight.MARKET_OPS) || has(KeyRight.SYSTEM);
+        return has(KeyRight.TRADER) || has(KeyRight.RISK) || has(KeyRight.MARKET_OPS) || has(KeyRight.SYSTEM)
+            || has(KeyRight.CUSTODY) || has(KeyRight.WITHDRAW);
     }
 
     /**
@@ -65,7 +66,7 @@ public record ParticipantKey(
      * @param roles the bits of the session's roles.
      */
     public boolean opens(final int session, final int owner, final int roles) {
-        return (owner == participant || has(KeyRight.GATEWAY)) && (roles & ~rights) == 0
+        return (owner == participant || has(KeyRight.GATEWAY)) && (KeyRight.ofRoles(roles) & ~rights) == 0
             && (sessions.isEmpty() || sessions.contains(session));
     }
 }

@@ -7,6 +7,7 @@ import io.everbook.engine.admin.LedgerCommands;
 import io.everbook.engine.admin.LimitCommands;
 import io.everbook.engine.admin.PolicyCommands;
 import io.everbook.engine.admin.SiteCommands;
+import io.everbook.engine.event.BalancePublisher;
 import io.everbook.engine.gate.AbsentSessions;
 import io.everbook.engine.gate.Authority;
 import io.everbook.engine.gate.BusyCheck;
@@ -14,6 +15,7 @@ import io.everbook.engine.gate.CommandGate;
 import io.everbook.engine.gate.DualControlCheck;
 import io.everbook.engine.gate.KeyCommands;
 import io.everbook.engine.gate.Logons;
+import io.everbook.engine.money.MoneyCommands;
 import io.everbook.engine.partition.EngineState;
 import io.everbook.engine.phase.Auctions;
 import io.everbook.engine.phase.DueWork;
@@ -45,6 +47,7 @@ final class Assembly extends TradingAssembly {
     final PolicyCommands policies;
     final SiteCommands siteCommands;
     final LimitCommands limits;
+    final MoneyCommands money;
 
     Assembly(final EngineState state, final CommandGate.Factory gates) {
         super(state);
@@ -53,28 +56,31 @@ final class Assembly extends TradingAssembly {
         gate = gates.create(state, orderEvents);
         authority = new Authority(state, massCancelling);
         busy = new BusyCheck(state);
-        absentSessions = new AbsentSessions(state, withdrawals, accountEvents);
+        absentSessions = new AbsentSessions(state, sweeps, accountEvents);
         logons = new Logons(state, gate, orderEvents, absentSessions);
         oversight = new DualControlCheck(state, accessEvents);
         keys = new KeyCommands(state, absentSessions, accessEvents);
 
-        // phase: trading states, auctions and timers.
-        final Auctions auctions =
-            new Auctions(state, scheduler, desk, ending, activations, withdrawals, clearing, marketEvents);
-        phases = new Phases(state, calls, auctions, scheduler, withdrawals, marketEvents, accessEvents);
-        final ReopeningSteps steps = new ReopeningSteps(state, calls, auctions, scheduler, withdrawals, marketEvents);
-        reopening = new ReopeningCommands(
-            state, new InstrumentSteering(state, scheduler, steps), absentSessions, pegs, accessEvents);
-        generations = new Generations(state, reopening, frame);
-        dueWork = new DueWork(state, scheduler, withdrawals, phases, steps, absentSessions, pegs);
-
         // admin: what operators define and change.
         definitions = new Definitions(state, definitionEvents);
-        instruments = new InstrumentCommands(state, calls, withdrawals, definitionEvents, marketEvents, accessEvents);
-        accounts = new AccountCommands(state, withdrawals, accountEvents);
-        ledger = new LedgerCommands(state, reductions, ledgerEvents);
+        instruments = new InstrumentCommands(state, calls, sweeps, definitionEvents, marketEvents, accessEvents);
+        accounts = new AccountCommands(state, sweeps, accountEvents);
+        ledger = new LedgerCommands(state, reductions, ledgerEvents, new BalancePublisher(state, frame));
         policies = new PolicyCommands(state, scheduler, calls, reserves, marketEvents);
         siteCommands = new SiteCommands(state, definitionEvents);
         limits = new LimitCommands(state, accessEvents);
+
+        // money: deposits, withdrawals and the safe mark.
+        money = new MoneyCommands(state, frame, sweeps, instruments::isKnownAsset);
+
+        // phase: trading states, auctions and timers.
+        final Auctions auctions =
+            new Auctions(state, scheduler, desk, ending, activations, sweeps, clearing, marketEvents);
+        phases = new Phases(state, calls, auctions, scheduler, sweeps, marketEvents, accessEvents);
+        final ReopeningSteps steps = new ReopeningSteps(state, calls, auctions, scheduler, sweeps, marketEvents);
+        reopening = new ReopeningCommands(
+            state, new InstrumentSteering(state, scheduler, steps), absentSessions, pegs, accessEvents);
+        generations = new Generations(state, reopening, money, frame);
+        dueWork = new DueWork(state, scheduler, sweeps, phases, steps, absentSessions, pegs, money);
     }
 }

@@ -14,6 +14,7 @@ import io.everbook.engine.gate.Authority;
 import io.everbook.engine.gate.BusyCheck;
 import io.everbook.engine.gate.DualControlCheck;
 import io.everbook.engine.gate.KeyCommands;
+import io.everbook.engine.money.MoneyCommands;
 import io.everbook.engine.order.ListEntry;
 import io.everbook.engine.order.MassCancelling;
 import io.everbook.engine.order.OrderAmend;
@@ -103,6 +104,7 @@ final class CommandRouter {
     private final PolicyCommands policies;
     private final SiteCommands siteCommands;
     private final LimitCommands limits;
+    private final MoneyCommands money;
 
     CommandRouter(final EngineState state, final Assembly parts) {
         this.state = state;
@@ -130,6 +132,7 @@ final class CommandRouter {
         policies = parts.policies;
         siteCommands = parts.siteCommands;
         limits = parts.limits;
+        money = parts.money;
     }
 
     /** Carries out the command and publishes its response, or returns the reject reason and changes nothing. */
@@ -224,7 +227,7 @@ final class CommandRouter {
             case RequireApprovalDecoder.TEMPLATE_ID -> keys.requireApproval(command);
             case ExplainDecoder.TEMPLATE_ID, MoveLeaderDecoder.TEMPLATE_ID, RemarkDecoder.TEMPLATE_ID ->
                 keys.note(command);
-            default -> throw new IllegalStateException("no handler for template " + command.templateId());
+            default -> money.decide(command);
         };
     }
 }

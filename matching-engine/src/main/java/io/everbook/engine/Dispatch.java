@@ -6,6 +6,7 @@ import io.everbook.engine.event.EventPublisher;
 import io.everbook.engine.gate.AbsentSessions;
 import io.everbook.engine.gate.CommandGate;
 import io.everbook.engine.gate.Logons;
+import io.everbook.engine.money.MoneyCommands;
 import io.everbook.engine.partition.EngineState;
 import io.everbook.engine.phase.DueWork;
 import io.everbook.engine.phase.Generations;
@@ -15,6 +16,7 @@ import io.everbook.protocol.GatewayRemarkDecoder;
 import io.everbook.protocol.GenerationStartedDecoder;
 import io.everbook.protocol.LeaderMoveDecoder;
 import io.everbook.protocol.LogonDecoder;
+import io.everbook.protocol.MarkSafeDecoder;
 import io.everbook.protocol.Reason;
 import io.everbook.protocol.SiteDecreeDecoder;
 import io.everbook.protocol.SiteReportDecoder;
@@ -35,6 +37,7 @@ final class Dispatch {
     private final SiteCommands siteCommands;
     private final Generations generations;
     private final DueWork dueWork;
+    private final MoneyCommands money;
     private final CommandRouter decisions;
 
     Dispatch(final EngineState state, final Assembly parts) {
@@ -47,6 +50,7 @@ final class Dispatch {
         siteCommands = parts.siteCommands;
         generations = parts.generations;
         dueWork = parts.dueWork;
+        money = parts.money;
         decisions = new CommandRouter(state, parts);
     }
 
@@ -74,7 +78,7 @@ final class Dispatch {
             case LeaderMoveDecoder.TEMPLATE_ID -> {
             }
             case GenerationStartedDecoder.TEMPLATE_ID, SiteDecreeDecoder.TEMPLATE_ID -> passOn();
-            case GatewayRemarkDecoder.TEMPLATE_ID -> onGatewayRemark();
+            case GatewayRemarkDecoder.TEMPLATE_ID, MarkSafeDecoder.TEMPLATE_ID -> onRemarkOrMark();
             default -> decideNext();
         }
     }
@@ -87,12 +91,14 @@ final class Dispatch {
         }
     }
 
-    /** Before logic version 7 it is an unknown command, which is counted. */
-    private void onGatewayRemark() {
-        if (state.isBounded()) {
-            absent.onGatewayRemark(command);
-        } else {
+    /** Before logic version 7 both are unknown commands, which are counted. */
+    private void onRemarkOrMark() {
+        if (!state.isBounded()) {
             decideNext();
+        } else if (command.templateId() == MarkSafeDecoder.TEMPLATE_ID) {
+            money.onMark(command);
+        } else {
+            absent.onGatewayRemark(command);
         }
     }
 

@@ -395,6 +395,11 @@ public final class MatchingEngine {
         return new VenueView(state);
     }
 
+    /** {@return a live view of the safe mark, channels and withdrawals} */
+    public MoneyView money() {
+        return new MoneyView(state);
+    }
+
     /** {@return a live view of the designated standby, planned migrations and reopenings} */
     public OutageView outage() {
         return new OutageView(state);

@@ -65,7 +65,7 @@ abstract class TradingAssembly {
     final TradeHandler desk;
     final StateTransitions calls;
     final Scheduler scheduler;
-    final BulkCancellations withdrawals;
+    final BulkCancellations sweeps;
     final Activations activations;
 
     TradingAssembly(final EngineState state) {
@@ -94,7 +94,7 @@ abstract class TradingAssembly {
         final MatchGuard guard = new MatchGuard(state, specialEvents, ending, desk, calls, reserves);
         reductions = new ReduceOnlyOrders(state, reserves, desk, ending, specialEvents);
         scheduler = new Scheduler(state, new WorkPublisher(state, frame), reductions);
-        withdrawals = new BulkCancellations(state, scheduler, ending, reserves);
+        sweeps = new BulkCancellations(state, scheduler, ending, reserves);
         final OrderRun run = new OrderRun(state, guard, desk, ending, specialEvents, reserves, reductions);
 
         // order: what commands do to orders, once these have passed their checks.

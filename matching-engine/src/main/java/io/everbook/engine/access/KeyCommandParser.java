@@ -25,8 +25,8 @@ public final class KeyCommandParser {
     private KeyCommandParser() {
     }
 
-    /** {@return the key that a command defines, well formed or not} */
-    public static ParticipantKey read(final int id, final DefineKeyDecoder command) {
+    /** {@return the key that a command defines, well formed or not; earlier versions have only eight rights} */
+    public static ParticipantKey read(final int id, final DefineKeyDecoder command, final boolean hasMoneyRights) {
         final List<Integer> sessions = new ArrayList<>();
         for (int i = 0; i < DefineKeyDecoder.sessionsLength(); i++) {
             if (command.sessions(i) != 0) {
@@ -34,7 +34,8 @@ public final class KeyCommandParser {
             }
         }
         return new ParticipantKey(id, command.participant(), command.name(), command.proof(),
-            command.rights().getRaw(), List.copyOf(sessions), command.networks(), command.expireTimeNs());
+            command.rights().getRaw() | (hasMoneyRights ? command.pad1() << Byte.SIZE : 0), List.copyOf(sessions),
+            command.networks(), command.expireTimeNs());
     }
 
     /** Whether all fields are valid. */

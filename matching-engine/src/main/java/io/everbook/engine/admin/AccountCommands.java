@@ -21,7 +21,7 @@ import io.everbook.protocol.Reason;
  */
 public final class AccountCommands {
     private final EngineState state;
-    private final BulkCancellations withdrawals;
+    private final BulkCancellations sweeps;
     private final AccountPublisher publisher;
     private final DefineAccountDecoder define = new DefineAccountDecoder();
     private final ChangeAccountDecoder change = new ChangeAccountDecoder();
@@ -30,9 +30,9 @@ public final class AccountCommands {
 
     /** Creates the handler. */
     public AccountCommands(
-        final EngineState state, final BulkCancellations withdrawals, final AccountPublisher publisher) {
+        final EngineState state, final BulkCancellations sweeps, final AccountPublisher publisher) {
         this.state = state;
-        this.withdrawals = withdrawals;
+        this.sweeps = sweeps;
         this.publisher = publisher;
     }
 
@@ -101,9 +101,9 @@ public final class AccountCommands {
     }
 
     private void cancelOrders(final IncomingCommand command, final int account) {
-        withdrawals.sweepAccount(account);
-        final int cancelled = withdrawals.tell();
-        publisher.changed(command, change, cancelled, withdrawals.untold());
+        sweeps.sweepAccount(account);
+        final int cancelled = sweeps.tell();
+        publisher.changed(command, change, cancelled, sweeps.untold());
     }
 
     /** Sets a session's account, self-trade mode, disconnect policy and throttle, all at once. */

@@ -52,6 +52,10 @@ final class AssetUnits {
         return Reason.NONE;
     }
 
+    boolean isKnown(final int asset) {
+        return assets.decimals(asset) != Assets.UNDEFINED || find(asset).isListed();
+    }
+
     void change(final Instrument instrument, final InstrumentRules next) {
         count(instrument, -1);
         instrument.rules(next);

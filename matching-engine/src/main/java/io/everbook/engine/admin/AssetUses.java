@@ -29,6 +29,10 @@ final class AssetUses {
         }
     }
 
+    boolean isListed() {
+        return isListedIn(QUANTITIES) || isListedIn(NOTIONALS) || hasOtherDecimalsThan(QUANTITIES);
+    }
+
     boolean isListedIn(final int unit) {
         return listed[unit] > 0;
     }

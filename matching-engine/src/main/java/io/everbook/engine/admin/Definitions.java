@@ -5,6 +5,7 @@ import io.everbook.engine.command.IncomingCommand;
 import io.everbook.engine.event.DefinitionPublisher;
 import io.everbook.engine.partition.EngineState;
 import io.everbook.engine.session.DecidedWindow;
+import io.everbook.engine.session.Role;
 import io.everbook.protocol.DefineInstrumentDecoder;
 import io.everbook.protocol.DefineParticipantDecoder;
 import io.everbook.protocol.DefineSessionDecoder;
@@ -79,6 +80,9 @@ public final class Definitions {
         if (session.newSession() <= 0 || session.participant() <= 0
             || !DecidedWindow.isSize(session.window()) || session.roles().getRaw() == 0) {
             return Reason.INVALID_FIELD;
+        }
+        if (session.roles().custody() && session.roles().getRaw() != Role.CUSTODY) {
+            return Reason.INVALID_COMBINATION;
         }
         if (state.sessions().find(session.newSession()) != null) {
             return Reason.ALREADY_DEFINED;

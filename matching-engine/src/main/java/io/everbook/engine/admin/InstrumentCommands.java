@@ -28,7 +28,7 @@ public final class InstrumentCommands {
     private final EngineState state;
     private final AssetUnits units;
     private final StateTransitions calls;
-    private final BulkCancellations withdrawals;
+    private final BulkCancellations sweeps;
     private final DefinitionPublisher definitions;
     private final MarketPublisher events;
     private final AccessPublisher answers;
@@ -41,17 +41,22 @@ public final class InstrumentCommands {
     public InstrumentCommands(
         final EngineState state,
         final StateTransitions calls,
-        final BulkCancellations withdrawals,
+        final BulkCancellations sweeps,
         final DefinitionPublisher definitions,
         final MarketPublisher events,
         final AccessPublisher answers) {
         this.state = state;
         this.units = new AssetUnits(state);
         this.calls = calls;
-        this.withdrawals = withdrawals;
+        this.sweeps = sweeps;
         this.definitions = definitions;
         this.events = events;
         this.answers = answers;
+    }
+
+    /** {@return whether an asset is defined, or is named by a listed instrument} */
+    public boolean isKnownAsset(final int id) {
+        return units.isKnown(id);
     }
 
     /** Fixes the decimals of an asset (AST-1). */
@@ -83,8 +88,8 @@ public final class InstrumentCommands {
         }
         instrument.filters(changed);
         definitions.instrumentDefined(command, instrument);
-        withdrawals.sweep(instrument, EndReason.INSTRUMENT_CHANGED);
-        withdrawals.tell();
+        sweeps.sweep(instrument, EndReason.INSTRUMENT_CHANGED);
+        sweeps.tell();
         return Reason.NONE;
     }
 
@@ -135,8 +140,8 @@ public final class InstrumentCommands {
         if (reason == Reason.NONE) {
             units.change(instrument, changed);
             events.termsChanged(command, instrument);
-            withdrawals.sweep(instrument, EndReason.INSTRUMENT_CHANGED);
-            withdrawals.tell();
+            sweeps.sweep(instrument, EndReason.INSTRUMENT_CHANGED);
+            sweeps.tell();
         }
         return reason;
     }
@@ -159,10 +164,10 @@ public final class InstrumentCommands {
             return Reason.OPEN_POSITIONS;
         }
         calls.enter(instrument, InstrumentState.CLOSED);
-        withdrawals.sweep(instrument, EndReason.INSTRUMENT_REMOVED);
+        sweeps.sweep(instrument, EndReason.INSTRUMENT_REMOVED);
         units.remove(instrument);
-        events.removed(command, instrument, withdrawals.untold());
-        withdrawals.tell();
+        events.removed(command, instrument, sweeps.untold());
+        sweeps.tell();
         return Reason.NONE;
     }
 }

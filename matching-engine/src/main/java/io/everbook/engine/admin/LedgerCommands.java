@@ -2,6 +2,7 @@ package io.everbook.engine.admin;
 
 import io.everbook.engine.book.Instrument;
 import io.everbook.engine.command.IncomingCommand;
+import io.everbook.engine.event.BalancePublisher;
 import io.everbook.engine.event.LedgerPublisher;
 import io.everbook.engine.partition.EngineState;
 import io.everbook.engine.risk.FeeRates;
@@ -11,13 +12,14 @@ import io.everbook.engine.state.WideSums;
 import io.everbook.engine.trade.Corrections;
 import io.everbook.engine.trade.ReduceOnlyOrders;
 import io.everbook.protocol.AdjustBalanceDecoder;
+import io.everbook.protocol.BalanceChange;
 import io.everbook.protocol.BustTradeDecoder;
 import io.everbook.protocol.Reason;
 import io.everbook.protocol.SetFeesDecoder;
 import io.everbook.protocol.Side;
 
 /**
- * Handles deposits and withdrawals (RSK-1), fee rates (FEE-1), and trade busts and corrections (BST-1). Each handler
+ * Handles balance corrections (TRF-2), fee rates (FEE-1), and trade busts and corrections (BST-1). Each handler
  * publishes the response to an accepted command, or returns a reject reason and changes nothing.
  */
 public final class LedgerCommands {
@@ -28,6 +30,7 @@ public final class LedgerCommands {
     private final Corrections corrections;
     private final ReduceOnlyOrders reductions;
     private final LedgerPublisher publisher;
+    private final BalancePublisher changes;
     private final AdjustBalanceDecoder adjust = new AdjustBalanceDecoder();
     private final SetFeesDecoder fees = new SetFeesDecoder();
     private final BustTradeDecoder bust = new BustTradeDecoder();
@@ -36,7 +39,9 @@ public final class LedgerCommands {
     public LedgerCommands(
         final EngineState state,
         final ReduceOnlyOrders reductions,
-        final LedgerPublisher publisher) {
+        final LedgerPublisher publisher,
+        final BalancePublisher changes) {
+        this.changes = changes;
         this.state = state;
         this.ledger = state.ledger();
         this.corrections = new Corrections(state);
@@ -62,6 +67,7 @@ public final class LedgerCommands {
         ledger.balances().add(adjust.account(), asset, amount);
         if (state.isBounded()) {
             ledger.assets().add(asset, amount);
+            changes.cause(0, 0, 0).changed(BalanceChange.CORRECTION, adjust.account(), asset, amount);
         }
         publisher.adjusted(command, adjust.account(), asset);
         return Reason.NONE;

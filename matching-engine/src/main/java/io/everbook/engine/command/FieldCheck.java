@@ -70,9 +70,11 @@ public final class FieldCheck {
     private final ScheduleInstrumentStateDecoder scheduleState = new ScheduleInstrumentStateDecoder();
     private final ConnectionClosedDecoder connectionClosed = new ConnectionClosedDecoder();
     private final BooleanSupplier hasVenueRules;
+    private final BooleanSupplier hasMoneyRoles;
 
-    /** Before logic version 4, that version's enum values are invalid, as they are for older builds. */
-    public FieldCheck(final BooleanSupplier hasVenueRules) {
+    /** The values of logic versions 4 and 7 are invalid before those versions, as they are for older builds. */
+    public FieldCheck(final BooleanSupplier hasVenueRules, final BooleanSupplier hasMoneyRoles) {
+        this.hasMoneyRoles = hasMoneyRoles;
         this.hasVenueRules = hasVenueRules;
     }
 
@@ -173,7 +175,7 @@ public final class FieldCheck {
 
     private boolean isValidSession(final IncomingCommand command) {
         defineSession.wrap(command.buffer(), command.bodyOffset(), DefineSessionDecoder.BLOCK_LENGTH, 1);
-        return defineSession.roles().getRaw() <= Role.ALL;
+        return defineSession.roles().getRaw() <= (hasMoneyRoles.getAsBoolean() ? Role.ALL : Role.CUSTODY - 1);
     }
 
     private boolean isValidSessionChange(final IncomingCommand command) {

@@ -259,7 +259,7 @@ public final class IncomingCommand {
     }
 
     /** An int64 of the block, which the caller knows to be there. */
-    long longAt(final int blockOffset) {
+    public long longAt(final int blockOffset) {
         return LittleEndian.getLong(block + blockOffset);
     }
 

@@ -4,9 +4,11 @@ import io.everbook.engine.session.Role;
 import io.everbook.protocol.AdjustBalanceDecoder;
 import io.everbook.protocol.AmendOrderDecoder;
 import io.everbook.protocol.AmendSpecialOrderDecoder;
+import io.everbook.protocol.AwaitSafeDecoder;
 import io.everbook.protocol.BustTradeDecoder;
 import io.everbook.protocol.CancelOrderDecoder;
 import io.everbook.protocol.CancelReplaceDecoder;
+import io.everbook.protocol.CancelWithdrawalDecoder;
 import io.everbook.protocol.ChangeAccountDecoder;
 import io.everbook.protocol.ChangeInstrumentDecoder;
 import io.everbook.protocol.ChangeInstrumentRulesDecoder;
@@ -15,15 +17,19 @@ import io.everbook.protocol.ChangeInstrumentTermsDecoder;
 import io.everbook.protocol.ChangeLogicVersionDecoder;
 import io.everbook.protocol.ChangePolicyDecoder;
 import io.everbook.protocol.ChangeSessionDecoder;
+import io.everbook.protocol.ClaimWithdrawalDecoder;
 import io.everbook.protocol.CloseAccountDecoder;
+import io.everbook.protocol.CommitWithdrawalDecoder;
 import io.everbook.protocol.ConnectionClosedDecoder;
 import io.everbook.protocol.ConnectionOpenedDecoder;
 import io.everbook.protocol.DefineAccountDecoder;
 import io.everbook.protocol.DefineAssetDecoder;
+import io.everbook.protocol.DefineChannelDecoder;
 import io.everbook.protocol.DefineInstrumentDecoder;
 import io.everbook.protocol.DefineKeyDecoder;
 import io.everbook.protocol.DefineParticipantDecoder;
 import io.everbook.protocol.DefineSessionDecoder;
+import io.everbook.protocol.DepositDecoder;
 import io.everbook.protocol.ExplainDecoder;
 import io.everbook.protocol.GatewayRemarkDecoder;
 import io.everbook.protocol.GenerationStartedDecoder;
@@ -31,17 +37,22 @@ import io.everbook.protocol.LeaderMoveDecoder;
 import io.everbook.protocol.LogOutParticipantDecoder;
 import io.everbook.protocol.LogonDecoder;
 import io.everbook.protocol.LostCommandDecoder;
+import io.everbook.protocol.MarkSafeDecoder;
 import io.everbook.protocol.MassCancelDecoder;
 import io.everbook.protocol.MassQuoteDecoder;
 import io.everbook.protocol.MoveLeaderDecoder;
 import io.everbook.protocol.NewOrderDecoder;
 import io.everbook.protocol.NewOrderListDecoder;
 import io.everbook.protocol.NewSpecialOrderDecoder;
+import io.everbook.protocol.QueryChannelDecoder;
 import io.everbook.protocol.RaiseLimitsDecoder;
 import io.everbook.protocol.RemarkDecoder;
 import io.everbook.protocol.RemoveInstrumentDecoder;
 import io.everbook.protocol.ReopenDecoder;
+import io.everbook.protocol.RequestWithdrawalDecoder;
 import io.everbook.protocol.RequireApprovalDecoder;
+import io.everbook.protocol.ResumeChannelDecoder;
+import io.everbook.protocol.ReverseDepositDecoder;
 import io.everbook.protocol.RevokeKeyDecoder;
 import io.everbook.protocol.ScheduleInstrumentStateDecoder;
 import io.everbook.protocol.SetBustWindowDecoder;
@@ -51,12 +62,16 @@ import io.everbook.protocol.SetFeesDecoder;
 import io.everbook.protocol.SetMarketMakerProtectionDecoder;
 import io.everbook.protocol.SetOrderLimitsDecoder;
 import io.everbook.protocol.SetQuotaDecoder;
+import io.everbook.protocol.SetSafetyDecoder;
+import io.everbook.protocol.SetWithdrawalLimitDecoder;
+import io.everbook.protocol.SettleWithdrawalDecoder;
 import io.everbook.protocol.SiteDecreeDecoder;
 import io.everbook.protocol.SiteReportDecoder;
 import io.everbook.protocol.SteerReopeningDecoder;
 import io.everbook.protocol.TermStartedDecoder;
 import io.everbook.protocol.TestRequestDecoder;
 import io.everbook.protocol.TimeAdvancedDecoder;
+import io.everbook.protocol.TransferDecoder;
 
 /**
  * The schema's metadata for each command template: its block length and the roles that may send it.
@@ -170,6 +185,36 @@ public final class Templates {
             new CloseAccountDecoder().sbeSemanticType());
         add(GatewayRemarkDecoder.TEMPLATE_ID, GatewayRemarkDecoder.BLOCK_LENGTH,
             new GatewayRemarkDecoder().sbeSemanticType());
+        add(SetSafetyDecoder.TEMPLATE_ID, SetSafetyDecoder.BLOCK_LENGTH,
+            new SetSafetyDecoder().sbeSemanticType());
+        add(MarkSafeDecoder.TEMPLATE_ID, MarkSafeDecoder.BLOCK_LENGTH,
+            new MarkSafeDecoder().sbeSemanticType());
+        add(AwaitSafeDecoder.TEMPLATE_ID, AwaitSafeDecoder.BLOCK_LENGTH,
+            new AwaitSafeDecoder().sbeSemanticType());
+        add(DefineChannelDecoder.TEMPLATE_ID, DefineChannelDecoder.BLOCK_LENGTH,
+            new DefineChannelDecoder().sbeSemanticType());
+        add(QueryChannelDecoder.TEMPLATE_ID, QueryChannelDecoder.BLOCK_LENGTH,
+            new QueryChannelDecoder().sbeSemanticType());
+        add(ResumeChannelDecoder.TEMPLATE_ID, ResumeChannelDecoder.BLOCK_LENGTH,
+            new ResumeChannelDecoder().sbeSemanticType());
+        add(DepositDecoder.TEMPLATE_ID, DepositDecoder.BLOCK_LENGTH,
+            new DepositDecoder().sbeSemanticType());
+        add(ReverseDepositDecoder.TEMPLATE_ID, ReverseDepositDecoder.BLOCK_LENGTH,
+            new ReverseDepositDecoder().sbeSemanticType());
+        add(RequestWithdrawalDecoder.TEMPLATE_ID, RequestWithdrawalDecoder.BLOCK_LENGTH,
+            new RequestWithdrawalDecoder().sbeSemanticType());
+        add(CancelWithdrawalDecoder.TEMPLATE_ID, CancelWithdrawalDecoder.BLOCK_LENGTH,
+            new CancelWithdrawalDecoder().sbeSemanticType());
+        add(CommitWithdrawalDecoder.TEMPLATE_ID, CommitWithdrawalDecoder.BLOCK_LENGTH,
+            new CommitWithdrawalDecoder().sbeSemanticType());
+        add(ClaimWithdrawalDecoder.TEMPLATE_ID, ClaimWithdrawalDecoder.BLOCK_LENGTH,
+            new ClaimWithdrawalDecoder().sbeSemanticType());
+        add(SettleWithdrawalDecoder.TEMPLATE_ID, SettleWithdrawalDecoder.BLOCK_LENGTH,
+            new SettleWithdrawalDecoder().sbeSemanticType());
+        add(SetWithdrawalLimitDecoder.TEMPLATE_ID, SetWithdrawalLimitDecoder.BLOCK_LENGTH,
+            new SetWithdrawalLimitDecoder().sbeSemanticType());
+        add(TransferDecoder.TEMPLATE_ID, TransferDecoder.BLOCK_LENGTH,
+            new TransferDecoder().sbeSemanticType());
         for (int id = NewOrderDecoder.TEMPLATE_ID; id <= AmendOrderDecoder.TEMPLATE_ID; id++) {
             PLAIN_HEADERS[id & 3] = (long) NewOrderDecoder.SCHEMA_VERSION << 48 | (long) NewOrderDecoder.SCHEMA_ID << 32
                 | id << 16 | BLOCK_LENGTHS[id];

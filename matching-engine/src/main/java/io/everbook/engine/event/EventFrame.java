@@ -73,6 +73,13 @@ public final class EventFrame {
         return events.claim(MessageHeaderEncoder.ENCODED_LENGTH + blockLength);
     }
 
+    /** Claims space in which fields that are not written, such as padding, are 0. */
+    int claimZeroed(final int blockLength) {
+        final int offset = claim(blockLength);
+        buffer().setMemory(offset, MessageHeaderEncoder.ENCODED_LENGTH + blockLength, (byte) 0);
+        return offset;
+    }
+
     /**
      * Claims a numbered event and writes its headers.
      *

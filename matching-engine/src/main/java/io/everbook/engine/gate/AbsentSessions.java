@@ -25,7 +25,7 @@ public final class AbsentSessions {
     private static final long COLD_START_GRACE_NS = 60_000_000_000L;
 
     private final EngineState state;
-    private final BulkCancellations withdrawals;
+    private final BulkCancellations sweeps;
     private final AccountPublisher publisher;
     private final SetDeadMansSwitchDecoder decoder = new SetDeadMansSwitchDecoder();
     private final GatewayRemarkDecoder remark = new GatewayRemarkDecoder();
@@ -35,9 +35,9 @@ public final class AbsentSessions {
 
     /** Creates the handler. */
     public AbsentSessions(
-        final EngineState state, final BulkCancellations withdrawals, final AccountPublisher publisher) {
+        final EngineState state, final BulkCancellations sweeps, final AccountPublisher publisher) {
         this.state = state;
-        this.withdrawals = withdrawals;
+        this.sweeps = sweeps;
         this.publisher = publisher;
     }
 
@@ -74,13 +74,13 @@ public final class AbsentSessions {
 
     private void finishDismissal() {
         state.access().changed();
-        withdrawals.tell();
+        sweeps.tell();
     }
 
     /** Unbinds the sessions that were logged on from a connection. */
     void disconnected(final long connection, final CloseReason reason) {
         state.sessions().forEachOfConnection(connection, reason == CloseReason.TIMEOUT ? onTimedOut : onClosed);
-        withdrawals.tell();
+        sweeps.tell();
     }
 
     private void unbind(final Session session, final boolean timedOut) {
@@ -91,7 +91,7 @@ public final class AbsentSessions {
     private void leave(final Session session, final boolean afterColdStart) {
         final DisconnectPolicy policy = session.disconnectPolicy();
         if (policy == DisconnectPolicy.CANCEL && !afterColdStart) {
-            withdrawals.sweep(session, EndReason.DISCONNECTED);
+            sweeps.sweep(session, EndReason.DISCONNECTED);
         } else if (policy != DisconnectPolicy.KEEP) {
             final long graceNs = Math.max(session.graceNs(), afterColdStart ? COLD_START_GRACE_NS : 0);
             wait(session, DueTimes.after(state.timeNs(), graceNs));
@@ -104,7 +104,7 @@ public final class AbsentSessions {
      */
     public void reopened() {
         state.sessions().forEachInGrace(onReopened);
-        withdrawals.tell();
+        sweeps.tell();
     }
 
     private void restartGrace(final Session session) {
@@ -127,8 +127,8 @@ public final class AbsentSessions {
     /** The session has not come back in time: its orders end (COD-1). */
     public void graceEnded(final Session session) {
         wait(session, 0);
-        withdrawals.sweep(session, EndReason.DISCONNECTED);
-        withdrawals.tell();
+        sweeps.sweep(session, EndReason.DISCONNECTED);
+        sweeps.tell();
     }
 
     /** Begins the countdown again, or ends it with a timeout of 0 (DMS-1). */
@@ -173,7 +173,7 @@ public final class AbsentSessions {
     /** The switch was not set again in time: the session's orders end (DMS-1). */
     public void countdownEnded(final Session session) {
         countDown(session, 0);
-        withdrawals.sweep(session, EndReason.DEAD_MANS_SWITCH);
-        withdrawals.tell();
+        sweeps.sweep(session, EndReason.DEAD_MANS_SWITCH);
+        sweeps.tell();
     }
 }

@@ -6,10 +6,13 @@ import io.everbook.engine.partition.EngineState;
 import io.everbook.engine.work.PendingWork;
 import io.everbook.protocol.AdjustBalanceDecoder;
 import io.everbook.protocol.ChangePolicyDecoder;
+import io.everbook.protocol.CommitWithdrawalDecoder;
 import io.everbook.protocol.MassCancelDecoder;
 import io.everbook.protocol.MassQuoteDecoder;
 import io.everbook.protocol.ReopenDecoder;
+import io.everbook.protocol.RequestWithdrawalDecoder;
 import io.everbook.protocol.SteerReopeningDecoder;
+import io.everbook.protocol.TransferDecoder;
 
 /**
  * Decides which commands must wait for pending work (WRK-2). Commands about single orders and quotes make this check
@@ -31,7 +34,8 @@ public final class BusyCheck {
             return work.isBehind() || work.hasPaused();
         }
         return switch (command.templateId()) {
-            case AdjustBalanceDecoder.TEMPLATE_ID -> work.isBehind();
+            case AdjustBalanceDecoder.TEMPLATE_ID, RequestWithdrawalDecoder.TEMPLATE_ID,
+                CommitWithdrawalDecoder.TEMPLATE_ID, TransferDecoder.TEMPLATE_ID -> work.isBehind();
             case MassCancelDecoder.TEMPLATE_ID -> work.isBehind() || isBlocked(command.instrument());
             default -> !command.namesClientId() && isBlocked(command.instrument());
         };

@@ -17,6 +17,7 @@ import io.everbook.protocol.ChangePolicyDecoder;
 import io.everbook.protocol.CommandHeaderDecoder;
 import io.everbook.protocol.GatewayRemarkDecoder;
 import io.everbook.protocol.GenerationStartedDecoder;
+import io.everbook.protocol.MarkSafeDecoder;
 import io.everbook.protocol.MessageHeaderDecoder;
 import io.everbook.protocol.NewOrderDecoder;
 import io.everbook.protocol.RaiseLimitsDecoder;
@@ -42,7 +43,7 @@ public class CommandGate {
         this.sessions = state.sessions();
         this.connections = state.connections();
         this.publisher = publisher;
-        fields = new FieldCheck(state::hasVenueRules);
+        fields = new FieldCheck(state::hasVenueRules, state::isBounded);
     }
 
     /**
@@ -230,7 +231,8 @@ public class CommandGate {
             return outsideSessions && isGateway(command.connection());
         }
         if (command.connection() == 0) {
-            return fromLog && outsideSessions;
+            // An embedded exchange writes its marks on the log's own connection.
+            return (fromLog || command.templateId() == MarkSafeDecoder.TEMPLATE_ID) && outsideSessions;
         }
         if (Templates.isFromSite(command.templateId())) {
             return outsideSessions && connections.isOpenAs(command.connection(), Connections.SITES);

@@ -56,7 +56,7 @@ public final class KeyCommands {
     /** Adds a key, in place of one of the same name. */
     public Reason define(final IncomingCommand command) {
         define.wrap(command.buffer(), command.bodyOffset(), DefineKeyDecoder.BLOCK_LENGTH, command.version());
-        final ParticipantKey key = KeyCommandParser.read(keys.nextId(), define);
+        final ParticipantKey key = KeyCommandParser.read(keys.nextId(), define, state.isBounded());
         final ParticipantKey old = keys.find(key.participant(), key.name());
         final Reason reason = keyFault(key, old);
         if (reason != Reason.NONE) {

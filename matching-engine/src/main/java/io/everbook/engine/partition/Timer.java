@@ -15,7 +15,9 @@ public enum Timer {
     /** A key expires, and its connections end. */
     KEY,
     /** A step of a reopening ends, if its conditions hold (REO-2). */
-    REOPENING;
+    REOPENING,
+    /** The next held withdrawal expires (WDR-2). There is one such timer, with id 0. */
+    WITHDRAWAL;
 
     private static final Timer[] ALL = values();
 

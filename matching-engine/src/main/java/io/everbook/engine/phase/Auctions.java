@@ -50,7 +50,7 @@ public final class Auctions {
     private final TradeHandler desk;
     private final OrderCloser ending;
     private final Activations activations;
-    private final BulkCancellations withdrawals;
+    private final BulkCancellations sweeps;
     private final Clearing clearing;
     private final MarketPublisher events;
 
@@ -61,7 +61,7 @@ public final class Auctions {
         final TradeHandler desk,
         final OrderCloser ending,
         final Activations activations,
-        final BulkCancellations withdrawals,
+        final BulkCancellations sweeps,
         final Clearing clearing,
         final MarketPublisher events) {
         this.state = state;
@@ -71,7 +71,7 @@ public final class Auctions {
         this.desk = desk;
         this.ending = ending;
         this.activations = activations;
-        this.withdrawals = withdrawals;
+        this.sweeps = sweeps;
         this.clearing = clearing;
         this.events = events;
         scheduler.on(Step.UNCROSS, this::advanceUncross);
@@ -133,7 +133,7 @@ public final class Auctions {
         events.uncrossed(instrument, price());
         instrument.breaker().clear();
         work.task().push(Step.NOTIFY);
-        withdrawals.pushSweep(EndReason.AUCTION_REMAINDER);
+        sweeps.pushSweep(EndReason.AUCTION_REMAINDER);
         if (price != NO_PRICE) {
             desk.note(instrument, price);
             work.task().push(Step.UNCROSS).set(PRICE, price);

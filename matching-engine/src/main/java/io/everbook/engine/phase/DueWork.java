@@ -1,6 +1,7 @@
 package io.everbook.engine.phase;
 
 import io.everbook.engine.gate.AbsentSessions;
+import io.everbook.engine.money.MoneyCommands;
 import io.everbook.engine.order.Pegs;
 import io.everbook.engine.partition.EngineState;
 import io.everbook.engine.partition.Timer;
@@ -25,21 +26,23 @@ public final class DueWork {
     private final DueTimes timers;
     private final DueTimes indicatives;
     private final Scheduler scheduler;
-    private final BulkCancellations withdrawals;
+    private final BulkCancellations sweeps;
     private final Phases phases;
     private final ReopeningSteps steps;
     private final AbsentSessions absent;
     private final Pegs pegs;
+    private final MoneyCommands money;
 
     /** Passes each timer to the component that set it. */
     public DueWork(
         final EngineState state,
         final Scheduler scheduler,
-        final BulkCancellations withdrawals,
+        final BulkCancellations sweeps,
         final Phases phases,
         final ReopeningSteps steps,
         final AbsentSessions absent,
-        final Pegs pegs) {
+        final Pegs pegs,
+        final MoneyCommands money) {
         this.state = state;
         this.work = state.work();
         this.budget = state.budget();
@@ -48,11 +51,12 @@ public final class DueWork {
         this.timers = state.timers();
         this.indicatives = state.indicatives();
         this.scheduler = scheduler;
-        this.withdrawals = withdrawals;
+        this.sweeps = sweeps;
         this.phases = phases;
         this.steps = steps;
         this.absent = absent;
         this.pegs = pegs;
+        this.money = money;
     }
 
     /** Returns the time at which work is next due, or {@link DueTimes#NEVER}. */
@@ -104,7 +108,7 @@ public final class DueWork {
         if (!scheduler.runJobs() || !expire()) {
             return false;
         }
-        withdrawals.tell();
+        sweeps.tell();
         while (nextTimerNs() <= state.timeNs() && !budget.isSpent()) {
             act(isIndicativeNext() ? indicatives.firstKey() : timers.firstKey());
             budget.spend(Budget.EVENT);
@@ -119,7 +123,7 @@ public final class DueWork {
 
     private boolean expire() {
         while (expiries.firstNs() < state.timeNs() && !budget.isSpent()) {
-            withdrawals.add(state.findOrder(expiries.firstKey()), EndReason.GOOD_TILL_DATE);
+            sweeps.add(state.findOrder(expiries.firstKey()), EndReason.GOOD_TILL_DATE);
         }
         return expiries.firstNs() >= state.timeNs();
     }
@@ -133,6 +137,7 @@ public final class DueWork {
             case INDICATIVE -> phases.indicate(state.instruments().find(id));
             case KEY -> absent.keyEnded(id);
             case REOPENING -> steps.onDue(state.instruments().ofId(id));
+            case WITHDRAWAL -> money.onExpiry();
             default -> throw new IllegalStateException("no such timer: " + key);
         }
     }

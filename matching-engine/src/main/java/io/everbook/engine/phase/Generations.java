@@ -3,6 +3,7 @@ package io.everbook.engine.phase;
 import io.everbook.api.Epoch;
 import io.everbook.engine.command.IncomingCommand;
 import io.everbook.engine.event.EventFrame;
+import io.everbook.engine.money.MoneyCommands;
 import io.everbook.engine.partition.EngineState;
 import io.everbook.engine.partition.GenerationHistory;
 import io.everbook.protocol.GenerationStartedDecoder;
@@ -17,10 +18,13 @@ public final class Generations {
     private final EngineState state;
     private final GenerationHistory succession;
     private final ReopeningCommands reopening;
+    private final MoneyCommands money;
     private final EventFrame frame;
 
     /** Creates the handler. */
-    public Generations(final EngineState state, final ReopeningCommands reopening, final EventFrame frame) {
+    public Generations(
+        final EngineState state, final ReopeningCommands reopening, final MoneyCommands money, final EventFrame frame) {
+        this.money = money;
         this.frame = frame;
         this.state = state;
         this.succession = state.succession();
@@ -43,6 +47,9 @@ public final class Generations {
             succession.end(generation(), state.sequence() - 1, state.sessions(), frame::forEachNumberedEvent);
             state.raiseEpoch(Epoch.of(started.generation(), 0));
             state.siteVersions().clear();
+            if (started.planned() != 1) {
+                money.onPromotion();
+            }
             if (started.outage() == 1 && state.hasVenueRules()) {
                 reopening.outage();
             }

@@ -31,7 +31,7 @@ public final class Phases {
     private final StateTransitions calls;
     private final Auctions auctions;
     private final Scheduler scheduler;
-    private final BulkCancellations withdrawals;
+    private final BulkCancellations sweeps;
     private final MarketPublisher events;
     private final AccessPublisher answers;
     private final ChangeInstrumentStateDecoder change = new ChangeInstrumentStateDecoder();
@@ -45,14 +45,14 @@ public final class Phases {
         final StateTransitions calls,
         final Auctions auctions,
         final Scheduler scheduler,
-        final BulkCancellations withdrawals,
+        final BulkCancellations sweeps,
         final MarketPublisher events,
         final AccessPublisher answers) {
         this.state = state;
         this.calls = calls;
         this.auctions = auctions;
         this.scheduler = scheduler;
-        this.withdrawals = withdrawals;
+        this.sweeps = sweeps;
         this.events = events;
         this.answers = answers;
         scheduler.on(Step.CHANGE_STATE, this::advanceMove);
@@ -127,8 +127,8 @@ public final class Phases {
         task.push(Step.ACTIVATE);
         if (next == InstrumentState.CLOSED) {
             task.push(Step.NOTIFY);
-            withdrawals.pushSweep(EndReason.DAY_END);
-            withdrawals.pushSweep(EndReason.AUCTION_REMAINDER);
+            sweeps.pushSweep(EndReason.DAY_END);
+            sweeps.pushSweep(EndReason.AUCTION_REMAINDER);
         }
         if (uncross) {
             auctions.pushUncross(instrument);

@@ -31,7 +31,7 @@ public final class ReopeningSteps {
     private final StateTransitions calls;
     private final Auctions auctions;
     private final Scheduler scheduler;
-    private final BulkCancellations withdrawals;
+    private final BulkCancellations sweeps;
     private final MarketPublisher events;
     private long countedAt;
     private int loggedOn;
@@ -42,13 +42,13 @@ public final class ReopeningSteps {
         final StateTransitions calls,
         final Auctions auctions,
         final Scheduler scheduler,
-        final BulkCancellations withdrawals,
+        final BulkCancellations sweeps,
         final MarketPublisher events) {
         this.state = state;
         this.calls = calls;
         this.auctions = auctions;
         this.scheduler = scheduler;
-        this.withdrawals = withdrawals;
+        this.sweeps = sweeps;
         this.events = events;
         scheduler.on(Step.CHECK_REOPENING, (instrument, frame) -> advanceCheck(instrument));
         scheduler.on(Step.REOPEN, this::advanceUncross);
@@ -172,7 +172,7 @@ public final class ReopeningSteps {
         } else {
             enter(instrument, wanted, to);
             state.work().task().push(Step.NOTIFY);
-            withdrawals.pushSweep(EndReason.AUCTION_REMAINDER);
+            sweeps.pushSweep(EndReason.AUCTION_REMAINDER);
         }
     }
 

@@ -152,6 +152,20 @@ public final class BalanceTable implements Balances {
         changes = UNWATCHED;
     }
 
+    /**
+     * {@return whether an account's available balance is negative in any asset}
+     *
+     * @param account the account's id.
+     */
+    public boolean isOverdrawn(final int account) {
+        for (int row = rows.firstOfAccount(account); row != AccountRows.NONE; row = rows.nextOfAccount(row)) {
+            if (rows.get(row, BALANCE) < rows.get(row, RESERVED)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     /** Whether an account owns, owes or has reserved anything. */
     boolean holdsAny(final int account) {
         for (int row = rows.firstOfAccount(account); row != AccountRows.NONE; row = rows.nextOfAccount(row)) {

@@ -2,6 +2,7 @@ package io.everbook.engine.risk;
 
 import io.everbook.api.Balances;
 import io.everbook.api.RiskPolicy;
+import io.everbook.engine.custody.Custody;
 
 import java.util.function.Function;
 import java.util.function.LongConsumer;
@@ -16,6 +17,7 @@ public final class Ledger {
     private final FeeRates rates = new FeeRates();
     private final OrderFunds funds = new OrderFunds();
     private final RecentTrades trades = new RecentTrades();
+    private final Custody custody = new Custody();
     private final RiskPolicy policy;
     private final Positions positions;
     private boolean kept;
@@ -43,6 +45,11 @@ public final class Ledger {
      */
     public BalanceTable balances() {
         return balances;
+    }
+
+    /** {@return channels, withdrawals and the safe mark, which are serialised separately} */
+    public Custody custody() {
+        return custody;
     }
 
     /** {@return the decimals and outstanding amounts of assets} */

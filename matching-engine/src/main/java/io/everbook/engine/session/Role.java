@@ -16,8 +16,12 @@ public final class Role {
     /** Defines participants and sessions, and changes the engine's rules. */
     public static final int SYSTEM = 1 << 3;
 
+    /** Reports the deposits and payments of a wallet service. It excludes all other roles. */
+    public static final int CUSTODY = 1 << 4;
+    /** Requests withdrawals and transfers. */
+    public static final int WITHDRAW = 1 << 5;
     /** Every bit that a set of roles may have. */
-    public static final int ALL = TRADER | RISK | MARKET_OPS | SYSTEM;
+    public static final int ALL = TRADER | RISK | MARKET_OPS | SYSTEM | CUSTODY | WITHDRAW;
 
     private Role() {
     }
@@ -36,6 +40,8 @@ public final class Role {
                 case "RISK" -> RISK;
                 case "MARKET_OPS" -> MARKET_OPS;
                 case "SYSTEM" -> SYSTEM;
+                case "CUSTODY" -> CUSTODY;
+                case "WITHDRAW" -> WITHDRAW;
                 case "ANY" -> ALL;
                 case "LOG", "SITE", "GATEWAY" -> 0;
                 default -> throw new IllegalStateException("the schema names an unknown role: " + name);

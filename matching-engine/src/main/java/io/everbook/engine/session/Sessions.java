@@ -20,7 +20,7 @@ public final class Sessions {
     private final IdIndex lastOfParticipant = new IdIndex();
     private final List<Session> oneOfEachKind = new ArrayList<>();
     private final Leases leases;
-    private int kindsSeen;
+    private final boolean[] kindsSeen = new boolean[2 * (Role.ALL + 1)];
     private int bound;
     private Session[] sessions = new Session[16];
     private int count;
@@ -135,9 +135,9 @@ public final class Sessions {
     }
 
     private void noteKind(final Session session) {
-        final int kind = 1 << 2 * session.roles() + (session.participant() == Operator.PARTICIPANT ? 1 : 0);
-        if ((kindsSeen & kind) == 0) {
-            kindsSeen |= kind;
+        final int kind = 2 * session.roles() + (session.participant() == Operator.PARTICIPANT ? 1 : 0);
+        if (!kindsSeen[kind]) {
+            kindsSeen[kind] = true;
             oneOfEachKind.add(session);
         }
     }
@@ -193,6 +193,25 @@ public final class Sessions {
      */
     public void forEachInGrace(final Consumer<Session> action) {
         forEach(groups.inGrace, SessionIndex.ALL, action);
+    }
+
+    /**
+     * Selects the sessions that have a default account, in slot order, for {@link #selected}.
+     *
+     * @param accountKey the account's key.
+     * @return their number.
+     */
+    public int selectOfAccount(final int accountKey) {
+        return groups.byAccount.sort(accountKey);
+    }
+
+    /**
+     * {@return a session of the last selection}
+     *
+     * @param place its index, from 0.
+     */
+    public Session selected(final int place) {
+        return sessions[groups.byAccount.sortedAt(place)];
     }
 
     private void forEach(final Groups members, final long group, final Consumer<Session> action) {

@@ -40,6 +40,8 @@ final class Extras {
     private static final int ORDER_LIMITS = 10;
     private static final int OVERDUE_KEY = 15;
     private static final int TIED_SWITCH = 16;
+    private static final int CUSTODY = 17;
+    private static final int SAFE_MARK = 18;
     private static final int ANY_FLAG = -1;
     private static final int BUY = Side.BUY.value();
     private static final int SELL = Side.SELL.value();
@@ -71,6 +73,10 @@ final class Extras {
     void writeBooks(final LongConsumer out) {
         if (state.isBounded()) {
             state.ledger().assets().write(ASSET, out);
+        }
+        if (state.ledger().custody().isUsed()) {
+            out.accept(CUSTODY);
+            state.ledger().custody().write(out);
         }
         for (int i = 0; i < state.instruments().count(); i++) {
             writeInstrument(state.instruments().at(i), out);
@@ -124,6 +130,10 @@ final class Extras {
             out.accept(SUCCESSION);
             state.succession().write(out);
         }
+        if (state.ledger().custody().safeMark().isUsed()) {
+            out.accept(SAFE_MARK);
+            state.ledger().custody().safeMark().write(state.sessions().count(), out);
+        }
         if (state.work().isPending()) {
             out.accept(WORK);
             state.work().write(out);
@@ -171,9 +181,16 @@ final class Extras {
                 case OVERDUE_KEY -> readOverdueKey((int) in.getAsLong());
                 case CLIENT_IDS -> readClientIds(in);
                 case TIED_SWITCH -> state.sessions().leases().read(session(in), in);
+                case CUSTODY -> readCustody(in);
+                case SAFE_MARK -> state.ledger().custody().safeMark().read(state.sessions().count(), in);
                 default -> Invariant.that(false, "the kind of an extra", kind);
             }
         }
+    }
+
+    private void readCustody(final LongSupplier in) {
+        state.ledger().custody().read(in);
+        state.timers().set(Timer.WITHDRAWAL.of(0), state.ledger().custody().withdrawals().nextExpiryNs());
     }
 
     private static int kind(final LongSupplier in) {

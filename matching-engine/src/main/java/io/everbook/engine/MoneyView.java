@@ -1,0 +1,157 @@
+package io.everbook.engine;
+
+import io.everbook.api.Bytes32;
+import io.everbook.api.Withdrawal;
+import io.everbook.engine.custody.Channel;
+import io.everbook.engine.custody.Column;
+import io.everbook.engine.custody.Custody;
+import io.everbook.engine.custody.SafeMark;
+import io.everbook.engine.custody.Withdrawals;
+import io.everbook.engine.partition.EngineState;
+import io.everbook.protocol.ChannelState;
+import io.everbook.protocol.SafetyLevel;
+import io.everbook.protocol.WithdrawalState;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import java.util.function.Consumer;
+
+/**
+ * A live view of an engine's safe mark, channels and withdrawals. Call it on the engine's thread between commands. Only
+ * the methods that return lists or visit withdrawals allocate.
+ */
+public final class MoneyView {
+    private final EngineState state;
+    private final Custody custody;
+    private final Withdrawals rows;
+    private final SafeMark safe;
+
+    MoneyView(final EngineState state) {
+        this.state = state;
+        custody = state.ledger().custody();
+        rows = custody.withdrawals();
+        safe = custody.safeMark();
+    }
+
+    /**
+     * A channel.
+     *
+     * @param id the channel's id.
+     * @param session the wallet service's session.
+     * @param state whether it can commit withdrawals.
+     * @param lastEntry the last applied entry of the wallet service's log.
+     * @param restated the number of claims that were restated (RES-2).
+     */
+    public record ChannelInfo(int id, int session, ChannelState state, long lastEntry, long restated) {
+    }
+
+    /**
+     * A withdrawal that has not ended.
+     *
+     * @param terms its terms.
+     * @param state its state, from HELD to CLAIMED.
+     * @param payer the account in which the money is held, or 0 for a refund of money that was never credited.
+     * @param commitSequence the record of its commit, or 0.
+     * @param claim the entry number of its claim, or 0.
+     */
+    public record OpenWithdrawal(Withdrawal terms, WithdrawalState state, int payer, long commitSequence, long claim) {
+    }
+
+    /** {@return the sequence of the last safe record, or 0 (SAF-1)} */
+    public long safeSequence() {
+        return safe.sequence();
+    }
+
+    /** {@return what makes a record safe} */
+    public SafetyLevel safetyLevel() {
+        return safe.level();
+    }
+
+    /** {@return the interval of periodic marks, or 0 if the mark advances only on demand} */
+    public long markIntervalNs() {
+        return safe.intervalNs();
+    }
+
+    /**
+     * {@return the lowest sequence for which a MarkSafe would have an effect, or 0 if nothing waits for one} It can lie
+     * below the safe mark while a backlog is being released.
+     *
+     * @param nowNs the current time.
+     */
+    public long awaitedSequence(final long nowNs) {
+        final long periodic = safe.isPeriodicMarkDue(state.sequence(), nowNs) ? safe.sequence() + 1 : Long.MAX_VALUE;
+        final long first = Math.min(periodic, Math.min(rows.firstAwaited(), safe.firstAwaited()));
+        return first == Long.MAX_VALUE ? 0 : first;
+    }
+
+    /** {@return the commit time of the oldest withdrawal that waits for the safe mark, or 0 if none does} */
+    public long waitingSinceNs() {
+        return withdrawals(WithdrawalState.COMMITTED) == 0 ? 0 : rows.get(rows.nextToRelease(), Column.COMMIT_NS);
+    }
+
+    /**
+     * {@return the number of open withdrawals in a state}
+     *
+     * @param openState a state from HELD to CLAIMED.
+     */
+    public int withdrawals(final WithdrawalState openState) {
+        return rows.count(openState);
+    }
+
+    /** {@return the number of channels that have not resumed since a promotion} */
+    public int closedChannels() {
+        return custody.closedChannels();
+    }
+
+    /**
+     * {@return the part of an account's reserved amount that is held for withdrawals}
+     *
+     * @param account the account's id.
+     * @param asset the asset's id.
+     */
+    public long held(final int account, final int asset) {
+        return rows.held(account, asset);
+    }
+
+    /**
+     * {@return an asset's daily withdrawal limit, or -1 if it has none}
+     *
+     * @param asset the asset's id.
+     */
+    public long dailyLimit(final int asset) {
+        return custody.limits().limit(asset);
+    }
+
+    /** {@return the channels in the order of their definition} */
+    public List<ChannelInfo> channels() {
+        final List<ChannelInfo> all = new ArrayList<>();
+        for (final Channel each : custody.channels()) {
+            all.add(new ChannelInfo(each.id(), each.session(), each.state(), each.lastEntry(), each.restated()));
+        }
+        return all;
+    }
+
+    /**
+     * Visits the open withdrawals channel by channel, oldest first.
+     *
+     * @param consumer receives each withdrawal.
+     */
+    public void forEachWithdrawal(final Consumer<OpenWithdrawal> consumer) {
+        for (final Channel channel : custody.channels()) {
+            for (int row = rows.firstAfter(channel.id(), 0); row != Withdrawals.NONE; row = rows.next(row)) {
+                consumer.accept(new OpenWithdrawal(terms(row), rows.state(row), rows.getInt(row, Column.PAYER),
+                    rows.get(row, Column.COMMIT_SEQUENCE), rows.get(row, Column.CLAIM)));
+            }
+        }
+    }
+
+    private Withdrawal terms(final int row) {
+        return new Withdrawal(new UUID(rows.get(row, Column.REQUEST_HIGH), rows.get(row, Column.REQUEST_LOW)),
+            rows.getInt(row, Column.ACCOUNT), rows.getInt(row, Column.ASSET), rows.get(row, Column.AMOUNT),
+            rows.get(row, Column.FEE), rows.getInt(row, Column.CHANNEL),
+            new Bytes32(rows.get(row, Column.DESTINATION_0), rows.get(row, Column.DESTINATION_1),
+                rows.get(row, Column.DESTINATION_2), rows.get(row, Column.DESTINATION_3)),
+            rows.get(row, Column.KIND) == Withdrawals.REFUND);
+    }
+}
