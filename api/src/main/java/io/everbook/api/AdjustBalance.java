@@ -6,7 +6,8 @@ import io.everbook.protocol.MessageHeaderEncoder;
 import org.agrona.MutableDirectBuffer;
 
 /**
- * Deposits an amount of an asset into an account, or withdraws it (RSK-1).
+ * Credits or debits an account directly, as a correction (TRF-2). For customers' money, use {@link Deposit} and
+ * {@link RequestWithdrawal}, which stay correct through retries and promotions.
  *
  * <p>The response is BalanceAdjusted or CommandRejected. The command requires the SYSTEM role. Under logic version 1,
  * the RISK role is sufficient for an account of the sender's participant.

@@ -292,7 +292,7 @@ public final class EventDispatcher {
     }
 
     private void dispatchMoneyEvent(
-        final int templateId, final DirectBuffer buffer, final int offset, final MoneyListener listener) {
+        final int templateId, final DirectBuffer buffer, final int offset, final EventListener listener) {
         switch (templateId) {
             case BalanceChangedDecoder.TEMPLATE_ID ->
                 listener.onBalanceChanged(balanceChanged.wrapAndApplyHeader(buffer, offset, header));

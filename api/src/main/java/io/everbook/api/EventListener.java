@@ -4,12 +4,15 @@ import io.everbook.protocol.AccountChangedDecoder;
 import io.everbook.protocol.AccountDefinedDecoder;
 import io.everbook.protocol.AlreadyDecidedDecoder;
 import io.everbook.protocol.BalanceAdjustedDecoder;
+import io.everbook.protocol.BalanceChangedDecoder;
 import io.everbook.protocol.CancelFailedDecoder;
+import io.everbook.protocol.ChannelStatusDecoder;
 import io.everbook.protocol.CommandAcceptedDecoder;
 import io.everbook.protocol.CommandAttributedDecoder;
 import io.everbook.protocol.CommandRefusedDecoder;
 import io.everbook.protocol.CommandRejectedDecoder;
 import io.everbook.protocol.DeadMansSwitchSetDecoder;
+import io.everbook.protocol.EntryAppliedDecoder;
 import io.everbook.protocol.FeesSetDecoder;
 import io.everbook.protocol.FillSettledDecoder;
 import io.everbook.protocol.IndicativePriceDecoder;
@@ -41,12 +44,15 @@ import io.everbook.protocol.ParticipantDefinedDecoder;
 import io.everbook.protocol.PolicyChangedDecoder;
 import io.everbook.protocol.PolicyFailedDecoder;
 import io.everbook.protocol.Reason;
+import io.everbook.protocol.SafeReachedDecoder;
 import io.everbook.protocol.SessionChangedDecoder;
 import io.everbook.protocol.SessionDefinedDecoder;
 import io.everbook.protocol.SettlementFailedDecoder;
 import io.everbook.protocol.TestResponseDecoder;
 import io.everbook.protocol.TradeBustedDecoder;
+import io.everbook.protocol.TransferBookedDecoder;
 import io.everbook.protocol.UncrossedDecoder;
+import io.everbook.protocol.WithdrawalUpdatedDecoder;
 
 /**
  * Receives the events of a session. There is one method for each event type, and each does nothing by default.
@@ -59,10 +65,9 @@ import io.everbook.protocol.UncrossedDecoder;
  * call, so copy any values that are needed later. Each decoder's {@code header()} contains the sequence, engine time,
  * execution id, session, event number and terminal flag.
  */
-public interface EventListener extends MoneyListener {
+public interface EventListener {
     /**
      * Called when the session has logged on, either for the first time or after a failover.
-     *
      * @param event the event, valid only during the call.
      */
     default void onLogonAccepted(final LogonAcceptedDecoder event) {
@@ -70,7 +75,6 @@ public interface EventListener extends MoneyListener {
 
     /**
      * Called with the response to a test request.
-     *
      * @param event the event, valid only during the call.
      */
     default void onTestResponse(final TestResponseDecoder event) {
@@ -78,7 +82,6 @@ public interface EventListener extends MoneyListener {
 
     /**
      * Called when a command was refused without being decided, for a reason that resending does not resolve.
-     *
      * @param event the event, valid only during the call.
      */
     default void onCommandRefused(final CommandRefusedDecoder event) {
@@ -86,7 +89,6 @@ public interface EventListener extends MoneyListener {
 
     /**
      * Called with the original result of a resent command that had already been decided.
-     *
      * @param event the event, valid only during the call.
      */
     default void onAlreadyDecided(final AlreadyDecidedDecoder event) {
@@ -94,7 +96,6 @@ public interface EventListener extends MoneyListener {
 
     /**
      * Called with the terminal response to a rejected command, which contains the reject reason.
-     *
      * @param event the event, valid only during the call.
      */
     default void onCommandRejected(final CommandRejectedDecoder event) {
@@ -103,7 +104,6 @@ public interface EventListener extends MoneyListener {
     /**
      * Called when a new order has been accepted. This is the terminal response, except for the orders of a mass quote
      * and for the second and third order of a list.
-     *
      * @param event the event, valid only during the call.
      */
     default void onOrderAccepted(final OrderAcceptedDecoder event) {
@@ -111,7 +111,6 @@ public interface EventListener extends MoneyListener {
 
     /**
      * Called when one of the session's orders has traded. Each side of a trade receives its own event.
-     *
      * @param event the event, valid only during the call.
      */
     default void onOrderExecuted(final OrderExecutedDecoder event) {
@@ -120,7 +119,6 @@ public interface EventListener extends MoneyListener {
     /**
      * Called when one of the session's orders has been cancelled. This is the terminal response if the session's own
      * command cancelled that single order.
-     *
      * @param event the event, valid only during the call.
      */
     default void onOrderCancelled(final OrderCancelledDecoder event) {
@@ -128,7 +126,6 @@ public interface EventListener extends MoneyListener {
 
     /**
      * Called when the remainder of one of the session's orders has expired under the order's own terms.
-     *
      * @param event the event, valid only during the call.
      */
     default void onOrderExpired(final OrderExpiredDecoder event) {
@@ -136,7 +133,6 @@ public interface EventListener extends MoneyListener {
 
     /**
      * Called with the terminal response to an amendment. Fills may follow.
-     *
      * @param event the event, valid only during the call.
      */
     default void onOrderAmended(final OrderAmendedDecoder event) {
@@ -144,7 +140,6 @@ public interface EventListener extends MoneyListener {
 
     /**
      * Called with the terminal response to {@link MassCancel}, after the events of the cancelled orders.
-     *
      * @param event the event, valid only during the call.
      */
     default void onMassCancelled(final MassCancelledDecoder event) {
@@ -152,7 +147,6 @@ public interface EventListener extends MoneyListener {
 
     /**
      * Called with the terminal response to {@link DefineParticipant}.
-     *
      * @param event the event, valid only during the call.
      */
     default void onParticipantDefined(final ParticipantDefinedDecoder event) {
@@ -160,7 +154,6 @@ public interface EventListener extends MoneyListener {
 
     /**
      * Called with the terminal response to {@link DefineSession}.
-     *
      * @param event the event, valid only during the call.
      */
     default void onSessionDefined(final SessionDefinedDecoder event) {
@@ -168,7 +161,6 @@ public interface EventListener extends MoneyListener {
 
     /**
      * Called with the terminal response to {@link DefineInstrument} or {@link ChangeInstrument}.
-     *
      * @param event the event, valid only during the call.
      */
     default void onInstrumentDefined(final InstrumentDefinedDecoder event) {
@@ -177,7 +169,6 @@ public interface EventListener extends MoneyListener {
     /**
      * Called when an instrument's state has changed. This is the terminal response to {@link ChangeInstrumentState}. If
      * the engine itself changed the state, the operator's session receives the event.
-     *
      * @param event the event, valid only during the call.
      */
     default void onInstrumentStateChanged(final InstrumentStateChangedDecoder event) {
@@ -185,7 +176,6 @@ public interface EventListener extends MoneyListener {
 
     /**
      * Called with the terminal response to {@link ChangeLogicVersion}.
-     *
      * @param event the event, valid only during the call.
      */
     default void onLogicVersionChanged(final LogicVersionChangedDecoder event) {
@@ -194,7 +184,6 @@ public interface EventListener extends MoneyListener {
     /**
      * Called when one of the session's orders becomes active, because its trigger price was reached or another order in
      * its list has filled.
-     *
      * @param event the event, valid only during the call.
      */
     default void onOrderTriggered(final OrderTriggeredDecoder event) {
@@ -202,7 +191,6 @@ public interface EventListener extends MoneyListener {
 
     /**
      * Called when part of one of the session's special orders becomes visible in the book.
-     *
      * @param event the event, valid only during the call.
      */
     default void onOrderDisplayed(final OrderDisplayedDecoder event) {
@@ -210,7 +198,6 @@ public interface EventListener extends MoneyListener {
 
     /**
      * Called when self-trade prevention has stopped one of the session's orders from trading with another order.
-     *
      * @param event the event, valid only during the call.
      */
     default void onMatchPrevented(final MatchPreventedDecoder event) {
@@ -218,7 +205,6 @@ public interface EventListener extends MoneyListener {
 
     /**
      * Called with the additional terms of a special order, after {@link #onOrderAccepted} or {@link #onOrderAmended}.
-     *
      * @param event the event, valid only during the call.
      */
     default void onOrderInstructions(final OrderInstructionsDecoder event) {
@@ -226,7 +212,6 @@ public interface EventListener extends MoneyListener {
 
     /**
      * Called with the terminal response to {@link MassQuote}, after the events of its orders.
-     *
      * @param event the event, valid only during the call.
      */
     default void onMassQuoteAccepted(final MassQuoteAcceptedDecoder event) {
@@ -234,7 +219,6 @@ public interface EventListener extends MoneyListener {
 
     /**
      * Called when the session's quotes in an instrument have reached their traded-quantity limit and are cancelled.
-     *
      * @param event the event, valid only during the call.
      */
     default void onMarketMakerProtectionTriggered(final MarketMakerProtectionTriggeredDecoder event) {
@@ -242,7 +226,6 @@ public interface EventListener extends MoneyListener {
 
     /**
      * Called with the terminal response to {@link SetDeadMansSwitch}.
-     *
      * @param event the event, valid only during the call.
      */
     default void onDeadMansSwitchSet(final DeadMansSwitchSetDecoder event) {
@@ -250,7 +233,6 @@ public interface EventListener extends MoneyListener {
 
     /**
      * Called with the terminal response to {@link SetMarketMakerProtection}.
-     *
      * @param event the event, valid only during the call.
      */
     default void onMarketMakerProtectionSet(final MarketMakerProtectionSetDecoder event) {
@@ -258,7 +240,6 @@ public interface EventListener extends MoneyListener {
 
     /**
      * Called with the terminal response to {@link ChangeInstrumentRules}.
-     *
      * @param event the event, valid only during the call.
      */
     default void onInstrumentRulesChanged(final InstrumentRulesChangedDecoder event) {
@@ -267,7 +248,6 @@ public interface EventListener extends MoneyListener {
     /**
      * Called with the terminal response to {@link RemoveInstrument}. The cancellations of the instrument's orders
      * follow.
-     *
      * @param event the event, valid only during the call.
      */
     default void onInstrumentRemoved(final InstrumentRemovedDecoder event) {
@@ -275,7 +255,6 @@ public interface EventListener extends MoneyListener {
 
     /**
      * Called with the terminal response to {@link ScheduleInstrumentState}.
-     *
      * @param event the event, valid only during the call.
      */
     default void onInstrumentStateScheduled(final InstrumentStateScheduledDecoder event) {
@@ -283,7 +262,6 @@ public interface EventListener extends MoneyListener {
 
     /**
      * Called on the operator's session when an auction has ended. The auction's trades follow.
-     *
      * @param event the event, valid only during the call.
      */
     default void onUncrossed(final UncrossedDecoder event) {
@@ -291,7 +269,6 @@ public interface EventListener extends MoneyListener {
 
     /**
      * Called on the operator's session with the result that an auction would have if it ended now.
-     *
      * @param event the event, valid only during the call.
      */
     default void onIndicativePrice(final IndicativePriceDecoder event) {
@@ -299,7 +276,6 @@ public interface EventListener extends MoneyListener {
 
     /**
      * Called with the terminal response to {@link DefineAccount}.
-     *
      * @param event the event, valid only during the call.
      */
     default void onAccountDefined(final AccountDefinedDecoder event) {
@@ -307,7 +283,6 @@ public interface EventListener extends MoneyListener {
 
     /**
      * Called with the terminal response to {@link ChangeAccount}, after the events of any cancelled orders.
-     *
      * @param event the event, valid only during the call.
      */
     default void onAccountChanged(final AccountChangedDecoder event) {
@@ -315,7 +290,6 @@ public interface EventListener extends MoneyListener {
 
     /**
      * Called with the terminal response to {@link ChangeSession}.
-     *
      * @param event the event, valid only during the call.
      */
     default void onSessionChanged(final SessionChangedDecoder event) {
@@ -323,7 +297,6 @@ public interface EventListener extends MoneyListener {
 
     /**
      * Called with the terminal response to {@link AdjustBalance}.
-     *
      * @param event the event, valid only during the call.
      */
     default void onBalanceAdjusted(final BalanceAdjustedDecoder event) {
@@ -331,7 +304,6 @@ public interface EventListener extends MoneyListener {
 
     /**
      * Called with the terminal response to {@link SetFees}.
-     *
      * @param event the event, valid only during the call.
      */
     default void onFeesSet(final FeesSetDecoder event) {
@@ -340,7 +312,6 @@ public interface EventListener extends MoneyListener {
     /**
      * Called when a trade has been busted or corrected. Both sides of the trade receive the event, and the sender of
      * {@link BustTrade} receives it as the terminal response.
-     *
      * @param event the event, valid only during the call.
      */
     default void onTradeBusted(final TradeBustedDecoder event) {
@@ -348,7 +319,6 @@ public interface EventListener extends MoneyListener {
 
     /**
      * Called with the fee for one of the session's fills, after {@link #onOrderExecuted}.
-     *
      * @param event the event, valid only during the call.
      */
     default void onFillSettled(final FillSettledDecoder event) {
@@ -356,7 +326,6 @@ public interface EventListener extends MoneyListener {
 
     /**
      * Called on the operator's session when a custom policy has thrown an exception or returned an invalid result.
-     *
      * @param event the event, valid only during the call.
      */
     default void onPolicyFailed(final PolicyFailedDecoder event) {
@@ -364,7 +333,6 @@ public interface EventListener extends MoneyListener {
 
     /**
      * Called with the terminal response to {@link ChangePolicy}.
-     *
      * @param event the event, valid only during the call.
      */
     default void onPolicyChanged(final PolicyChangedDecoder event) {
@@ -373,7 +341,6 @@ public interface EventListener extends MoneyListener {
     /**
      * Called with the terminal response to an accepted command that has no specific response, such as
      * {@link DefineKey}.
-     *
      * @param event the event, valid only during the call.
      */
     default void onCommandAccepted(final CommandAcceptedDecoder event) {
@@ -381,7 +348,6 @@ public interface EventListener extends MoneyListener {
 
     /**
      * Called with the key that authenticated an administrative command, before the command's other events.
-     *
      * @param event the event, valid only during the call.
      */
     default void onCommandAttributed(final CommandAttributedDecoder event) {
@@ -389,7 +355,6 @@ public interface EventListener extends MoneyListener {
 
     /**
      * Called when an instrument's scale, tick table or auction price rules have changed.
-     *
      * @param event the event, valid only during the call.
      */
     default void onInstrumentTermsChanged(final InstrumentTermsChangedDecoder event) {
@@ -398,7 +363,6 @@ public interface EventListener extends MoneyListener {
     /**
      * Called with the status of the original order when a new order repeats its client order id (ID-3). The rejection
      * of the duplicate follows.
-     *
      * @param event the event, valid only during the call.
      */
     default void onOrderRepeated(final OrderRepeatedDecoder event) {
@@ -407,7 +371,6 @@ public interface EventListener extends MoneyListener {
     /**
      * Called when the old order of a {@link CancelReplace} could not be cancelled, but the new order is still entered
      * (REP-1).
-     *
      * @param event the event, valid only during the call.
      */
     default void onCancelFailed(final CancelFailedDecoder event) {
@@ -416,7 +379,6 @@ public interface EventListener extends MoneyListener {
     /**
      * Called on the operator's session when a trade could not be settled. No funds have moved, and the instrument is
      * being halted (rule AST-3).
-     *
      * @param event the event, valid only during the call.
      */
     default void onSettlementFailed(final SettlementFailedDecoder event) {
@@ -425,7 +387,6 @@ public interface EventListener extends MoneyListener {
     /**
      * Called on the operator's session when an instrument is frozen until later records have finished its pending work
      * (rule WRK-1).
-     *
      * @param event the event, valid only during the call.
      */
     default void onMatchingPaused(final MatchingPausedDecoder event) {
@@ -434,10 +395,51 @@ public interface EventListener extends MoneyListener {
     /**
      * Called on the operator's session when paused work resumes. The work is finished unless the same record pauses it
      * again.
-     *
      * @param event the event, valid only during the call.
      */
     default void onMatchingResumed(final MatchingResumedDecoder event) {
+    }
+
+    /**
+     * Called when the balance of the session's default account has changed outside trading (rule STM-3).
+     * @param event the event.
+     */
+    default void onBalanceChanged(final BalanceChangedDecoder event) {
+    }
+
+    /**
+     * Called with the state of a withdrawal that the session requested, named in a command, or serves as a channel.
+     * @param event the event.
+     */
+    default void onWithdrawalUpdated(final WithdrawalUpdatedDecoder event) {
+    }
+
+    /**
+     * Called with the terminal response to a deposit, reversal, claim or settlement.
+     * @param event the event.
+     */
+    default void onEntryApplied(final EntryAppliedDecoder event) {
+    }
+
+    /**
+     * Called with the terminal response to a command about a channel, and when the channel needs resynchronising.
+     * @param event the event.
+     */
+    default void onChannelStatus(final ChannelStatusDecoder event) {
+    }
+
+    /**
+     * Called when the record of the session's {@link AwaitSafe} is safe. The operator's session receives every mark.
+     * @param event the event.
+     */
+    default void onSafeReached(final SafeReachedDecoder event) {
+    }
+
+    /**
+     * Called with the terminal response to {@link Transfer}.
+     * @param event the event.
+     */
+    default void onTransferBooked(final TransferBookedDecoder event) {
     }
 
     /**

@@ -71,8 +71,9 @@ class EngineArchitectureTest {
             .should().dependOnClassesThat().areAssignableTo(java.util.Map.class)
             .orShould().dependOnClassesThat().areAssignableTo(java.util.Set.class)
             .orShould().dependOnClassesThat().belongToAnyOf(
-                java.util.Random.class, java.util.SplittableRandom.class, java.util.UUID.class, java.util.Date.class,
+                java.util.Random.class, java.util.SplittableRandom.class, java.util.Date.class,
                 java.util.Timer.class, java.util.Locale.class, java.util.TimeZone.class)
+            .orShould().callMethod(java.util.UUID.class, "randomUUID")
             .check(CLASSES);
     }
 
@@ -91,6 +92,8 @@ class EngineArchitectureTest {
             .layer("snapshot").definedBy("io.everbook.engine.snapshot..")
             .layer("admin").definedBy("io.everbook.engine.admin..")
             .layer("phase").definedBy("io.everbook.engine.phase..")
+            .layer("money").definedBy("io.everbook.engine.money..")
+            .layer("custody").definedBy("io.everbook.engine.custody..")
             .layer("gate").definedBy("io.everbook.engine.gate..")
             .layer("order").definedBy("io.everbook.engine.order..")
             .layer("trade").definedBy("io.everbook.engine.trade..")
@@ -109,16 +112,19 @@ class EngineArchitectureTest {
             .whereLayer("snapshot").mayOnlyBeAccessedByLayers("engine")
             .whereLayer("admin").mayOnlyBeAccessedByLayers("engine")
             .whereLayer("phase").mayOnlyBeAccessedByLayers("engine")
+            .whereLayer("money").mayOnlyBeAccessedByLayers("engine", "phase")
+            .whereLayer("custody").mayOnlyAccessLayers("state")
             .whereLayer("gate").mayOnlyBeAccessedByLayers("engine", "phase")
             .whereLayer("order").mayOnlyBeAccessedByLayers("engine", "phase", "gate")
-            .whereLayer("trade").mayOnlyBeAccessedByLayers("engine", "admin", "phase", "gate", "order")
-            .whereLayer("event").mayOnlyBeAccessedByLayers("engine", "admin", "phase", "gate", "order", "trade")
+            .whereLayer("trade").mayOnlyBeAccessedByLayers("engine", "admin", "phase", "gate", "order", "money")
+            .whereLayer("event")
+            .mayOnlyBeAccessedByLayers("engine", "admin", "phase", "gate", "order", "trade", "money")
             .whereLayer("partition").mayOnlyAccessLayers("work", "policy", "risk", "book", "access", "session", "state")
             .whereLayer("policy").mayOnlyAccessLayers("risk", "book", "state")
             .whereLayer("command").mayOnlyAccessLayers("book", "session", "state")
             .whereLayer("work").mayOnlyAccessLayers("match", "book", "state")
             .whereLayer("match").mayOnlyAccessLayers("book", "state")
-            .whereLayer("risk").mayOnlyAccessLayers("session", "state")
+            .whereLayer("risk").mayOnlyAccessLayers("custody", "session", "state")
             .whereLayer("book").mayOnlyAccessLayers("state")
             .whereLayer("access").mayOnlyAccessLayers("session", "state")
             .whereLayer("session").mayOnlyAccessLayers("state")

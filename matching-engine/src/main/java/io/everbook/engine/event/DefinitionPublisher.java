@@ -52,7 +52,9 @@ public final class DefinitionPublisher {
             .trader(defined.hasAnyOf(Role.TRADER))
             .risk(defined.hasAnyOf(Role.RISK))
             .marketOps(defined.hasAnyOf(Role.MARKET_OPS))
-            .system(defined.hasAnyOf(Role.SYSTEM));
+            .system(defined.hasAnyOf(Role.SYSTEM))
+            .custody(defined.hasAnyOf(Role.CUSTODY))
+            .withdraw(defined.hasAnyOf(Role.WITHDRAW));
         frame.response(sessionDefined.header(), command.session());
     }
 

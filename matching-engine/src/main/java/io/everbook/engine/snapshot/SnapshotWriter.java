@@ -182,7 +182,9 @@ public final class SnapshotWriter {
             .trader(session.hasAnyOf(Role.TRADER))
             .risk(session.hasAnyOf(Role.RISK))
             .marketOps(session.hasAnyOf(Role.MARKET_OPS))
-            .system(session.hasAnyOf(Role.SYSTEM));
+            .system(session.hasAnyOf(Role.SYSTEM))
+            .custody(session.hasAnyOf(Role.CUSTODY))
+            .withdraw(session.hasAnyOf(Role.WITHDRAW));
         hand(SessionStateEncoder.BLOCK_LENGTH);
         for (long number = session.firstDecided(); number <= session.lastCommandNumber(); number++) {
             writeDecided(session.window(), number);
