@@ -19,7 +19,7 @@ enum CommandTable {
     NEW_ORDER(CommandBytes.NEW_ORDER, "NewOrder", 88, TRADER),
     CANCEL_ORDER(CommandBytes.CANCEL_ORDER, "CancelOrder", 72, TRADER),
     AMEND_ORDER(CommandBytes.AMEND_ORDER, "AmendOrder", 104, TRADER),
-    MASS_CANCEL(CommandBytes.MASS_CANCEL, "MassCancel", 64, 0),
+    MASS_CANCEL(CommandBytes.MASS_CANCEL, "MassCancel", 64, TRADER | RISK | MARKET_OPS | SYSTEM),
     NEW_SPECIAL_ORDER(CommandBytes.NEW_SPECIAL_ORDER, "NewSpecialOrder", 152, TRADER),
     NEW_ORDER_LIST(CommandBytes.NEW_ORDER_LIST, "NewOrderList", 200, TRADER),
     AMEND_SPECIAL_ORDER(CommandBytes.AMEND_SPECIAL_ORDER, "AmendSpecialOrder", 136, TRADER),

@@ -2,6 +2,7 @@ package io.everbook.engine.reference;
 
 import io.everbook.api.Xxh64;
 import io.everbook.protocol.Allocation;
+import io.everbook.protocol.BalanceChange;
 import io.everbook.protocol.Contingency;
 import io.everbook.protocol.DisconnectPolicy;
 import io.everbook.protocol.EndReason;
@@ -92,7 +93,9 @@ final class EventReader {
         Map.entry(158, "CancelFailed commandNumber:8 orderId:8 clientOrderId:16 instrument:4 reason:Reason -:1 -:2"),
         Map.entry(159, "MatchingPaused orderId:8 instrument:4 -:4"),
         Map.entry(160, "MatchingResumed orderId:8 instrument:4 -:4"),
-        Map.entry(161, "SettlementFailed tradeId:8 instrument:4 reason:Reason -:1 -:2"));
+        Map.entry(161, "SettlementFailed tradeId:8 instrument:4 reason:Reason -:1 -:2"),
+        Map.entry(162, "BalanceChanged amount:8 available:8 reserved:8 held:8 requestId:16 referenceHigh:16 "
+            + "referenceLow:16 account:4 asset:4 participant:4 counterparty:4 change:Change duplicate:1 -:2 -:4"));
 
     private static final Map<Integer, List<Field>> FIELDS = LAYOUTS.entrySet().stream()
         .collect(Collectors.toMap(Map.Entry::getKey, layout -> Field.of(layout.getValue())));
@@ -169,6 +172,7 @@ final class EventReader {
             case "Contingency" -> Contingency.get(value);
             case "Allocation" -> Allocation.get(value);
             case "Policy" -> DisconnectPolicy.get(value);
+            case "Change" -> BalanceChange.get(value);
             default -> throw new IllegalStateException(type);
         };
     }

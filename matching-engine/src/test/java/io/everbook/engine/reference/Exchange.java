@@ -255,7 +255,9 @@ public final class Exchange {
      * @return the events, a line each.
      */
     public List<String> raw(final long connection, final byte[] command) {
-        return events(connection, command).stream().map(EventLine::of).toList();
+        // In these cases BalanceChanged only repeats the BalanceAdjusted that follows it.
+        return events(connection, command).stream().filter(event -> !event.is("BalanceChanged"))
+            .map(EventLine::of).toList();
     }
 
     /**

@@ -14,7 +14,7 @@ final class ReferenceAuthority {
 
     Reason reason(final ReferenceSession sender, final CommandBytes c) {
         final CommandTable row = CommandTable.of(c.template());
-        if (row != CommandTable.MASS_CANCEL && !sender.hasAny(row.roles)) {
+        if (!sender.hasAny(row.roles)) {
             return Reason.NOT_AUTHORISED;
         }
         return switch (row) {

@@ -1,5 +1,6 @@
 package io.everbook.engine.reference;
 
+import io.everbook.protocol.BalanceChange;
 import io.everbook.protocol.Liquidity;
 import io.everbook.protocol.Reason;
 import io.everbook.protocol.Side;
@@ -15,7 +16,7 @@ import static io.everbook.engine.reference.ReferenceChecks.first;
 import static io.everbook.engine.reference.ReferenceChecks.when;
 
 /**
- * Deposits, withdrawals, fees and busted trades (RSK-1, FEE-1, BST-1).
+ * Corrections, reports of balances, fees and busted trades (TRF-2, STM-3, FEE-1, BST-1).
  */
 final class ReferenceBalances {
     private static final int WHOLE = 1_000_000;
@@ -51,9 +52,27 @@ final class ReferenceBalances {
             return Outcome.rejected(Reason.INSUFFICIENT_BALANCE);
         }
         money.add(account, asset, amount);
+        if (state.isBounded()) {
+            report(BalanceChange.CORRECTION, new ReferenceCause(ClientId.NONE, 0), account, asset, amount);
+        }
         state.answer("BalanceAdjusted").with("balance", balance + amount).with("reserved", reserved)
             .with("account", account).with("asset", asset);
         return Outcome.accepted(0);
+    }
+
+    void report(
+        final BalanceChange change, final ReferenceCause cause, final int id, final int asset, final long amount) {
+        final List<ReferenceSession> owners = state.sessions.values().stream()
+            .filter(session -> id != 0 && session.account == id).limit(64).toList();
+        final long held = 0;
+        final long reserved = money.reserved(id, asset);
+        for (final ReferenceSession session : owners.isEmpty() ? List.of(state.operator()) : owners) {
+            cause.describe(state.event("BalanceChanged", session)).with("change", change).with("amount", amount)
+                .with("available", Sums.minus(money.balance(id, asset), reserved)).with("reserved", reserved - held)
+                .with("held", held).with("account", id).with("asset", asset)
+                .with("participant", id > 0 ? state.accounts.get(id).participant : 0)
+                .with("duplicate", owners.indexOf(session) > 0);
+        }
     }
 
     Outcome setFees(final CommandBytes c) {

@@ -11,7 +11,8 @@ import static io.everbook.engine.reference.CommandBytes.NULL_ENUM;
  */
 final class ReferenceDecode {
     private static final int MAX_LENGTH = 1024;
-    private static final int ALL_ROLES = 15;
+    private static final int FIRST_ROLES = 15;
+    private static final int ALL_ROLES = 63;
     private static final int SPECIAL_FLAGS = 7;
     private static final int VENUE_FLAGS = ReferenceOrder.REDUCE_ONLY | ReferenceOrder.FOLLOWS;
     private static final int MID = 2;
@@ -75,7 +76,7 @@ final class ReferenceDecode {
                 && (c.u8(48) != OTOCO || isOrder(c, 192));
             case AMEND_SPECIAL_ORDER -> isOptional(TYPES, c.u8(128)) && isOptional(TIMES, c.u8(129));
             case MASS_CANCEL -> isOptional(SIDES, c.u8(52));
-            case DEFINE_SESSION -> c.u8(60) <= ALL_ROLES;
+            case DEFINE_SESSION -> c.u8(60) <= (state.isBounded() ? ALL_ROLES : FIRST_ROLES);
             case DEFINE_INSTRUMENT -> isState(c.u8(96));
             case CHANGE_INSTRUMENT_STATE -> isState(c.u8(48));
             case SCHEDULE_INSTRUMENT_STATE -> isState(c.u8(56));

@@ -6,8 +6,6 @@ import io.everbook.protocol.Reason;
  * Participants, sessions, limits and the logic version, as commands set them.
  */
 final class ReferenceDefinitions {
-    private static final int ALL_ROLES = 15;
-
     private final ReferenceState state;
 
     ReferenceDefinitions(final ReferenceState state) {
@@ -45,8 +43,11 @@ final class ReferenceDefinitions {
     private Reason sessionReason(final ReferenceSession session) {
         if (session.id <= 0 || session.participant <= 0
             || session.window < 1 || session.window > 4096 || Integer.bitCount(session.window) != 1
-            || session.roles == 0 || session.roles > ALL_ROLES) {
+            || session.roles == 0) {
             return Reason.INVALID_FIELD;
+        }
+        if (session.hasAny(ReferenceSession.CUSTODY) && session.hasAny(~ReferenceSession.CUSTODY)) {
+            return Reason.INVALID_COMBINATION;
         }
         if (state.sessions.containsKey(session.id)) {
             return Reason.ALREADY_DEFINED;

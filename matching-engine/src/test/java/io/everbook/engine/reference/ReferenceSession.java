@@ -20,6 +20,8 @@ final class ReferenceSession {
     static final int RISK = 2;
     static final int MARKET_OPS = 4;
     static final int SYSTEM = 8;
+    static final int CUSTODY = 16;
+    static final int WITHDRAW = 32;
 
     final int id;
     final int participant;

@@ -83,7 +83,8 @@ final class Step {
     /** The reference has no promotion and no re-opening: damage that would make such a command makes an unknown one. */
     private static void avoidOutageCommands(final CommandBytes c) {
         if (c.length() >= CommandBytes.HEADER_END
-            && c.template() >= CommandBytes.GENERATION_STARTED && c.template() <= CommandBytes.REMARK) {
+            && (c.template() >= CommandBytes.GENERATION_STARTED && c.template() <= CommandBytes.REMARK
+            || c.template() > CommandBytes.GATEWAY_REMARK)) {
             c.putU16(2, 0xFF00 | c.template());
         }
     }
