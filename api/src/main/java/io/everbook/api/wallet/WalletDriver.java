@@ -1,0 +1,337 @@
+package io.everbook.api.wallet;
+
+import io.everbook.api.ClaimWithdrawal;
+import io.everbook.api.Command;
+import io.everbook.api.Deposit;
+import io.everbook.api.EventListener;
+import io.everbook.api.EverbookException;
+import io.everbook.api.EverbookException.Category;
+import io.everbook.api.QueryChannel;
+import io.everbook.api.ResumeChannel;
+import io.everbook.api.ReverseDeposit;
+import io.everbook.api.SettleWithdrawal;
+import io.everbook.api.TradingSession;
+import io.everbook.protocol.ChannelState;
+import io.everbook.protocol.ChannelStatusDecoder;
+import io.everbook.protocol.CommandRefusedDecoder;
+import io.everbook.protocol.LogonAcceptedDecoder;
+import io.everbook.protocol.Reason;
+import io.everbook.protocol.WithdrawalUpdatedDecoder;
+
+import java.util.ArrayDeque;
+import java.util.Objects;
+import java.util.Queue;
+import java.util.function.Consumer;
+
+/**
+ * Connects a {@link Wallet} to its channel, so that each deposit is credited once and each withdrawal is paid once,
+ * through crashes, failovers and promotions. Make the driver the listener of the channel's session, and call the
+ * session's {@code poll} and then {@link #poll} in a loop.
+ *
+ * <p>The driver works in rounds, and begins one only when the exchange has applied its whole log. After any doubt it
+ * discards what it knows about the exchange, and starts again as it does after a restart.
+ *
+ * <p>It runs on the session's thread, reads no clock, and blocks only where the wallet or the log does. Its memory is
+ * proportional to the channel's open withdrawals.
+ */
+public final class WalletDriver implements EventListener {
+    private static final int ROUND = 32;
+    private static final long DEFAULT_INTERVAL_NS = 100_000_000L;
+    private static final long MAX_INTERVAL_NS = 3_600_000_000_000L;
+
+    private final WalletLog log;
+    private final int channel;
+    private final Consumer<EverbookException> errors;
+    /** Events are deferred, because an embedded exchange delivers them before submit returns the command number. */
+    private final Queue<Runnable> inbox = new ArrayDeque<>();
+    private final Outbox outbox = new Outbox();
+    private final Retry retry = new Retry();
+    private final LogWriter writer;
+    private final DepositIntake deposits;
+    private final OpenWithdrawals withdrawals;
+    private Phase phase = Phase.QUERYING;
+    private Status status;
+    private long lastApplied;
+    private long listedUpTo;
+    private boolean isStale = true;
+    private boolean isTurnOfWithdrawals;
+    private long intervalNs = DEFAULT_INTERVAL_NS;
+    private boolean hasStarted;
+    private long startNs;
+    private long elapsedNs;
+    private EverbookException failure;
+
+    private enum Phase {
+        /** Asks for the channel's position. Events before the response may be old ones, and are ignored. */
+        QUERYING,
+        /** Resends the last applied entry, which the exchange compares with the original. */
+        VERIFYING,
+        /** Sends the missing entries, and then lists the open withdrawals. */
+        LISTING,
+        /** Resumes the channel if necessary, and serves it. */
+        SERVING
+    }
+
+    private record Status(int generation, ChannelState state, long lastEntry, long continueAfter) {
+    }
+
+    /**
+     * Creates a driver.
+     *
+     * @param log the channel's log, which the caller closes.
+     * @param wallet the source of deposits and the means of payment.
+     * @param errors receives the faults that the driver survives, during {@link #poll}. The category is {@code ERROR}
+     *     for a fault of the wallet, and otherwise {@code WARN}.
+     */
+    public WalletDriver(final WalletLog log, final Wallet wallet, final Consumer<EverbookException> errors) {
+        this.log = Objects.requireNonNull(log, "log");
+        this.errors = Objects.requireNonNull(errors, "errors");
+        channel = log.channel();
+        writer = new LogWriter(log);
+        deposits = new DepositIntake(log, writer, Objects.requireNonNull(wallet, "wallet"), errors);
+        withdrawals = new OpenWithdrawals(writer, wallet, outbox, errors);
+    }
+
+    /**
+     * Sets how often the wallet is asked for deposits. This is also the delay before a first retry, which doubles with
+     * each further one until it is 64 times as long.
+     *
+     * @param value the interval in nanoseconds, up to an hour. The default is 100 ms.
+     * @return this driver.
+     * @throws EverbookException if the value is out of range.
+     */
+    public WalletDriver intervalNs(final long value) {
+        if (value < 1 || value > MAX_INTERVAL_NS) {
+            throw new EverbookException("intervalNs is " + value + ": expected 1 to " + MAX_INTERVAL_NS);
+        }
+        intervalNs = value;
+        return this;
+    }
+
+    /**
+     * Performs one duty cycle. It does not poll the session, and must not be called from a listener.
+     *
+     * @param session the channel's session, whose listener is this driver.
+     * @param nowNs a monotonic time, such as {@link System#nanoTime()}.
+     * @return the amount of work done, for an idle strategy.
+     * @throws EverbookException of category {@code FATAL}, also from every later call, if the log does not match the
+     *     exchange, the session is closed, or the log, the session or the error handler has thrown an exception.
+     */
+    public int poll(final TradingSession session, final long nowNs) {
+        if (failure != null) {
+            throw failure;
+        }
+        if (!hasStarted) {
+            hasStarted = true;
+            startNs = nowNs;
+        }
+        elapsedNs = nowNs - startNs;
+        try {
+            return receive() + (outbox.isIdle() ? beginRound() : 0) + outbox.send(session);
+        } catch (final RuntimeException e) {
+            isStale = true;
+            failure = new EverbookException(Category.FATAL, "the wallet driver of channel " + channel + " has stopped: "
+                + (e instanceof EverbookException ? e.getMessage() : e), e);
+            throw failure;
+        }
+    }
+
+    /** Makes the next poll compare the log with the exchange again. Call it from a client's loss listener. */
+    public void resynchronise() {
+        isStale = true;
+    }
+
+    /** {@return whether, according to the events so far, the channel is open and has applied the whole log} */
+    public boolean isSynchronised() {
+        return !isStale && phase == Phase.SERVING && status.state() == ChannelState.OPEN && inbox.isEmpty()
+            && outbox.isIdle() && lastApplied == writer.lastEntry();
+    }
+
+    /** {@return the number of the channel's open withdrawals, which is complete while {@link #isSynchronised}} */
+    public int openWithdrawals() {
+        return withdrawals.size();
+    }
+
+    private int receive() {
+        int work = 0;
+        for (; !inbox.isEmpty(); work++) {
+            inbox.remove().run();
+        }
+        if (isStale) {
+            isStale = false;
+            retry.reset(0);
+            startAgain();
+        }
+        return work;
+    }
+
+    private void startAgain() {
+        phase = Phase.QUERYING;
+        listedUpTo = 0;
+        isTurnOfWithdrawals = false;
+        inbox.clear();
+        outbox.clear();
+        withdrawals.clear();
+    }
+
+    private void startAgainLater(final String problem) {
+        startAgain();
+        retry.backOff(elapsedNs, intervalNs);
+        errors.accept(new EverbookException(Category.WARN, "channel " + channel + " will resynchronise: " + problem));
+    }
+
+    private int beginRound() {
+        if (phase == Phase.QUERYING) {
+            if (elapsedNs >= retry.dueNs()) {
+                send(new QueryChannel().channel(channel), this::onPosition);
+            }
+        } else if (phase == Phase.VERIFYING) {
+            sendEntry(lastApplied, () -> phase = Phase.LISTING);
+        } else if (lastApplied < writer.lastEntry()) {
+            for (long number = lastApplied + 1; number <= Math.min(writer.lastEntry(), lastApplied + ROUND); number++) {
+                sendEntry(number, () -> lastApplied++);
+            }
+        } else if (phase == Phase.LISTING) {
+            send(new QueryChannel().channel(channel).afterWithdrawal(listedUpTo), this::onPage);
+        } else if (status.state() == ChannelState.NEW || status.state() == ChannelState.CLOSED) {
+            send(new ResumeChannel().channel(channel).generation(writer.generation()).lastEntry(lastApplied),
+                () -> { });
+        } else {
+            return serve();
+        }
+        return 0;
+    }
+
+    /** Deposits and withdrawals take separate rounds, because a reversal can cancel a released refund (DEP-3). */
+    private int serve() {
+        int work = 0;
+        for (int turn = 0; turn < 2 && work == 0; turn++) {
+            work = isTurnOfWithdrawals ? withdrawals.poll(ROUND, elapsedNs, intervalNs)
+                : deposits.poll(ROUND, elapsedNs, intervalNs);
+            isTurnOfWithdrawals = !isTurnOfWithdrawals;
+        }
+        if (writer.isFenced()) {
+            startAgainLater("another instance has written to its log");
+        } else {
+            retry.reset(0);
+        }
+        return work;
+    }
+
+    private void onPosition() {
+        writer.start(status.generation());
+        lastApplied = status.lastEntry();
+        if (status.generation() < writer.generation()) {
+            startAgainLater("the exchange is in generation " + status.generation() + ", but the log has seen "
+                + writer.generation() + ": connect to the promoted sites");
+        } else if (lastApplied > writer.lastEntry()) {
+            throw new EverbookException("the exchange has applied " + lastApplied + " entries, but the log ends at "
+                + writer.lastEntry() + ": restore the current log");
+        } else {
+            deposits.rewind();
+            phase = lastApplied == 0 ? Phase.LISTING : Phase.VERIFYING;
+        }
+    }
+
+    private void onPage() {
+        listedUpTo = status.continueAfter();
+        phase = listedUpTo == 0 ? Phase.SERVING : Phase.LISTING;
+    }
+
+    private void send(final Command<?> command, final Runnable onAccepted) {
+        outbox.add(command, reason -> onResult(command.getClass().getSimpleName(), reason, onAccepted));
+    }
+
+    private void sendEntry(final long number, final Runnable onApplied) {
+        outbox.add(commandFor(number), reason -> {
+            if (reason == Reason.ID_REUSED) {
+                throw new EverbookException("entry " + number + " of the log differs from the one that the exchange"
+                    + " has applied: restore the log that belongs to this exchange");
+            }
+            onResult("entry " + number, reason, onApplied);
+        });
+    }
+
+    private void onResult(final String subject, final Reason reason, final Runnable onAccepted) {
+        if (reason == Reason.NONE) {
+            onAccepted.run();
+        } else {
+            startAgainLater("the exchange rejected " + subject + " with " + reason);
+        }
+    }
+
+    private Command<?> commandFor(final long number) {
+        final WalletEntry entry = log.read(number);
+        if (entry instanceof WalletEntry.Claim claim) {
+            return new ClaimWithdrawal().entry(number).terms(claim.withdrawal());
+        }
+        if (entry instanceof WalletEntry.Settlement end) {
+            return new SettleWithdrawal().channel(channel).entry(number).claim(end.claim()).paid(end.isPaid())
+                .reference(end.reference());
+        }
+        final Receipt receipt = (Receipt) entry;
+        if (receipt.isReversal()) {
+            return new ReverseDeposit().channel(channel).entry(number).reference(receipt.reference())
+                .account(receipt.account()).asset(receipt.asset()).amount(receipt.amount())
+                .deposit(log.find(receipt.reference(), false));
+        }
+        return new Deposit().channel(channel).entry(number).reference(receipt.reference())
+            .account(receipt.account()).asset(receipt.asset()).amount(receipt.amount());
+    }
+
+    private void defer(final Runnable event) {
+        if (!isStale) {
+            inbox.add(event);
+        }
+    }
+
+    @Override
+    public void onLogonAccepted(final LogonAcceptedDecoder event) {
+        resynchronise();
+    }
+
+    @Override
+    public void onCommandRefused(final CommandRefusedDecoder event) {
+        final Reason reason = event.reason();
+        defer(() -> startAgainLater("the exchange refused a command with " + reason
+            + (reason == Reason.UNKNOWN_TEMPLATE ? ": channels need logic version 7" : "")));
+    }
+
+    @Override
+    public void onCommandDecided(final long commandNumber, final Reason reason, final long sequence) {
+        defer(() -> outbox.onDecided(commandNumber, reason));
+    }
+
+    @Override
+    public void onChannelStatus(final ChannelStatusDecoder event) {
+        if (event.channel() == channel) {
+            final Status copy = new Status(event.generation(), event.state(), event.lastEntry(), event.continueAfter());
+            final boolean isResponse = event.commandNumber() != 0;
+            defer(() -> {
+                status = copy;
+                if (phase != Phase.QUERYING && (!isResponse || copy.generation() != writer.generation())) {
+                    startAgain();
+                }
+            });
+        }
+    }
+
+    @Override
+    public void onWithdrawalUpdated(final WithdrawalUpdatedDecoder event) {
+        if (event.terms().channel() == channel) {
+            final OpenWithdrawals.Item item = new OpenWithdrawals.Item(event);
+            final int generation = event.generation();
+            final long lastEntry = event.lastEntry();
+            defer(() -> {
+                if (phase == Phase.QUERYING) {
+                    return;
+                }
+                if (generation == writer.generation() && lastEntry <= writer.lastEntry()) {
+                    withdrawals.update(item, elapsedNs);
+                } else {
+                    startAgain();
+                }
+            });
+        }
+    }
+}
